@@ -1,5 +1,5 @@
 #!/bin/sh
-# Upgrades a real ejabberd cluster on this machine again and again, under load, each time with one thing going wrong, and judges what
+# Upgrades a real ejabberd cluster on this machine again and again, under load, with faults injected, and judges what
 # became of it. Needs a JDK and Debian's packages of ejabberd; as root it also lets disks run full, small ones of its own that vanish
 # with it. deploy/chaos.sh --help lists the options.
 set -eu

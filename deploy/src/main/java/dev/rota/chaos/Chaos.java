@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Tries every hazard on a real cluster. Arguments: the repository's directory, then the options of {@code deploy/chaos.sh}. Exit codes:
@@ -37,22 +36,17 @@ public final class Chaos {
     private boolean run(List<Hazard> hazards) throws IOException, InterruptedException, Unavailable {
         long begin = System.nanoTime();
         harness.say("%d cases, in %s".formatted(hazards.size(), harness.directory()));
+        List<Hazard> possible = new ArrayList<>();
         for (Hazard hazard : hazards) {
-            Result result = attempt(hazard);
-            results.add(result);
-            harness.say("%d/%d %s: %s %s (%.1f s)"
-                    .formatted(
-                            results.size(),
-                            hazards.size(),
-                            hazard.name(),
-                            result.outcome(),
-                            result.code(),
-                            result.millis() / 1000.0));
-            if (!result.sentence().isEmpty()) {
-                harness.say("  " + result.sentence());
+            if (hazard.needsDisks() && !Disks.available()) {
+                String why = "a small disk for each node needs a mount namespace, which only root can create";
+                record(Result.skipped(hazard, why), hazards.size());
+            } else {
+                possible.add(hazard);
             }
-            result.answer().forEach(line -> harness.say("  answer: " + line));
-            result.wrong().forEach(line -> harness.say("  WRONG: " + line));
+        }
+        for (List<Hazard> group : Hazards.byUpgrade(possible)) {
+            attempt(group).forEach(result -> record(result, hazards.size()));
         }
         Duration wall = Duration.ofNanos(System.nanoTime() - begin);
         ChaosReport report = new ChaosReport(results);
@@ -68,27 +62,30 @@ public final class Chaos {
         return report.wrong().isEmpty();
     }
 
-    /** A case that comes to no end leaves a cluster nobody can go on with: the next one gets a fresh one. */
-    private Result attempt(Hazard hazard) throws IOException, InterruptedException, Unavailable {
-        if (hazard.needsDisks() && !Disks.available()) {
-            return Result.skipped(
-                    hazard, "a small disk for each node needs a mount namespace, which only root can create");
+    private void record(Result result, int total) {
+        results.add(result);
+        harness.say("%d/%d %s: %s %s (%.1f s)"
+                .formatted(
+                        results.size(),
+                        total,
+                        result.hazard().name(),
+                        result.outcome(),
+                        result.code(),
+                        result.millis() / 1000.0));
+        if (!result.sentence().isEmpty()) {
+            harness.say("  " + result.sentence());
         }
-        ChaosStage running = running();
-        long begin = System.nanoTime();
-        Result result;
-        try {
-            result = new Trial(running, hazard).run();
-        } catch (IOException | RuntimeException e) {
-            result = Result.failed(
-                    hazard,
-                    e.getMessage() + " (logs in " + running.directory() + ")",
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-        }
-        if (!result.wrong().isEmpty()) {
+        result.answer().forEach(line -> harness.say("  answer: " + line));
+        result.wrong().forEach(line -> harness.say("  WRONG: " + line));
+    }
+
+    /** After a violation, the next upgrade gets a new stage. */
+    private List<Result> attempt(List<Hazard> group) throws IOException, InterruptedException, Unavailable {
+        List<Result> outcomes = new Trial(running(), group).run();
+        if (outcomes.stream().anyMatch(result -> !result.wrong().isEmpty())) {
             rig = Optional.empty();
         }
-        return result;
+        return outcomes;
     }
 
     private ChaosStage running() throws IOException, InterruptedException, Unavailable {

@@ -128,17 +128,17 @@ final class ProductHazards {
         return Hazard.named("zombie", "a join over HTTP has left a VM that runs without ejabberd")
                 .at(
                         "join",
-                        "n1",
+                        "n3",
                         END,
                         rig -> rig.nodes()
                                 .ask(
-                                        rig.node("n1"),
+                                        rig.node("n3"),
                                         "join_cluster",
                                         "{\"node\":\"" + rig.node("n2").member() + "\"}"))
-                .held("STEP_FAILED", "n1", "verify", "n1", "ejabberd is not started")
-                .remedy("kill n1 and start it", rig -> {
-                    Nodes.kill(rig.node("n1"));
-                    rig.start(rig.node("n1"));
+                .held("STEP_FAILED", "n3", "verify", "n3", "ejabberd is not started")
+                .remedy("kill n3 and start it", rig -> {
+                    Nodes.kill(rig.node("n3"));
+                    rig.start(rig.node("n3"));
                 })
                 .build();
     }
@@ -146,11 +146,11 @@ final class ProductHazards {
     private static Hazard falseExitCodes() {
         return Hazard.named(
                         "false-exit-codes", "the join does nothing and exits with 0; then it succeeds and exits with 3")
-                .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "exit 0"))
-                .held("STEP_FAILED", "n1", "join", "n1")
+                .at("join", "n2", BEGIN, rig -> rig.lies().tell(rig.node("n2"), "foreground", "exit 0"))
+                .held("STEP_FAILED", "n2", "join", "n2")
                 .remedy(
                         "call the real ejabberdctl again",
-                        rig -> rig.lies().tell(rig.node("n1"), "foreground", "\"$real\" \"$@\"; exit 3"))
+                        rig -> rig.lies().tell(rig.node("n2"), "foreground", "\"$real\" \"$@\"; exit 3"))
                 .build();
     }
 

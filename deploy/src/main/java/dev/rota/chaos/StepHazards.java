@@ -60,8 +60,8 @@ final class StepHazards {
 
     private static Hazard joinHangs() {
         return Hazard.named("join-hangs", "the join hangs")
-                .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "sleep 600"))
-                .held("STEP_TIMED_OUT", "n1", "join", "n1")
+                .at("join", "n2", BEGIN, rig -> rig.lies().tell(rig.node("n2"), "foreground", "sleep 600"))
+                .held("STEP_TIMED_OUT", "n2", "join", "n2")
                 .remedy(
                         "remove what blocks the join",
                         rig -> rig.lies().tellTruth(rig.nodes().all()))
@@ -95,9 +95,9 @@ final class StepHazards {
 
     private static Hazard killedAfterJoin() {
         return Hazard.named("killed-after-join", "kill -9 of the node right after it has joined")
-                .at("join", "n1", END, rig -> Nodes.kill(rig.node("n1")))
-                .held("STEP_FAILED", "n1", "verify", "n1", "is not running")
-                .remedy("ejabberdctl start on n1", rig -> rig.start(rig.node("n1")))
+                .at("join", "n3", END, rig -> Nodes.kill(rig.node("n3")))
+                .held("STEP_FAILED", "n3", "verify", "n3", "is not running")
+                .remedy("ejabberdctl start on n3", rig -> rig.start(rig.node("n3")))
                 .build();
     }
 
@@ -134,12 +134,12 @@ final class StepHazards {
         return Hazard.named(
                         "powered-off",
                         "kill -9 of node and agent in the node's turn; both stay down until the host is started")
-                .at("join", "n1", BEGIN, rig -> {
-                    rig.rota().killAgent("n1");
-                    Nodes.kill(rig.node("n1"));
+                .at("join", "n2", BEGIN, rig -> {
+                    rig.rota().killAgent("n2");
+                    Nodes.kill(rig.node("n2"));
                 })
-                .held("AGENT_SILENT", "n1", "join", "n1")
-                .remedy("start the host of n1, and with it the agent", rig -> rig.startAgent(rig.node("n1")))
+                .held("AGENT_SILENT", "n2", "join", "n2")
+                .remedy("start the host of n2, and with it the agent", rig -> rig.startAgent(rig.node("n2")))
                 .build();
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** One hazard in one upgrade under load: it must hold the rollout by name or take the node back, and the documented answer finishes it. */
+/** One upgrade under load. Each of its cases must hold the rollout or roll a node back, and the documented answers must finish it. */
 final class Trial {
     private static final int USERS = 20;
     private static final Duration WITHIN = Duration.ofMinutes(5);
@@ -28,41 +28,80 @@ final class Trial {
     private static final String AGAIN = "the cause was removed";
 
     private final ChaosStage rig;
-    private final Hazard hazard;
+    private final List<Hazard> hazards;
+    private final List<Answered> answered = new ArrayList<>();
     private final List<String> wrong = new ArrayList<>();
+
+    // The current case.
+    private Hazard hazard;
     private final List<String> answer = new ArrayList<>();
-    private final long begin = System.nanoTime();
+    private long begin = System.nanoTime();
     private String code = "";
     private String sentence = "";
     private boolean pending;
     private boolean wentBack;
 
-    Trial(ChaosStage rig, Hazard hazard) {
+    private record Answered(
+            Hazard hazard, String outcome, String code, String sentence, List<String> answer, long millis) {}
+
+    Trial(ChaosStage rig, List<Hazard> hazards) {
         this.rig = rig;
-        this.hazard = hazard;
+        this.hazards = hazards;
+        this.hazard = hazards.get(0);
         this.pending = hazard.point().isPresent();
     }
 
-    /**
-     * Carries it out.
-     *
-     * @throws IOException when it came to no end; the rig is of no use any more
-     */
-    Result run() throws IOException, InterruptedException {
-        rig.fresh();
-        rig.estate().make();
-        try (Clients clients = new Clients(USERS, rig.nodes(), rig.product().balancer())) {
-            clients.register();
-            clients.start();
-            return upgrade(clients);
+    /** Returns a result for each case. A violation counts against all of them. */
+    List<Result> run() throws IOException, InterruptedException {
+        try {
+            rig.fresh();
+            rig.estate().make();
+            try (Clients clients = new Clients(USERS, rig.nodes(), rig.product().balancer())) {
+                clients.register();
+                clients.start();
+                return upgrade(clients);
+            }
+        } catch (IOException | RuntimeException e) {
+            wrong.add("in " + hazard.name() + ": " + e.getMessage() + " (logs in " + rig.directory() + ")");
+            return hazards.stream()
+                    .map(each -> Result.failed(each, String.join("; ", wrong), millis()))
+                    .toList();
         } finally {
-            for (Hazard.Point point : hazard.point().stream().toList()) {
+            for (Hazard.Point point : points()) {
                 rig.points().release(point.phase(), point.node(), point.at());
             }
         }
     }
 
-    private Result upgrade(Clients clients) throws IOException, InterruptedException {
+    private List<Hazard.Point> points() {
+        return hazards.stream().flatMap(each -> each.point().stream()).toList();
+    }
+
+    private long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+    }
+
+    /** Records the current case, and makes the next one current. */
+    private void finishCase() {
+        if (pending) {
+            wrong.add("the rollout never reached " + hazard.point().orElseThrow());
+        }
+        if (code.isEmpty()) {
+            wrong.add(hazard.name() + " neither held the rollout nor rolled it back");
+        }
+        answered.add(new Answered(
+                hazard, wentBack ? Result.ROLLED_BACK : Result.HELD, code, sentence, List.copyOf(answer), millis()));
+        if (answered.size() < hazards.size()) {
+            hazard = hazards.get(answered.size());
+            pending = hazard.point().isPresent();
+            begin = System.nanoTime();
+            code = "";
+            sentence = "";
+            answer.clear();
+        }
+    }
+
+    private List<Result> upgrade(Clients clients) throws IOException, InterruptedException {
         Hazard.Expectation expected = hazard.expected();
         boolean finished;
         boolean serving;
@@ -70,10 +109,14 @@ final class Trial {
         ServingMonitor monitor = new ServingMonitor(probe);
         try (probe;
                 monitor) {
-            hazard.before().to(rig);
+            for (Hazard each : hazards) {
+                each.before().to(rig);
+            }
             String plan = plan(List.of());
-            hazard.planned().to(rig);
-            for (Hazard.Point point : hazard.point().stream().toList()) {
+            for (Hazard each : hazards) {
+                each.planned().to(rig);
+            }
+            for (Hazard.Point point : points()) {
                 rig.points().set(point.phase(), point.node(), point.at());
             }
             apply(plan);
@@ -106,18 +149,20 @@ final class Trial {
         evidence.put("failedRequests", api.failedRequests());
         evidence.put("longestGapMs", api.maxGapMs());
         evidence.put("messagesLost", xmpp.lost());
-        return new Result(
-                hazard,
-                wrong.isEmpty() ? (wentBack ? Result.ROLLED_BACK : Result.HELD) : Result.VIOLATED,
-                code,
-                sentence,
-                List.copyOf(answer),
-                serving,
-                lost.isEmpty(),
-                finished && whole.isEmpty(),
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin),
-                List.copyOf(wrong),
-                evidence);
+        return answered.stream()
+                .map(each -> new Result(
+                        each.hazard(),
+                        wrong.isEmpty() ? each.outcome() : Result.VIOLATED,
+                        each.code(),
+                        each.sentence(),
+                        each.answer(),
+                        serving,
+                        lost.isEmpty(),
+                        finished && whole.isEmpty(),
+                        each.millis(),
+                        List.copyOf(wrong),
+                        each.hazard().equals(hazard) ? evidence : Map.of()))
+                .toList();
     }
 
     private Map<String, String> everywhere(String version) {
@@ -134,10 +179,9 @@ final class Trial {
         return Json.text(rig.rota().planWithoutDelays(words), "id");
     }
 
-    /** Applies a plan, does the deed at its point, and answers the hold. */
+    /** Applies a plan, injects each fault at its point, and answers the holds. */
     private void apply(String plan) throws IOException, InterruptedException {
         Following following = Following.start(rig.rota(), "apply", plan, "--wait");
-        long end = System.nanoTime() + WITHIN.toNanos();
         while (true) {
             if (pending && reached()) {
                 pending = false;
@@ -151,17 +195,17 @@ final class Trial {
                     break;
                 }
                 following = exit == Following.HELD ? goOn() : again();
+                if (!code.isEmpty() && answered.size() + 1 < hazards.size()) {
+                    finishCase();
+                }
             }
-            if (System.nanoTime() - end > 0) {
+            if (millis() > WITHIN.toMillis()) {
                 throw new IOException("the rollout did not end within " + WITHIN.toSeconds() + " s");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
         }
-        if (pending) {
-            wrong.add("the rollout never reached " + hazard.point().orElseThrow());
-        }
-        if (code.isEmpty()) {
-            wrong.add("the rollout was neither held nor rolled back");
+        while (answered.size() < hazards.size()) {
+            finishCase();
         }
     }
 
@@ -176,9 +220,9 @@ final class Trial {
             return Following.start(rig.rota(), "rollouts", "watch", cluster);
         }
         JsonObject why = rig.rota().query("why", cluster);
-        if (!code.isEmpty()) {
-            throw new IOException("held again after the answer, by " + Json.text(why, "code") + ": "
-                    + Json.text(why, "waitingFor") + " " + strings(why, "evidence"));
+        if (pending || !code.isEmpty()) {
+            throw new IOException("held unexpectedly by " + Json.text(why, "code") + ": " + Json.text(why, "waitingFor")
+                    + " " + strings(why, "evidence"));
         }
         compare(why);
         mend();

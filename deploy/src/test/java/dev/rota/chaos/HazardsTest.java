@@ -74,6 +74,24 @@ class HazardsTest {
                 .isNotEqualTo(names(usual));
     }
 
+    @Test
+    void everyCaseHasOneUpgradeAndSharingItWeakensNoCheck() {
+        List<List<Hazard>> upgrades = Hazards.byUpgrade(Hazards.all());
+        assertThat(upgrades).flatMap(HazardsTest::names).containsExactlyInAnyOrderElementsOf(Hazards.names());
+        assertThat(upgrades).filteredOn(cases -> cases.size() > 1).isNotEmpty().allSatisfy(cases -> {
+            assertThat(cases)
+                    .allMatch(each -> each.words().isEmpty() && !each.expected().serversDie());
+            assertThat(cases.subList(0, cases.size() - 1)).noneMatch(each -> each.ending() == Hazard.Ending.ROLLBACK);
+        });
+    }
+
+    @Test
+    void selectedCasesRunInTheOrderOfTheirHolds() throws UsageException {
+        assertThat(Hazards.byUpgrade(hazards("--cases", "zombie,lone-node,powered-off")))
+                .map(HazardsTest::names)
+                .containsExactly(List.of("powered-off", "zombie"), List.of("lone-node"));
+    }
+
     private static List<Hazard> hazards(String... arguments) throws UsageException {
         return Harness.parse(new ChaosOptions(), List.of(arguments)).hazards();
     }

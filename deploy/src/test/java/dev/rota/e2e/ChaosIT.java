@@ -10,20 +10,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every case of {@code deploy/chaos.sh}. The script checks each case's outcome. */
 @Isolated("a cluster under load saturates two cores")
 class ChaosIT {
     private static final List<String> IN_CI = List.of("split-brain");
-    private static final int GROUPS = 2;
 
     @Test
     @Tag("soak")
@@ -31,23 +26,15 @@ class ChaosIT {
         Scripts.check(directory, "chaos.sh --cases " + String.join(",", IN_CI), 0, "violated=0 held=1");
     }
 
+    @Test
     @Tag("chaos")
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("groups")
-    void theOtherCases(List<String> cases, @TempDir Path directory) throws IOException, InterruptedException {
+    void theOtherCases(@TempDir Path directory) throws IOException, InterruptedException {
+        List<String> cases =
+                Hazards.names().stream().filter(name -> !IN_CI.contains(name)).toList();
         Scripts.check(directory, "chaos.sh --cases " + String.join(",", cases), 0, "violated=0 cases=" + cases.size());
         JsonObject report = Json.parse(Files.readString(directory.resolve("report.json")));
         assumeTrue(Json.number(report, "skipped") == 0, "the cases with a full disk need root; the others passed");
         assertThat(Json.number(report, "held") + Json.number(report, "rolledBack"))
                 .isEqualTo(cases.size());
-    }
-
-    static Stream<List<String>> groups() {
-        List<String> cases =
-                Hazards.names().stream().filter(name -> !IN_CI.contains(name)).toList();
-        return IntStream.range(0, GROUPS)
-                .mapToObj(group -> cases.stream()
-                        .filter(name -> cases.indexOf(name) % GROUPS == group)
-                        .toList());
     }
 }
