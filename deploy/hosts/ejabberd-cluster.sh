@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Starts ejabberd on hosts of a site as one cluster. Only the node name and the Erlang cookie differ from a stock installation.
+# Starts ejabberd on hosts of a site as one cluster. Only the node name and the Erlang cookie differ from a stock installation,
+# and idle schedulers do not spin, because the hosts share this machine's cores.
 # shellcheck disable=SC2016 # text in single quotes is expanded on the hosts
 set -euo pipefail
 
@@ -25,6 +26,7 @@ for host in "$@"; do
         conf=/etc/ejabberd
         [ ! -d /opt/ejabberd/conf ] || conf=/opt/ejabberd/conf
         echo "ERLANG_NODE=ejabberd@$HOSTNAME" >> $conf/ejabberdctl.cfg
+        echo "ERL_OPTIONS=\"\$ERL_OPTIONS +sbwt none +sbwtdcpu none +sbwtdio none\"" >> $conf/ejabberdctl.cfg
         printf %s "$1" | install -o ejabberd -g ejabberd -m 400 /dev/stdin ~ejabberd/.erlang.cookie
         systemctl --quiet enable --now ejabberd' "$cookie" &
     jobs+=($!)

@@ -151,6 +151,10 @@ public final class Points {
             }
         }
         at.ifPresent(ended -> lines.add(action(ended, END)));
+        if (!builtIn.contains("\ngate:")) {
+            // For doctor --fix, which has no option --stable.
+            lines.add("gate: {stable: 0s}");
+        }
         return String.join("\n", lines) + "\n";
     }
 

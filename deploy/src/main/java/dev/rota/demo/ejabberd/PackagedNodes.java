@@ -32,8 +32,6 @@ final class PackagedNodes {
                         -e "/^listen:/a\\\\  - $1" \\
                         -e '/^api_permissions:/a\\  load: {from: mod_http_api, who: {ip: 10.77.0.0/24}, what: "*"}' \\
                         -e '/^modules:/a\\  mod_mam: {default: always}'
-                    # The hosts share this machine's cores, so idle schedulers must not spin.
-                    sed -i 's/^ERL_OPTIONS="/&+sbwt none +sbwtdcpu none +sbwtdio none /' /etc/default/ejabberd
                     """, listener);
         }
     }

@@ -118,7 +118,7 @@ final class Nodes {
         variables.put("RABBITMQ_DIST_PORT", String.valueOf(node.distribution()));
         variables.put("RABBITMQ_CTL_DIST_PORT_MIN", String.valueOf(node.commands()));
         variables.put("RABBITMQ_CTL_DIST_PORT_MAX", String.valueOf(node.commands() + Node.COMMANDS - 1));
-        variables.put("RABBITMQ_CTL_ERL_ARGS", LOOPBACK_ONLY);
+        variables.put("RABBITMQ_CTL_ERL_ARGS", LOOPBACK_ONLY + " +sbwt none +sbwtdcpu none +sbwtdio none");
         variables.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", LOOPBACK_ONLY);
         variables.put("RABBITMQ_MNESIA_BASE", node.data().toString());
         variables.put("RABBITMQ_LOG_BASE", node.home().resolve("log").toString());
