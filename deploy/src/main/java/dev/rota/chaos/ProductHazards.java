@@ -217,7 +217,7 @@ final class ProductHazards {
                     }
                     Disks.empty(member);
                 })
-                .held("REPLICAS_DIFFER", "n1", "drain", "passwd", "n3")
+                .held("REPLICAS_DIFFER", "n1", "drain", "replicas of", "n3 has", "rows")
                 .serversDie(2)
                 .remedy(
                         "empty the database of n3 and let it join again",
@@ -226,9 +226,9 @@ final class ProductHazards {
     }
 
     private static Hazard diskFull() {
-        return Hazard.named("disk-full", "one node's disk is below the floor when the rollout starts")
+        return Hazard.named("disk-full", "one node's disk is below the floor when it is checked")
                 .needsDisks()
-                .before(rig -> Disks.fill(rig.node("n3"), 150 * Disks.MB))
+                .at("check", "n3", BEGIN, rig -> Disks.fill(rig.node("n3"), 150 * Disks.MB))
                 .held("STEP_FAILED", "n3", "check", "n3")
                 .shows("free")
                 .remedy("free disk space on n3", rig -> Disks.empty(rig.node("n3")))
