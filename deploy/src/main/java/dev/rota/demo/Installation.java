@@ -363,7 +363,9 @@ public final class Installation {
         }
         cluster.putAll(product.watching());
         Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("heartbeat", "500ms");
+        // Four missed heartbeats end a connection. Agents must leave a frozen leader soon, but a busy machine can
+        // stall one for two seconds.
+        settings.put("heartbeat", coordinators.names().size() > 1 ? "500ms" : "2s");
         // One observation of ejabberd starts dozens of processes. Gates do not wait for it, but ask.
         settings.put("observe", product.name().equals("ejabberd") ? "10s" : "2s");
         recipes.ifPresent(own -> settings.put("recipes", own.toString()));
