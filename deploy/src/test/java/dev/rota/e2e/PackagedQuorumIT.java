@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The recipes etcd and rabbitmq on a systemd host, with a root agent and servers that run as their own users. */
 @Tag("quorum")
-@Isolated("every member runs bcrypt for each query with a password, and a query has two seconds")
+@Isolated("every member runs bcrypt for each query with a password, and a query has four seconds")
 class PackagedQuorumIT {
     private static final String HOST = "host";
 

@@ -6,6 +6,10 @@ product=etcd
 
 is_server() { grep -qsx etcd "/proc/$1/comm"; }
 
+# With a password, each call logs in, which costs a bcrypt hash, and all agents make several calls at once.
+query_timeout=2s
+[ -z "${ROTA_CREDENTIALS:-}" ] || query_timeout=4s
+
 # ctl_at URL ARGUMENT...: the password goes into the environment, which other users cannot read.
 ctl_at() (
   endpoint=$1
@@ -18,14 +22,14 @@ ctl_at() (
   case $endpoint in
     https:*) set -- ${ROTA_CACERT:+--cacert "$ROTA_CACERT"} ${ROTA_CERT:+--cert "$ROTA_CERT"} ${ROTA_KEY:+--key "$ROTA_KEY"} "$@" ;;
   esac
-  exec "$ROTA_BIN/etcdctl" --endpoints "$endpoint" "$@"
+  exec "$ROTA_BIN/etcdctl" --endpoints "$endpoint" --dial-timeout "$query_timeout" "$@"
 )
 
 ctl() { ctl_at "$ROTA_URL" "$@"; }
 
 # status URL: prints the member's id, its version, the Raft term, and true if it leads. Minor versions differ in their columns.
 status() {
-  answer=$(ctl_at "$1" --dial-timeout 2s --command-timeout 2s endpoint status) || return 1
+  answer=$(ctl_at "$1" --command-timeout "$query_timeout" endpoint status) || return 1
   echo "$answer" | awk -F ', ' '{
     for (leader = 4; leader < NF && $leader !~ /^(true|false)$/; leader++) continue
     for (term = leader; term < NF && $term !~ /^[0-9]+$/; term++) continue

@@ -13,7 +13,7 @@ survey() {
   [ -z "$(echo "$list" | cut -d ' ' -f 3- | sort | uniq -d)" ] || unsupported "Several members have the same name. Give each its own with --name"
   [ -z "$(echo "$list" | cut -d ' ' -f 2 | grep -vx -e - | sort | uniq -d)" ] ||
     unsupported "Several members advertise the same client URL. Give each its own with --advertise-client-urls"
-  ctl --command-timeout 2s alarm list 2>/dev/null | sed -n 's/^memberID/warning=etcd has an active alarm: &/p'
+  ctl --command-timeout "$query_timeout" alarm list 2>/dev/null | sed -n 's/^memberID/warning=etcd has an active alarm: &/p'
 }
 
 # preflight DIRECTORY VERSION: with --version, etcd checks its flags and exits.
