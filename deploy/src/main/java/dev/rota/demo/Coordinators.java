@@ -122,7 +122,8 @@ public final class Coordinators {
         String authority = places.values().iterator().next().data().toString();
         for (Place place : places.values()) {
             // The loopback address is for a Relay.
-            String host = network.host(place.name()) + (network.enterAsOperator().isEmpty() ? "" : ",127.0.0.1");
+            String host =
+                    network.host(place.name()) + (network.enterAsOperator().isEmpty() ? "" : ",127.0.0.1");
             commands.add(
                     commands.isEmpty()
                             ? List.of("init", "--data", authority, "--name", place.name(), "--address", host)

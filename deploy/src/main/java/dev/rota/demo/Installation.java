@@ -213,8 +213,7 @@ public final class Installation {
     public void importNotes() throws IOException, InterruptedException {
         Optional<Path> notes = product.notes();
         if (notes.isPresent()) {
-            rota("releases", "import", product.name(), notes.get().toString())
-                    .orThrow("rota releases import");
+            rota("releases", "import", product.name(), notes.get().toString()).orThrow("rota releases import");
         }
     }
 
@@ -281,7 +280,8 @@ public final class Installation {
     }
 
     private Processes.Outcome json(String... words) throws IOException, InterruptedException {
-        return rota(Stream.concat(Stream.of(words), Stream.of("--output", "json")).toArray(String[]::new));
+        return rota(
+                Stream.concat(Stream.of(words), Stream.of("--output", "json")).toArray(String[]::new));
     }
 
     /** Runs {@code rota}: in this JVM, unless it follows a rollout, which may never end, or belongs to another release. */
