@@ -75,7 +75,7 @@ class HazardsTest {
     }
 
     @Test
-    void everyCaseHasOneUpgradeAndSharingItWeakensNoCheck() {
+    void everyCaseHasOneUpgradeAndOnlyCompatibleCasesShareIt() {
         List<List<Hazard>> upgrades = Hazards.byUpgrade(Hazards.all());
         assertThat(upgrades).flatMap(HazardsTest::names).containsExactlyInAnyOrderElementsOf(Hazards.names());
         assertThat(upgrades).filteredOn(cases -> cases.size() > 1).isNotEmpty().allSatisfy(cases -> {
