@@ -8,8 +8,11 @@ public final class FeatureLevel {
     /** The first level whose records store outcomes. */
     public static final int OUTCOMES = 7;
 
+    /** The first level that stores the record of each cluster's data. */
+    public static final int DATA_RECORD = 8;
+
     /** The highest level that this version supports. */
-    public static final int SUPPORTED = OUTCOMES;
+    public static final int SUPPORTED = DATA_RECORD;
 
     private FeatureLevel() {}
 

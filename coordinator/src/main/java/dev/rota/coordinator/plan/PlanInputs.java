@@ -7,6 +7,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.FailedVersion;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -44,6 +45,7 @@ import java.util.function.UnaryOperator;
  * @param recorded the version that each node was last recorded to run
  * @param absent excluded nodes that are down; {@code cluster} omits them
  * @param reviews of release notes; empty while the journal cannot store review lists
+ * @param data what earlier rollouts have proven about the cluster's data
  */
 public record PlanInputs(
         Inventory.Cluster cluster,
@@ -59,7 +61,8 @@ public record PlanInputs(
         MonitoringInputs monitoring,
         Map<String, Version> recorded,
         List<String> absent,
-        Optional<NotesReviews> reviews) {
+        Optional<NotesReviews> reviews,
+        ClusterData data) {
 
     /** For a whole cluster without records. */
     public PlanInputs(
@@ -88,7 +91,8 @@ public record PlanInputs(
                 monitoring,
                 Map.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                ClusterData.UNKNOWN);
     }
     /** The release of that version in the catalogue. */
     public Optional<Release> release(Version version) {
@@ -233,7 +237,8 @@ public record PlanInputs(
                 monitoring,
                 recorded,
                 down,
-                reviews);
+                reviews,
+                data);
     }
 
     /** The running version; of a stopped node, the release on its disk, or else the one that it last ran. */

@@ -128,7 +128,8 @@ public final class RollbackPlanner {
                 in.monitoring(),
                 in.recorded(),
                 Stream.concat(in.absent().stream(), down.stream()).toList(),
-                in.reviews());
+                in.reviews(),
+                in.data());
     }
 
     /** Whether nodes that join each other were all stopped as members, and have not formed the cluster again. */

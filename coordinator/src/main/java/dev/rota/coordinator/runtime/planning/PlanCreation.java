@@ -5,6 +5,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MeasuredDurations;
@@ -171,7 +172,8 @@ public final class PlanCreation {
                                 recorded,
                                 List.of(),
                                 Optional.of(s.registry().reviews())
-                                        .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES)),
+                                        .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES),
+                                ClusterData.UNKNOWN),
                         request);
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);
