@@ -121,9 +121,20 @@ class SettingsLoaderTest {
 
     @Test
     void hasDefaults() throws IOException {
-        Settings settings = load(GOOD.replaceAll("(?m)^limits.*\n", "").replaceAll("(?m)^data.*\n", ""));
-        assertThat(settings.data()).isEqualTo(Path.of("/var/lib/rota-agent"));
+        Settings settings = load(GOOD.replaceAll("(?m)^limits.*\n", ""));
         assertThat(settings.limits()).isEqualTo(new Settings.Limits(1024 * 1024, 200L * 1024 * 1024, 200));
+    }
+
+    @Test
+    void theDefaultDataDirectoryMustBeWritable() throws IOException {
+        String text = GOOD.replaceAll("(?m)^data.*\n", "");
+        Path data = Path.of("/var/lib/rota-agent");
+        Path existing = Files.exists(data) ? data : Path.of("/var/lib");
+        if (Files.isWritable(existing)) {
+            assertThat(load(text).data()).isEqualTo(data);
+        } else {
+            assertThat(problems(text)).singleElement().asString().contains(existing + " is not writable");
+        }
     }
 
     @Test

@@ -19,7 +19,6 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,8 +81,8 @@ final class Installation implements AutoCloseable {
         Files.writeString(Files.createDirectory(directory.resolve("recipes")).resolve("shop.yaml"), RECIPE);
         for (String name : names) {
             authority.issueCoordinator(name, List.of("127.0.0.1")).writeTo(directory.resolve(name + "/tls"));
-            ports.put(name, freePort());
-            peerPorts.put(name, freePort());
+            ports.put(name, FreePorts.next());
+            peerPorts.put(name, FreePorts.next());
         }
         ports.keySet().stream()
                 .map(name -> CompletableFuture.runAsync(() -> start(name), task -> new Thread(task).start()))
@@ -171,12 +170,6 @@ final class Installation implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         });
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     @Override

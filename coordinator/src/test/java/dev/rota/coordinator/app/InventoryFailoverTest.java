@@ -34,7 +34,6 @@ import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,9 +87,9 @@ class InventoryFailoverTest {
             authority
                     .issueCoordinator(name, List.of("127.0.0.1"))
                     .writeTo(directory.resolve(name).resolve("tls"));
-            ports.put(name, freePort());
+            ports.put(name, FreePorts.next());
             members.append("  - {name: %s, address: \"127.0.0.1:%d\", peer: \"127.0.0.1:%d\"}\n"
-                    .formatted(name, ports.get(name), freePort()));
+                    .formatted(name, ports.get(name), FreePorts.next()));
         }
         List<Callable<Boolean>> starts = new ArrayList<>();
         for (String name : ports.keySet()) {
@@ -328,11 +327,5 @@ class InventoryFailoverTest {
                 "name: %1$s\ndata: %1$s\nlisten: 127.0.0.1:%2$d\n".formatted(name, ports.get(name))
                         + members
                         + settings);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

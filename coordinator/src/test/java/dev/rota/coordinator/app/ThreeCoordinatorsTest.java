@@ -27,7 +27,6 @@ import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,8 +68,8 @@ class ThreeCoordinatorsTest {
             authority
                     .issueCoordinator(name, List.of("127.0.0.1", "localhost"))
                     .writeTo(directory.resolve(name).resolve("tls"));
-            ports.put(name, freePort());
-            peerPorts.put(name, freePort());
+            ports.put(name, FreePorts.next());
+            peerPorts.put(name, FreePorts.next());
         }
         ExecutorService starters = Executors.newCachedThreadPool();
         try {
@@ -218,11 +217,5 @@ class ThreeCoordinatorsTest {
         ports.forEach((name, port) -> text.append("  - {name: %s, address: \"127.0.0.1:%d\", peer: \"127.0.0.1:%d\"}%n"
                 .formatted(name, port, peerPorts.get(name))));
         return CoordinatorConfig.load(Files.writeString(directory.resolve(own + ".yaml"), text));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }
