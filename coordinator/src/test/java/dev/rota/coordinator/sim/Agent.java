@@ -2,18 +2,14 @@ package dev.rota.coordinator.sim;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.RolloutNumbers;
-import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
-import dev.rota.wire.agent.v1.ListModules;
-import dev.rota.wire.agent.v1.Module;
-import dev.rota.wire.agent.v1.ModuleList;
-import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepHistory;
@@ -25,13 +21,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * An agent: its memory of jobs and of the highest term survives a crash, and so do the commands it has started; results are sent
  * until acknowledged, orders of an older term refused.
  */
-final class Agent {
+public final class Agent {
     private static final int RESEND_MS = 3_000;
+    private static final int REHEARSAL_MS = 4_000;
     static final int GRACE_MS = 36_000;
     /** What a step of a slow product takes at least. */
     static final int SLOW_MS = 2_000;
@@ -43,6 +42,7 @@ final class Agent {
         private final long startedMs;
         private Optional<StepResult> result = Optional.empty();
         private boolean commandStarted;
+        private boolean performed;
         private boolean acknowledged;
         private boolean timed;
         private int toLose;
@@ -59,17 +59,25 @@ final class Agent {
     }
 
     private final String node;
-    private final World world;
+    private final Site site;
+    private final NodeModel model;
     private final AgentLink link;
     private final SortedMap<String, Job> jobs = new TreeMap<>();
     private final StepHistory.Builder history = StepHistory.newBuilder();
     private long highestTerm;
     private boolean up = true;
+    /** Keeps the agent down until {@link #start}. */
+    private boolean stopped;
 
-    Agent(String node, World world) {
+    private String instance;
+    private int boots;
+
+    Agent(String node, Site site, NodeModel model) {
+        this.model = model;
+        this.instance = site.newInstance();
         this.node = node;
-        this.world = world;
-        this.link = new AgentLink(world, this);
+        this.site = site;
+        this.link = new AgentLink(site, this);
     }
 
     String node() {
@@ -84,19 +92,22 @@ final class Agent {
         return link;
     }
 
-    boolean up() {
+    public boolean up() {
         return up;
     }
 
     Hello hello() {
-        Hello.Builder hello = Hello.newBuilder()
+        Hello.Builder hello = model.hello()
                 .setNode(node)
-                .setRecipe(world.plan().product())
-                .setRecipeDigest(world.plan().recipeDigest())
-                .setHighestTerm(world.planted(Plant.NO_FENCING) ? 0 : highestTerm);
-        boolean silent = world.planted(Plant.HISTORY_NOT_REPORTED)
-                || world.planted(Plant.TOKEN_NOT_COMPARED)
-                || world.planted(Plant.AGENTS_WITHOUT_TOKENS);
+                .setInstance(instance)
+                .addAllOpenSteps(jobs.values().stream()
+                        .filter(j -> !j.acknowledged)
+                        .map(j -> j.order.getId())
+                        .toList())
+                .setHighestTerm(site.planted(Plant.NO_FENCING) ? 0 : highestTerm);
+        boolean silent = site.planted(Plant.HISTORY_NOT_REPORTED)
+                || site.planted(Plant.TOKEN_NOT_COMPARED)
+                || site.planted(Plant.AGENTS_WITHOUT_TOKENS);
         return (silent ? hello : hello.setHistory(history)).build();
     }
 
@@ -111,7 +122,7 @@ final class Agent {
     /** Whether the term is not over. */
     boolean admit(long term) {
         if (term < highestTerm) {
-            return world.planted(Plant.NO_FENCING);
+            return site.planted(Plant.NO_FENCING);
         }
         highestTerm = term;
         return true;
@@ -125,55 +136,50 @@ final class Agent {
         switch (message.getBodyCase()) {
             case RUN_STEP ->
                 order(
-                        world.planted(Plant.AGENTS_WITHOUT_TOKENS)
+                        site.planted(Plant.AGENTS_WITHOUT_TOKENS)
                                 ? message.getRunStep().toBuilder().clearToken().build()
                                 : message.getRunStep());
-            case PREFETCH -> {}
+            case PREFETCH, CANCEL_REHEARSAL -> {}
             case RESULT_ACK -> acknowledged(message.getResultAck().getId());
-            case OBSERVE -> observe(message.getObserve());
-            case LIST_MODULES -> list(message.getListModules());
+            case OBSERVE -> answer(() -> model.observe(message.getObserve()), (to, o) -> to.observation(node, o));
+            case LIST_MODULES ->
+                answer(() -> model.modules(message.getListModules()), (to, list) -> to.modules(node, list));
+            case LIST_BACKUPS ->
+                answer(() -> model.backups(message.getListBackups()), (to, list) -> to.backups(node, list));
+            case REHEARSE ->
+                later(
+                        REHEARSAL_MS,
+                        () -> answer(
+                                () -> model.rehearse(message.getRehearse()), (to, r) -> to.rehearsalResult(node, r)));
             default -> throw new IllegalArgumentException(message.toString());
         }
     }
 
-    private void observe(Observe ask) {
-        later(1 + world.schedule().random(150), () -> {
+    /** Reads the node a little later, and sends what it read. */
+    private <T> void answer(Supplier<T> read, BiConsumer<AgentEvents, T> deliver) {
+        later(1 + site.schedule().random(150), () -> {
             if (up) {
-                toCoordinator(c -> c.host.coordinator().agentEvents().observation(node, observation(ask)));
+                T answer = read.get();
+                toCoordinator(c -> deliver.accept(c.host.coordinator().agentEvents(), answer));
             }
         });
     }
 
-    private Observation observation(Observe ask) {
-        Observation plain =
-                Observations.toWire(ask.getRequestId(), world.product().observe(node));
-        return world.consensus().map(c -> c.observe(node, ask, plain)).orElse(plain);
-    }
-
-    private void list(ListModules ask) {
-        later(1 + world.schedule().random(150), () -> {
-            if (up) {
-                ModuleList answer = ModuleList.newBuilder()
-                        .setRequestId(ask.getRequestId())
-                        .addModules(Module.newBuilder()
-                                .setName(ask.getNames(0))
-                                .setLoaded(world.product().runs(node)))
-                        .build();
-                toCoordinator(c -> c.host.coordinator().agentEvents().modules(node, answer));
-            }
-        });
+    /** Sends an observation that nobody asked for. */
+    public void report() {
+        answer(() -> model.observe(Observe.getDefaultInstance()), (to, o) -> to.observation(node, o));
     }
 
     private void order(RunStep order) {
         StepKey key = StepCodec.key(order.getId());
         if (!admit(order.getTerm())) {
-            world.trace(() -> node + " refuses " + key + " of term " + order.getTerm());
+            site.trace(() -> node + " refuses " + key + " of term " + order.getTerm());
             refuse(order, "STALE_TERM");
             return;
         }
         Job known = jobs.get(key.toString());
         if (known != null) {
-            if (known.order.getToken().equals(order.getToken()) || world.planted(Plant.TOKEN_NOT_COMPARED)) {
+            if (known.order.getToken().equals(order.getToken()) || site.planted(Plant.TOKEN_NOT_COMPARED)) {
                 known.result.ifPresent(r ->
                         tell(known, r.toBuilder().setToken(order.getToken()).build()));
             } else {
@@ -181,16 +187,16 @@ final class Agent {
             }
             return;
         }
-        Fault fault = world.chaos().of(key);
+        Fault fault = site.chaos().of(key);
         if (fault == Fault.REFUSED) {
             refuse(order, "DISK_FULL");
             return;
         }
-        world.begins(key);
+        model.begins(order);
         remember(order);
-        Job job = new Job(key, order, world.schedule().nowMs());
+        Job job = new Job(key, order, site.schedule().nowMs());
         jobs.put(key.toString(), job);
-        world.trace(() -> node + " begins " + key + (fault == Fault.NONE ? "" : " " + fault));
+        site.trace(() -> node + " begins " + key + (fault == Fault.NONE ? "" : " " + fault));
         begin(job, fault);
     }
 
@@ -204,13 +210,18 @@ final class Agent {
     }
 
     private void begin(Job job, Fault fault) {
-        int took = (world.slow() ? SLOW_MS : 200) + world.schedule().random(2_000);
+        int took = (site.slow() ? SLOW_MS : 200) + site.schedule().random(2_000);
         switch (fault) {
             case AGENT_CRASHES_BEFORE_EFFECT -> later(took, () -> crash(2_000));
             case AGENT_GONE_BEFORE_EFFECT -> later(took, () -> crash(job.within() + GRACE_MS));
             default -> {
                 job.commandStarted = true;
-                later(took, () -> command(job, fault, job.within() - took));
+                int boot = boots;
+                later(took, () -> {
+                    if (boot == boots) {
+                        command(job, fault, job.within() - took);
+                    }
+                });
             }
         }
     }
@@ -224,7 +235,7 @@ final class Agent {
         StepResult done = Results.ended(job.key, error);
         switch (fault) {
             case HALF_DONE -> {
-                world.product().halfJoin(job.key);
+                model.breaksOff(job.order);
                 finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "exit 1"));
             }
             case FAILS_BEFORE_EFFECT, FAILS_AFTER_EFFECT ->
@@ -251,31 +262,33 @@ final class Agent {
     }
 
     private String perform(Job job) {
-        Optional<String> peer = Optional.ofNullable(job.order.getValuesMap().get(Values.PEER_NAME));
-        world.consensus().ifPresent(c -> c.performs(job.key));
-        String error = world.product().perform(job.key, node, peer, job.order.getUndo());
-        world.trace(() -> node + " performs " + job.key + " " + error);
+        job.performed = true;
+        String error = model.perform(job.order);
+        site.trace(() -> node + " performs " + job.key + " " + error);
         return error;
     }
 
     private void finish(Job job, StepResult result) {
         Timestamp started = TimeCodec.timestamp(Situation.T0.plusMillis(job.startedMs));
-        job.result = Optional.of(result.toBuilder()
+        job.result = Optional.of(model.ends(job.order, result).toBuilder()
                 .setToken(job.order.getToken())
                 .setStartedAt(started)
-                .setFinishedAt(TimeCodec.timestamp(world.schedule().now()))
+                .setFinishedAt(TimeCodec.timestamp(site.schedule().now()))
                 .build());
         send(job);
     }
 
     /** Sends all results that were not acknowledged. */
-    void resendAll() {
+    void welcomed() {
         List.copyOf(jobs.values()).forEach(this::send);
+        if (model.reportsUnasked()) {
+            report();
+        }
     }
 
     /** Sends the result, and again until it is acknowledged. */
     private void send(Job job) {
-        if (!up || job.result.isEmpty() || job.acknowledged) {
+        if (!up || job.result.isEmpty() || job.acknowledged || !jobs.containsValue(job)) {
             return;
         }
         tell(job, job.result.get());
@@ -295,10 +308,10 @@ final class Agent {
     private void tell(Job job, StepResult result) {
         toCoordinator(c -> {
             c.host.coordinator().agentEvents().result(node, result);
-            if (world.planted(Plant.ACKNOWLEDGES_EARLY)) {
+            if (site.planted(Plant.ACKNOWLEDGES_EARLY)) {
                 c.toAgent(() -> acknowledged(result.getId()));
             }
-            if (world.chaos().of(job.key) == Fault.ANSWER_DUPLICATED && world.once(Fault.ANSWER_DUPLICATED, job.key)) {
+            if (site.chaos().of(job.key) == Fault.ANSWER_DUPLICATED && site.once(Fault.ANSWER_DUPLICATED, job.key)) {
                 c.breaks(0);
             }
         });
@@ -317,26 +330,64 @@ final class Agent {
         Job job = jobs.get(key.toString());
         if (job != null && job.result.isPresent() && !job.acknowledged) {
             job.acknowledged = true;
-            world.promises()
-                    .acknowledged(key, StepCodec.fromWire(job.result.get()).outcome());
+            model.acknowledged(job.result.get());
         }
     }
 
-    void crash(int forMs) {
+    /** Ends the agent's process until {@link #start}; its commands go on. */
+    public void stop() {
+        stopped = true;
+        crash(0);
+    }
+
+    public void start() {
+        stopped = false;
+        restart();
+    }
+
+    /** The host loses power: the agent stops, and the commands in progress break off. */
+    public void powerOff() {
+        stop();
+        boots++;
+        for (Job job : jobs.values()) {
+            if (job.commandStarted && !job.performed && job.result.isEmpty()) {
+                model.breaksOff(job.order);
+                finish(
+                        job,
+                        Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "the command was lost").toBuilder()
+                                .setCode("COMMAND_LOST")
+                                .build());
+            }
+        }
+    }
+
+    /** The agent comes back with an empty data directory; its commands go on. */
+    public void loseJobs() {
+        crash(2_000);
+        jobs.clear();
+        history.clear();
+        highestTerm = 0;
+        instance = site.newInstance();
+    }
+
+    public void crash(int forMs) {
         if (!up) {
             return;
         }
-        world.trace(() -> node + " agent crashes for " + forMs);
+        site.trace(() -> node + " agent crashes for " + forMs);
         up = false;
         link.close();
-        if (world.planted(Plant.FORGETFUL_AGENT)) {
+        if (site.planted(Plant.FORGETFUL_AGENT)) {
             jobs.clear();
         }
         later(forMs, this::restart);
     }
 
     private void restart() {
-        world.trace(() -> node + " agent restarts");
+        if (up || stopped) {
+            return;
+        }
+        site.trace(() -> node + " agent restarts");
         up = true;
         new ArrayList<>(jobs.values()).forEach(this::resume);
         link.connect();
@@ -345,8 +396,12 @@ final class Agent {
     private void resume(Job job) {
         if (job.result.isEmpty() && !job.commandStarted) {
             job.commandStarted = true;
-            boolean overdue = world.schedule().nowMs() - job.startedMs > job.within() - 1_000;
+            boolean overdue = site.schedule().nowMs() - job.startedMs > job.within() - 1_000;
+            int boot = boots;
             later(300, () -> {
+                if (boot != boots) {
+                    return;
+                }
                 StepResult end = overdue
                         ? Results.of(job.key, StepOutcome.STEP_OUTCOME_TIMED_OUT, "the agent was gone")
                         : Results.ended(job.key, perform(job));
@@ -356,6 +411,6 @@ final class Agent {
     }
 
     private void later(int ms, Runnable what) {
-        world.schedule().in(Math.max(0, ms), what);
+        site.schedule().in(Math.max(0, ms), what);
     }
 }

@@ -10,7 +10,7 @@ final class AgentLink {
     private static final int LAST_PAUSE_MS = 5_000;
     private static final int WELCOME_LIMIT_MS = 10_000;
 
-    private final World world;
+    private final Site site;
     private final Agent agent;
     private Optional<Connection> session = Optional.empty();
     private boolean welcomed;
@@ -18,23 +18,23 @@ final class AgentLink {
     private int pauseMs = FIRST_PAUSE_MS;
     private int attempt;
 
-    AgentLink(World world, Agent agent) {
-        this.world = world;
+    AgentLink(Site site, Agent agent) {
+        this.site = site;
         this.agent = agent;
     }
 
     /** Looks for the leader. */
     void connect() {
         int mine = ++attempt;
-        later(mine, 2 + world.schedule().random(40), () -> hello(mine));
+        later(mine, 2 + site.schedule().random(40), () -> hello(mine));
     }
 
     private void hello(int mine) {
-        Host host = world.hosts().get(next);
-        Connection c = new Connection(agent, host, world.schedule());
+        Host host = site.hosts().get(next);
+        Connection c = new Connection(agent, host, site.schedule());
         session = Optional.of(c);
         welcomed = false;
-        if (!host.up() || world.cut(agent.node(), host.name())) {
+        if (!host.up() || site.cut(agent.node(), host.name())) {
             again(mine, "");
             return;
         }
@@ -48,21 +48,21 @@ final class AgentLink {
         host.run(c.life, () -> {
             Optional<String> leader =
                     c.broken() ? Optional.of("") : host.links().accept(c, hello);
-            leader.ifPresent(name -> later(mine, 2 + world.schedule().random(40), () -> again(mine, name)));
+            leader.ifPresent(name -> later(mine, 2 + site.schedule().random(40), () -> again(mine, name)));
         });
     }
 
     /** Goes on with the coordinator that was named, or with the next. */
     private void again(int mine, String leader) {
         session = Optional.empty();
-        List<Host> hosts = world.hosts();
+        List<Host> hosts = site.hosts();
         next = (next + 1) % hosts.size();
         for (int i = 0; i < hosts.size(); i++) {
             if (hosts.get(i).name().equals(leader)) {
                 next = i;
             }
         }
-        int wait = pauseMs / 2 + world.schedule().random(pauseMs / 2 + 1);
+        int wait = pauseMs / 2 + site.schedule().random(pauseMs / 2 + 1);
         pauseMs = Math.min(LAST_PAUSE_MS, pauseMs * 2);
         later(mine, wait, this::connect);
     }
@@ -77,7 +77,7 @@ final class AgentLink {
         }
         welcomed = true;
         pauseMs = FIRST_PAUSE_MS;
-        agent.resendAll();
+        agent.welcomed();
     }
 
     void lost(Connection c) {
@@ -102,7 +102,7 @@ final class AgentLink {
     }
 
     private void later(int inAttempt, int ms, Runnable what) {
-        world.schedule().in(ms, () -> {
+        site.schedule().in(ms, () -> {
             if (inAttempt == attempt && agent.up()) {
                 what.run();
             }

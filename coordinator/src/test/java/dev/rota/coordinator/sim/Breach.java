@@ -1,10 +1,17 @@
 package dev.rota.coordinator.sim;
 
 /** A rule was broken. */
-final class Breach extends RuntimeException {
+public final class Breach extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Breach(String rule, String what) {
+    private final String rule;
+
+    public Breach(String rule, String what) {
         super(rule + ": " + what);
+        this.rule = rule;
+    }
+
+    public String rule() {
+        return rule;
     }
 }

@@ -3,9 +3,11 @@ package dev.rota.coordinator.sim;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Decides what goes wrong, and when it has been enough: the cause of every failure is removed at last. */
@@ -18,6 +20,9 @@ final class Chaos {
     private final Map<StepKey, Fault> given;
 
     private final Map<String, Fault> decided = new TreeMap<>();
+    /** Faults that wait for the next step of a phase. */
+    private final Map<Phase, Fault> armed = new EnumMap<>(Phase.class);
+
     private int budget;
     /** With two of them an agent may never have heard of the leader in between, and no term tells it that an order is old. */
     private int lateOrders;
@@ -44,9 +49,19 @@ final class Chaos {
         return new Chaos(mode, schedule, Map.of(), budget);
     }
 
+    /** The next step of this phase has this fault. */
+    void arm(Phase phase, Fault fault) {
+        armed.put(phase, fault);
+    }
+
     /** What goes wrong with this step: the same answer however often it is asked. */
     Fault of(StepKey key) {
-        Fault f = decided.computeIfAbsent(key.toString(), k -> decide(key));
+        return decided.computeIfAbsent(
+                key.toString(),
+                k -> Optional.ofNullable(armed.remove(key.phase())).orElseGet(() -> possible(key, decide(key))));
+    }
+
+    private Fault possible(StepKey key, Fault f) {
         boolean none = (f == Fault.CLAIMS_EFFECT && !claimable(key.phase()))
                 || (f == Fault.HALF_DONE && key.phase() != Phase.JOIN);
         return none ? Fault.NONE : f;
@@ -74,6 +89,7 @@ final class Chaos {
     /** From now on all goes well. */
     void enough() {
         budget = 0;
+        armed.clear();
     }
 
     /** Whether something else goes wrong now. */

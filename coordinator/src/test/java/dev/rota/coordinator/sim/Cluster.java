@@ -33,6 +33,10 @@ final class Cluster {
         this.applied = applied;
     }
 
+    List<String> names() {
+        return members.stream().map(m -> m.name).toList();
+    }
+
     private int majority() {
         return members.size() / 2 + 1;
     }
@@ -74,7 +78,7 @@ final class Cluster {
         if (others.size() + 1 < majority()) {
             throw JournalException.unknownOutcome("no majority answers", null);
         }
-        int prompt = schedule.random(others.size());
+        int prompt = others.isEmpty() ? 0 : schedule.random(others.size());
         for (int i = 0; i < others.size(); i++) {
             if (i == prompt || schedule.chance(PROMPT_PERCENT)) {
                 follow(others.get(i), m);

@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** What may go wrong with one step. */
-enum Fault {
+public enum Fault {
     NONE,
     FAILS_BEFORE_EFFECT,
     FAILS_AFTER_EFFECT,
@@ -25,7 +25,7 @@ enum Fault {
     ANSWER_DUPLICATED,
     /** Says done and has done nothing; only where the health gate is there to notice. */
     CLAIMS_EFFECT,
-    /** A join breaks off when the others know the node already. */
+    /** A join breaks off when the others know the node already, or a migration or restore when it has changed some data. */
     HALF_DONE,
     LEADER_CRASHES_BEFORE_APPEND,
     /** The answer is committed, and the leader dies before it knows. */

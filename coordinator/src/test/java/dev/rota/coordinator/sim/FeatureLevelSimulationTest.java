@@ -33,7 +33,7 @@ class FeatureLevelSimulationTest {
 
     private static void check(List<Long> seeds) {
         assertThat(Runs.inParallel("feature level", seeds, FeatureLevelSimulationTest::run))
-                .containsOnly("level 5", "level 7");
+                .containsOnly("level 5", "level " + FeatureLevel.SUPPORTED);
     }
 
     /** The final level, or what went wrong. With every fourth seed, a coordinator is never upgraded. */

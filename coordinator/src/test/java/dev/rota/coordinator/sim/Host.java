@@ -1,7 +1,5 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.contract.Recipes;
-import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.JournalException;
@@ -9,6 +7,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemoryArtifacts;
 import dev.rota.coordinator.runtime.doctor.Repairs;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import java.util.ArrayDeque;
@@ -19,9 +18,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The process of one coordinator: it dies and comes back, it is stopped and goes on. */
 final class Host {
-    private final World world;
-    private final Inventory inventory;
-    private final Recipes recipes;
+    private final Site site;
     private final Member member;
     private final HostLinks links;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -29,33 +26,32 @@ final class Host {
     private Coordinator coordinator;
     private int life;
 
-    Host(World world, Scenario scenario, Member member) {
-        this.world = world;
-        this.inventory = scenario.inventory();
-        this.recipes = scenario.recipes();
+    Host(Site site, Member member) {
+        this.site = site;
         this.member = member;
-        this.links = new HostLinks(world, this);
+        this.links = new HostLinks(site, this);
         this.coordinator = create();
     }
 
     private Coordinator create() {
         int mine = life;
+        ClusterConfig.Settings settings = site.settings(task -> run(mine, task));
         Coordinator created = new Coordinator(
-                new SimJournal(world.cluster(), member, world.schedule(), new Life(mine)),
+                new SimJournal(site.cluster(), member, site.schedule(), new Life(mine)),
                 links,
-                inventory,
-                new CoordinatorAddresses(member.name, world.addresses()),
-                recipes,
+                settings.inventory(),
+                new CoordinatorAddresses(member.name, site.addresses()),
+                settings.recipes(),
                 new NoLogs(),
-                world.schedule()::now,
+                site.schedule()::now,
                 cause -> {
                     throw new Breach("journal", "halted: " + cause);
                 },
-                world.onlooker().asked(this, mine),
-                new VirtualLoop(world.schedule(), task -> run(mine, task)),
-                world.ledger());
+                settings.outside(),
+                new VirtualLoop(site.schedule(), task -> run(mine, task)),
+                site.ledger());
         var unused = created.handover().onLoss(() -> {
-            world.trace(() -> name() + " does not lead any more");
+            site.trace(() -> name() + " does not lead any more");
             links.endAll();
         });
         return created;
@@ -71,12 +67,12 @@ final class Host {
 
         @Override
         public long append(byte[] entry) throws JournalException {
-            return world.nemesis().append(Host.this, entry);
+            return site.nemesis().append(Host.this, entry);
         }
 
         @Override
         public void later(long ms, Runnable task) {
-            world.schedule().in(ms, () -> run(mine, task));
+            site.schedule().in(ms, () -> run(mine, task));
         }
     }
 
@@ -90,7 +86,7 @@ final class Host {
         } catch (JournalException e) {
             throw new IllegalStateException(e);
         }
-        world.replayed(this);
+        site.booted(coordinator, life > 1 && member.delivered == site.committedIndex());
     }
 
     /** Everything that is not on disk is gone. */
@@ -98,17 +94,17 @@ final class Host {
         if (!member.up) {
             return;
         }
-        world.trace(() -> name() + " crashes for " + forMs);
+        site.trace(() -> name() + " crashes for " + forMs);
         member.dies();
         life++;
         waiting.clear();
         unsent.clear();
         links.hostDied();
-        world.cluster().changed();
-        world.schedule().in(forMs, () -> {
+        site.cluster().changed();
+        site.schedule().in(forMs, () -> {
             boot();
-            world.trace(() -> name() + " is back at " + member.committed);
-            world.cluster().changed();
+            site.trace(() -> name() + " is back at " + member.committed);
+            site.cluster().changed();
         });
     }
 
@@ -117,12 +113,12 @@ final class Host {
         if (!member.up || member.frozen) {
             return;
         }
-        world.trace(() -> name() + " stops for " + forMs);
+        site.trace(() -> name() + " stops for " + forMs);
         member.frozen = true;
         links.silent();
-        world.cluster().changed();
+        site.cluster().changed();
         int mine = life;
-        world.schedule().in(forMs, () -> {
+        site.schedule().in(forMs, () -> {
             if (mine == life) {
                 thaw();
             }
@@ -131,9 +127,9 @@ final class Host {
 
     /** The others are heard a little later; until then a leader thinks that it still is one. */
     private void thaw() {
-        world.trace(() -> name() + " goes on" + (member.leads ? ", it leads, it thinks" : ""));
+        site.trace(() -> name() + " goes on" + (member.leads ? ", it leads, it thinks" : ""));
         member.frozen = false;
-        world.cluster().isolate(member, 50 + world.schedule().random(3_000));
+        site.cluster().isolate(member, 50 + site.schedule().random(3_000));
         List.copyOf(unsent).forEach(Runnable::run);
         unsent.clear();
         drain();
@@ -157,7 +153,7 @@ final class Host {
             try {
                 waiting.remove().run();
             } catch (Crash e) {
-                crash(500 + world.schedule().random(30_000));
+                crash(500 + site.schedule().random(30_000));
             }
         }
     }

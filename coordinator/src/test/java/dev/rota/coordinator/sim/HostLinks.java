@@ -16,12 +16,12 @@ final class HostLinks implements AgentLinks {
     /** The longest time after which a side that hears nothing gives a connection up. */
     static final int SILENCE_MS = 8_000;
 
-    private final World world;
+    private final Site site;
     private final Host host;
     private final SortedMap<String, Connection> connections = new TreeMap<>();
 
-    HostLinks(World world, Host host) {
-        this.world = world;
+    HostLinks(Site site, Host host) {
+        this.site = site;
         this.host = host;
     }
 
@@ -64,7 +64,7 @@ final class HostLinks implements AgentLinks {
     /** The process is stopped: its agents notice when it has been silent for long enough. */
     void silent() {
         for (Connection c : all()) {
-            world.schedule().in(3_000 + world.schedule().random(SILENCE_MS - 3_000), () -> {
+            site.schedule().in(3_000 + site.schedule().random(SILENCE_MS - 3_000), () -> {
                 if (host.frozen()) {
                     c.breaks(0);
                 }
@@ -87,6 +87,11 @@ final class HostLinks implements AgentLinks {
     }
 
     @Override
+    public void refuse(String node, String reason) {
+        Optional.ofNullable(connections.remove(node)).ifPresent(c -> c.breaks(0));
+    }
+
+    @Override
     public boolean connected(String node) {
         return connections.containsKey(node);
     }
@@ -98,13 +103,13 @@ final class HostLinks implements AgentLinks {
             return false;
         }
         if (message.hasRunStep() && !host.frozen()) {
-            world.nemesis().beforeOrder(host, node, message.getRunStep());
+            site.nemesis().beforeOrder(host, node, message.getRunStep());
         }
         if (host.frozen()) {
             // A stream that the agent has closed delivers nothing. To exercise fencing, the message still reaches
             // an agent that knows a newer term; any other agent could not tell it from a valid one.
             long term = message.getRunStep().getTerm();
-            host.unsent(() -> world.schedule().in(world.schedule().random(2_000), () -> {
+            host.unsent(() -> site.schedule().in(site.schedule().random(2_000), () -> {
                 if (!c.broken() || c.agent.highestTerm() > term) {
                     c.agent.receive(message);
                 }
@@ -120,17 +125,17 @@ final class HostLinks implements AgentLinks {
     }
 
     private void order(Connection c, CoordinatorMessage message, StepKey key) {
-        Fault fault = world.chaos().of(key);
-        if (fault == Fault.ORDER_LOST && world.once(fault, key)) {
+        Fault fault = site.chaos().of(key);
+        if (fault == Fault.ORDER_LOST && site.once(fault, key)) {
             c.breaks(0);
         }
         c.toAgent(() -> {
             c.agent.receive(message);
-            if (fault == Fault.ORDER_DUPLICATED && world.once(fault, key)) {
+            if (fault == Fault.ORDER_DUPLICATED && site.once(fault, key)) {
                 c.breaks(0);
             }
         });
-        if (fault == Fault.LEADER_CRASHES_AFTER_ORDER && world.once(fault, key)) {
+        if (fault == Fault.LEADER_CRASHES_AFTER_ORDER && site.once(fault, key)) {
             throw new Crash();
         }
     }

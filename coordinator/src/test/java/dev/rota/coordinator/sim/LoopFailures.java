@@ -6,7 +6,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Makes what the loop would only log a breach: in a simulation nothing unexpected may happen inside it. */
-final class LoopFailures extends Handler {
+public final class LoopFailures extends Handler {
     private static final Logger RUNTIME = Logger.getLogger("dev.rota.coordinator.runtime");
     private static final ThreadLocal<Boolean> SIMULATING = ThreadLocal.withInitial(() -> false);
 
@@ -17,7 +17,7 @@ final class LoopFailures extends Handler {
     private LoopFailures() {}
 
     /** Runs a simulation in this thread; of the runtime's log only failures matter meanwhile. */
-    static <T> T watch(java.util.function.Supplier<T> simulation) {
+    public static <T> T watch(java.util.function.Supplier<T> simulation) {
         RUNTIME.setLevel(Level.SEVERE);
         RUNTIME.setUseParentHandlers(false);
         SIMULATING.set(true);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 
 /**
  * A Prometheus whose answers are good, bad, missing or lost, and the invariant of metric gates: no later turn begins and no rollout
@@ -44,13 +45,13 @@ final class MetricSource {
     }
 
     /** The configuration of a coordinator, for plans with {@link Watched#ERRORS}. */
-    ExternalMonitoring asked(Host host, int life, MetricPolicy policy) {
+    ExternalMonitoring asked(Executor process, MetricPolicy policy) {
         ClusterChecks.Metrics metrics = new ClusterChecks.Metrics(policy, Map.of(), Duration.ofSeconds(5));
         return new ExternalMonitoring(
                 (check, timeout, answer) -> {
                     if (!schedule.chance(5)) {
                         CheckResult result = answer((Check.Query) check);
-                        schedule.in(1 + schedule.random(2_000), () -> host.run(life, () -> answer.accept(result)));
+                        schedule.in(1 + schedule.random(2_000), () -> process.execute(() -> answer.accept(result)));
                     }
                 },
                 Map.of(world.plan().cluster(), ClusterChecks.none().withMetrics(Optional.of(metrics))));

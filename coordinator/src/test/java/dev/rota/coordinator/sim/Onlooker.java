@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 
 /**
  * What can be seen from outside the nodes: the service answers while clients reach a node, and a blocker blocks now and then. Knows
@@ -79,12 +80,12 @@ final class Onlooker {
     }
 
     /** What a coordinator is configured to ask. */
-    ExternalMonitoring asked(Host host, int life) {
+    ExternalMonitoring asked(Executor process) {
         if (!watched()) {
             return world.plan()
                     .oversight()
                     .metrics()
-                    .map(policy -> metrics.asked(host, life, policy))
+                    .map(policy -> metrics.asked(process, policy))
                     .orElseGet(ExternalMonitoring::none);
         }
         return new ExternalMonitoring(
@@ -92,7 +93,7 @@ final class Onlooker {
                     CheckResult now = check.equals(SERVICE)
                             ? new CheckResult(reached(), reached() ? "" : "no connection")
                             : new CheckResult(!blocked(), blocked() ? "2 alerts fire" : "");
-                    schedule.in(schedule.random(LATENCY_MS), () -> host.run(life, () -> answer.accept(now)));
+                    schedule.in(schedule.random(LATENCY_MS), () -> process.execute(() -> answer.accept(now)));
                 }),
                 Map.of(world.plan().cluster(), new ClusterChecks(Optional.of(PROBE), List.of(BLOCKER))));
     }

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Many runs, each alone in its thread, as many at once as there are processors. */
-final class Runs {
+public final class Runs {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** A prime that divides none of the periods by which seeds choose their scenario and habits. */
@@ -21,7 +21,7 @@ final class Runs {
     private Runs() {}
 
     /** The seeds from 1 to this one. */
-    static List<Long> seeds(int count) {
+    public static List<Long> seeds(int count) {
         return LongStream.rangeClosed(1, count).boxed().toList();
     }
 
@@ -37,14 +37,14 @@ final class Runs {
     }
 
     /** What became of each, in their order; prints how many there were and how quick they were. */
-    static <T> List<String> inParallel(String name, List<T> runs, Function<T, String> run) {
+    public static <T, R> List<R> inParallel(String name, List<T> runs, Function<T, R> run) {
         ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         long start = System.nanoTime();
         try {
-            List<Future<String>> pending = new ArrayList<>();
+            List<Future<R>> pending = new ArrayList<>();
             runs.forEach(r -> pending.add(pool.submit(() -> run.apply(r))));
-            List<String> results = new ArrayList<>();
-            for (Future<String> p : pending) {
+            List<R> results = new ArrayList<>();
+            for (Future<R> p : pending) {
                 results.add(p.get());
             }
             double seconds = (System.nanoTime() - start) / NANOS_PER_SECOND;

@@ -9,7 +9,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 
 /** Virtual time: what is due next happens next, in an order that depends on nothing but the seed. */
-final class Schedule {
+public final class Schedule {
     private record Item(long atMs, long number, Runnable what) {}
 
     private final PriorityQueue<Item> items =
@@ -22,12 +22,12 @@ final class Schedule {
         random = new Random(seed);
     }
 
-    void in(long delayMs, Runnable what) {
+    public void in(long delayMs, Runnable what) {
         items.add(new Item(nowMs + delayMs, numbers++, what));
     }
 
     /** Lets the next thing happen; false when there is none. */
-    boolean step() {
+    public boolean step() {
         Item next = items.poll();
         if (next == null) {
             return false;
@@ -46,16 +46,16 @@ final class Schedule {
         nowMs = untilMs;
     }
 
-    long nowMs() {
+    public long nowMs() {
         return nowMs;
     }
 
-    Instant now() {
+    public Instant now() {
         return Situation.T0.plusMillis(nowMs);
     }
 
     /** A number from 0 up to, not including, the bound. */
-    int random(int bound) {
+    public int random(int bound) {
         return random.nextInt(bound);
     }
 

@@ -3,6 +3,7 @@ package dev.rota.coordinator.sim;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
+import dev.rota.coordinator.security.Role;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -120,7 +121,7 @@ final class SimJournal implements Journal {
 
     @Override
     public List<Member> members() {
-        return World.COORDINATORS.stream()
+        return cluster.names().stream()
                 .map(name -> new Member(
                         name, name.equals(leaderName()) ? Role.LEADER : Role.FOLLOWER, true, OptionalLong.empty()))
                 .toList();

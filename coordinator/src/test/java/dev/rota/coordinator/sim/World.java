@@ -8,87 +8,64 @@ import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.engine.TransitionTable;
 import dev.rota.coordinator.rollout.state.Event;
-import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** One run: everybody who takes part, one event after the other, every rule checked after each. */
-final class World {
+final class World extends Site {
     static final String ROLLOUT = "r1";
 
     static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
-    private static final SortedMap<String, String> ADDRESSES = new TreeMap<>(
-            COORDINATORS.stream().collect(Collectors.toMap(name -> name, name -> name + ".example:7443")));
     private static final long LONGEST_MS = 4L * 3600 * 1000;
     /** In which most is left out. */
     private static final long LONGEST_NIGHTS_MS = 40L * 24 * 3600 * 1000;
 
     private static final long QUIET_MS = 60_000;
 
-    private final Schedule schedule;
+    private final Scenario scenario;
     private final Plan plan;
-    private final Chaos chaos;
-    private final Set<Plant> plants;
     private final Product product;
     private Invariants invariants;
     private final ExecutionAudit audit;
     private final Onlooker onlooker;
     private final Promises promises = new Promises(this);
-    private final Cluster cluster;
-    private final Nemesis nemesis;
     private final Operator operator;
     private final BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger;
-    private final List<Host> hosts = new ArrayList<>();
-    private final SortedMap<String, Agent> agents = new TreeMap<>();
-    private final SortedMap<String, Long> cuts = new TreeMap<>();
-    private final Set<String> happened = new TreeSet<>();
-    private final List<String> trace = new ArrayList<>();
     private final SortedSet<TransitionTable.Edge> taken = new TreeSet<>();
-    private CoordinatorState committed = CoordinatorState.empty();
     private Optional<RolloutState> rollout = Optional.empty();
     private String rolloutId = ROLLOUT;
     private Optional<NightShift> night = Optional.empty();
     private Optional<Consensus> consensus = Optional.empty();
     private boolean restored;
     private long rolloutStartedMs;
-    private int committedIndex;
     private int checkedIndex;
     private int checkedChanges = -1;
 
     World(Scenario s, long seed, Function<Schedule, Chaos> chaos, Set<Plant> plants, Operator.Habits habits) {
-        this.schedule = new Schedule(seed);
+        super(seed, chaos, plants, COORDINATORS, s.history());
+        this.scenario = s;
         this.plan = s.plan();
-        this.chaos = chaos.apply(schedule);
-        this.plants = plants;
         this.product = new Product(plan, schedule);
         this.invariants = new Invariants(plan, product, schedule, !plants.isEmpty());
         this.audit = new ExecutionAudit(
                 plants.contains(Plant.AGENTS_WITHOUT_TOKENS) || plants.contains(Plant.TOKEN_NOT_COMPARED));
         this.onlooker = new Onlooker(this);
-        List<Member> members = new ArrayList<>();
-        COORDINATORS.forEach(name -> members.add(new Member(name, s.history())));
-        this.cluster = new Cluster(schedule, members, this::applied);
-        this.nemesis = new Nemesis(this);
         this.operator = new Operator(this, habits);
         this.ledger = plants.isEmpty() ? CoordinatorStateMachine::apply : new Tamper(this);
-        members.forEach(m -> hosts.add(new Host(this, s, m)));
-        plan.members().forEach(m -> agents.put(m.node(), new Agent(m.node(), this)));
+        createCoordinators();
+        plan.members().forEach(m -> addAgent(m.node(), new PlannedNode(this, m.node())));
     }
 
     /** From now on the rollout keeps to windows; the plan is made, and an operator applies it. */
@@ -121,9 +98,7 @@ final class World {
 
     /** Starts all processes and people; {@link #step} lets time pass. */
     void start() {
-        hosts.forEach(Host::boot);
-        cluster.changed();
-        agents.values().forEach(a -> a.link().connect());
+        boot();
         clients();
         night.ifPresent(NightShift::begin);
         operator.look();
@@ -147,7 +122,7 @@ final class World {
         new Aftercare(this).run();
         passQuietly();
         invariants.nothingLeft(committed.clusterFacts());
-        return trace;
+        return lines();
     }
 
     private void passQuietly() {
@@ -155,7 +130,7 @@ final class World {
         while (schedule.nowMs() < until || !settled()) {
             step();
         }
-        hosts.forEach(this::alike);
+        hosts.forEach(h -> alike(h.coordinator()));
     }
 
     private boolean settled() {
@@ -182,17 +157,13 @@ final class World {
         }
     }
 
-    /** A member has applied an entry; the first one to do so shows what the committed state is now. */
-    private void applied(Member m, int index) {
-        if (index <= committedIndex) {
-            return;
-        }
-        committedIndex = index;
-        committed = hosts.stream()
-                .filter(h -> h.member() == m)
-                .findFirst()
-                .orElseThrow()
-                .state();
+    @Override
+    protected ClusterConfig.Settings settings(Executor process) {
+        return new ClusterConfig.Settings(scenario.inventory(), scenario.recipes(), onlooker.asked(process));
+    }
+
+    @Override
+    protected void onCommit(int index) {
         followNextRollout();
         Optional<RolloutState> before = rollout;
         rollout = committed.rollout(rolloutId);
@@ -200,9 +171,9 @@ final class World {
             audit.committed(before, after, index);
             if (restored) {
                 invariants.intend(after);
-                trace(() -> m.name + " commits " + after.id() + " " + after.status());
+                trace(() -> "commits " + after.id() + " " + after.status());
             } else if (before.isPresent() && !before.get().equals(after)) {
-                changed(m, before.get(), after, m.log.get(index - 1));
+                changed(before.get(), after, entry(index));
             } else if (before.isEmpty()) {
                 invariants.begun(after);
                 taken.addAll(TransitionTable.begun(after));
@@ -222,18 +193,14 @@ final class World {
         });
     }
 
-    private void changed(Member m, RolloutState before, RolloutState after, LogEntry e) {
+    private void changed(RolloutState before, RolloutState after, LogEntry e) {
         Event event = event(JournalState.cause(e.bytes()).orElseThrow(), after);
-        trace(() -> m.name + " commits " + Traces.describe(event, after));
+        trace(() -> "commits " + Traces.describe(event, after));
         invariants.committed(before, withHandedOver(after), event);
         onlooker.committed(before, after, event);
         night.ifPresent(n -> n.committed(before, after, event));
         taken.addAll(TransitionTable.taken(before, event, after));
-        after.nodes().forEach((node, n) -> {
-            if (n instanceof NodeState.Gating g) {
-                nemesis.atGate(node, g, after);
-            }
-        });
+        atGates(after);
     }
 
     /** What the entry is to the rollout: one that forbids something is read from the calendar at once. */
@@ -301,19 +268,6 @@ final class World {
         return audit;
     }
 
-    /** A coordinator has come back and replayed its journal. */
-    void replayed(Host h) {
-        if (h.life() > 1 && h.member().delivered == committedIndex) {
-            alike(h);
-        }
-    }
-
-    private void alike(Host h) {
-        if (!h.state().equals(committed)) {
-            throw new Breach("14 the journal is the state", h.name() + " has come to another state");
-        }
-    }
-
     /** Clients write all the time; now and then a node does not answer for a while. */
     private void clients() {
         product.write();
@@ -324,21 +278,6 @@ final class World {
             product.unhealthy(m.node(), forMs);
         }
         schedule.in(500 + schedule.random(3_000), this::clients);
-    }
-
-    /** The network between an agent and a coordinator fails for a while. */
-    void cut(Agent agent, Host host, long forMs) {
-        trace(() -> agent.node() + " and " + host.name() + " are cut off from each other for " + forMs);
-        cuts.put(agent.node() + "/" + host.name(), schedule.nowMs() + forMs);
-        host.links().cut(agent.node());
-    }
-
-    boolean cut(String node, String host) {
-        return cuts.getOrDefault(node + "/" + host, 0L) > schedule.nowMs();
-    }
-
-    Schedule schedule() {
-        return schedule;
     }
 
     Plan plan() {
@@ -361,42 +300,9 @@ final class World {
         return promises;
     }
 
-    /** Where the coordinators are said to be. */
-    SortedMap<String, String> addresses() {
-        return ADDRESSES;
-    }
-
-    Cluster cluster() {
-        return cluster;
-    }
-
-    Nemesis nemesis() {
-        return nemesis;
-    }
-
+    @Override
     BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger() {
         return ledger;
-    }
-
-    Chaos chaos() {
-        return chaos;
-    }
-
-    List<Host> hosts() {
-        return hosts;
-    }
-
-    List<Agent> agents() {
-        return List.copyOf(agents.values());
-    }
-
-    Agent agent(String node) {
-        return Objects.requireNonNull(agents.get(node));
-    }
-
-    /** What is committed, whether or not a coordinator that is there knows it. */
-    CoordinatorState committed() {
-        return committed;
     }
 
     /** The rollout that is in progress, or was last. */
@@ -410,6 +316,7 @@ final class World {
     }
 
     /** Whether every step takes nearly as long as it may. */
+    @Override
     boolean slow() {
         return night.filter(NightShift::slow).isPresent();
     }
@@ -418,25 +325,8 @@ final class World {
         return rollout.orElseThrow();
     }
 
-    boolean planted(Plant plant) {
-        return plants.contains(plant);
-    }
-
-    /** True the first time. */
-    boolean once(Fault fault, StepKey key) {
-        return happened.add(fault + " " + key);
-    }
-
-    void trace(Supplier<String> line) {
-        trace.add(schedule.nowMs() + " " + line.get());
-    }
-
     /** The transitions of nodes and of the rollout that were taken. */
     SortedSet<TransitionTable.Edge> taken() {
         return taken;
-    }
-
-    List<String> lines() {
-        return List.copyOf(trace);
     }
 }

@@ -1,0 +1,169 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.coordinator.sim.Breach;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * An operator who wants the cluster to serve, and does only what Rota prints. The sources are {@code rota why}, {@code rota doctor},
+ * refusals, and the answer to repeating the last upgrade. They replace or remove destroyed hosts of their own accord.
+ */
+final class AdviceFollower {
+
+    private static final int ROUNDS = 30;
+    private static final int DEPTH = 4;
+    private static final Pattern COMMAND = Pattern.compile("\\brota(?: [^\\s'();]*[^\\s'();.,:])+");
+    private static final Pattern READS = Pattern.compile("rota (why|doctor(?!.* --(fix|by-hand)))\\b.*");
+    /** Commands that cannot bring a cluster into service. */
+    private static final Pattern USELESS = Pattern.compile(
+            "rota (logs|status|recipes|coordinators|tokens|reload|\\w+ (list|show|watch|report|preview|backups|pause)|nodes$|windows$).*");
+
+    private static final Pattern OPTION =
+            Pattern.compile("--(accept-loss|mode full-stop|from-backups|no-backup|again|allow-downgrade|force)\\b");
+    private static final Pattern PLANS = Pattern.compile("rota (plan (?!approve)|upgrade|restart|nodes restore).*");
+    private static final Pattern MANUAL_START = Pattern.compile("\\bstart (it|them|the product|n\\d)");
+
+    private final OperatorWorld world;
+    private final Shop shop;
+    private final Commands commands;
+    private final Set<String> tried = new HashSet<>();
+
+    AdviceFollower(OperatorWorld world, Commands commands) {
+        this.world = world;
+        this.shop = world.shop();
+        this.commands = commands;
+    }
+
+    void recover() {
+        for (int round = 0; round < ROUNDS; round++) {
+            world.settle();
+            if ((shop.allServe() && world.active().isEmpty()) || !shop.dataExists()) {
+                return;
+            }
+            if (!act()) {
+                // Agents reconnect and faults of coordinators end by themselves.
+                world.sleep(60_000);
+                if (tried.add(situation() + "wait")) {
+                    tried.removeIf(t -> t.startsWith(situation() + "rota"));
+                } else {
+                    break;
+                }
+            }
+        }
+        throw new Breach(
+                world.active().isPresent()
+                        ? "the advice does not end a rollout"
+                        : "the advice does not lead to a serving cluster",
+                situation());
+    }
+
+    private String situation() {
+        return shop
+                + world.active()
+                        .map(r -> "; " + r.id() + " is " + r.status().label() + " in batch " + r.batch())
+                        .orElse("");
+    }
+
+    /** Does one thing that was not tried in this situation. */
+    private boolean act() {
+        for (Server s : shop.servers()) {
+            if (s.destroyed
+                    && follow(
+                            "rota nodes " + (shop.donor(s.name).isPresent() ? "replace " : "remove ") + s.name,
+                            DEPTH)) {
+                return true;
+            }
+        }
+        String advice = read();
+        return commandsIn(advice).stream().anyMatch(command -> follow(command, DEPTH))
+                || (world.active().isEmpty()
+                        && (manually(advice)
+                                || commands.lastTarget()
+                                        .filter(to -> follow("rota upgrade shop --to " + to, DEPTH))
+                                        .isPresent()));
+    }
+
+    /** The output of {@code why} and {@code doctor}, and of the {@code why} commands that they name. */
+    private String read() {
+        List<String> questions = new ArrayList<>(List.of("rota why shop", "rota doctor"));
+        StringBuilder all = new StringBuilder();
+        for (int i = 0; i < questions.size(); i++) {
+            String text = commands.run(questions.get(i)).text();
+            all.append(text).append('\n');
+            commandsIn(text).stream()
+                    .filter(c -> c.startsWith("rota why "))
+                    .map(c -> "rota why " + Arguments.of(c).at(2))
+                    .filter(c -> !questions.contains(c))
+                    .forEach(questions::add);
+        }
+        return all.toString();
+    }
+
+    private static List<String> commandsIn(String text) {
+        return COMMAND.matcher(text).results().map(m -> m.group()).distinct().toList();
+    }
+
+    /** Runs the command, and after a refusal does what that says. Returns whether anything was granted. */
+    private boolean follow(String command, int depth) {
+        if (depth == 0
+                || READS.matcher(command).matches()
+                || USELESS.matcher(command).matches()
+                || !tried.add(situation() + command)) {
+            return false;
+        }
+        boolean plans = PLANS.matcher(command).matches();
+        Commands.Output output = commands.run(plans ? command.replace(" --dry-run", "") + " --apply" : command);
+        if (!output.refused()) {
+            return true;
+        }
+        List<String> options = OPTION.matcher(COMMAND.matcher(output.text()).replaceAll(""))
+                .results()
+                .map(m -> m.group())
+                .toList();
+        if (options.stream()
+                .anyMatch(option -> !command.contains(option) && follow(command + " " + option, depth - 1))) {
+            return true;
+        }
+        for (String next : commandsIn(output.text())) {
+            if (follow(next, depth - 1)) {
+                // The obstacle may be gone, so the command deserves another try, but only one for each remedy.
+                if (next.startsWith("rota plan approve")) {
+                    commands.run("rota apply PLAN");
+                } else {
+                    tried.removeIf(t -> t.startsWith(situation())
+                            && PLANS.matcher(t.substring(situation().length())).matches()
+                            && !t.endsWith(next));
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */
+    private boolean manually(String advice) {
+        String before = shop.toString();
+        for (Server s : shop.servers()) {
+            if (!s.destroyed
+                    && MANUAL_START.matcher(advice).find()
+                    && shop.startObstacle(s).isEmpty()) {
+                shop.start(s);
+            }
+        }
+        for (Server s : shop.running()) {
+            shop.donor(s.name)
+                    .filter(peer -> advice.contains("join")
+                            && (s.store.empty
+                                    || shop.members(peer).size()
+                                            >= shop.members(s).size())
+                            && (!shop.has(Trait.FULL_STOP) || peer.running == s.running))
+                    .ifPresent(peer -> shop.join(s, peer));
+        }
+        shop.takeLostWrites();
+        world.trace(() -> "# manually: " + shop);
+        return !before.equals(shop.toString());
+    }
+}

@@ -1,0 +1,288 @@
+package dev.rota.coordinator.sim.operator;
+
+import static dev.rota.coordinator.sim.operator.Client.ADMIN;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.inventory.v1.AddNodeRequest;
+import dev.rota.wire.inventory.v1.RemoveNodeRequest;
+import dev.rota.wire.inventory.v1.ReplaceNodeRequest;
+import dev.rota.wire.operator.v1.AcceptNodesRequest;
+import dev.rota.wire.operator.v1.AdoptRecipeRequest;
+import dev.rota.wire.operator.v1.Answer;
+import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.ControlRunRequest;
+import dev.rota.wire.operator.v1.DiagnoseRequest;
+import dev.rota.wire.operator.v1.ExplainRequest;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.RepairRequest;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RolloutControl;
+import dev.rota.wire.operator.v1.RunControl;
+import dev.rota.wire.operator.v1.RunScriptRequest;
+import dev.rota.wire.operator.v1.ScriptAnswer;
+import dev.rota.wire.operator.v1.ScriptProblem;
+import dev.rota.wire.operator.v1.ScriptStep;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs {@code rota} command lines, both the generated ones and those in Rota's advice. {@code PLAN} stands for the last plan,
+ * {@code UPGRADE} for the newest upgrade, and {@code ROLLOUT} for the newest upgrade or rollback.
+ */
+final class Commands {
+
+    private static final Map<String, RolloutControl> CONTROLS = Map.of(
+            "pause", RolloutControl.ROLLOUT_CONTROL_PAUSE,
+            "resume", RolloutControl.ROLLOUT_CONTROL_RESUME,
+            "abort", RolloutControl.ROLLOUT_CONTROL_ABORT,
+            "abort --force", RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT,
+            "retry", RolloutControl.ROLLOUT_CONTROL_RETRY,
+            "confirm", RolloutControl.ROLLOUT_CONTROL_CONFIRM,
+            "rollback", RolloutControl.ROLLOUT_CONTROL_ROLLBACK,
+            "rollback --all", RolloutControl.ROLLOUT_CONTROL_ROLLBACK_ALL,
+            "skip", RolloutControl.ROLLOUT_CONTROL_SKIP,
+            "accept-migration", RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION);
+
+    private final OperatorWorld world;
+    private final Client client;
+    private final PlanCommands plans;
+    private final GuardCommands guards;
+
+    /** What a command printed. */
+    record Output(boolean refused, String text) {}
+
+    Commands(OperatorWorld world, Client client) {
+        this.world = world;
+        this.client = client;
+        this.plans = new PlanCommands(world, client);
+        this.guards = new GuardCommands(world, client);
+    }
+
+    static Refusal unknown(Arguments a) {
+        return new Refusal(
+                Refusal.Kind.USAGE,
+                "the simulation has no command "
+                        + a.words().subList(1, a.words().size()));
+    }
+
+    Output run(String line) {
+        Arguments a = Arguments.of(line.replace(" PLAN", " " + plans.last())
+                .replace(" UPGRADE", " " + world.newest(OperationKind.UPGRADE))
+                .replace(" ROLLOUT", " " + world.newest(OperationKind.UPGRADE, OperationKind.ROLLBACK)));
+        world.trace(() -> "$ " + String.join(" ", a.words()));
+        Output output;
+        try {
+            output = new Output(false, dispatch(a));
+        } catch (Refusal no) {
+            output = new Output(true, no.getMessage() + " [" + no.code() + "]");
+        }
+        String text = output.text();
+        if (!text.isEmpty()) {
+            world.trace(() -> "> " + text);
+        }
+        return output;
+    }
+
+    /** The release that the operator last tried to upgrade to. */
+    Optional<String> lastTarget() {
+        return plans.lastTarget();
+    }
+
+    private String dispatch(Arguments a) throws Refusal {
+        switch (a.at(1)) {
+            case "why" -> {
+                return why(a.at(2));
+            }
+            case "doctor" -> {
+                return doctor(a);
+            }
+            case "plan", "upgrade", "restart", "patch", "reload" -> {
+                if (a.at(2).equals("approve")) {
+                    guards.approve(a.at(3));
+                } else {
+                    plans.plan(a);
+                }
+            }
+            case "apply" -> plans.apply(a.at(2));
+            case "rollouts" -> rollouts(a);
+            case "nodes" -> nodes(a);
+            case "run" -> script(a);
+            default -> guards.run(a);
+        }
+        return "";
+    }
+
+    private String why(String subject) throws Refusal {
+        Explanation e = client.call(
+                "Explain",
+                (s, id) -> s.api()
+                        .status()
+                        .explain(
+                                ADMIN,
+                                ExplainRequest.newBuilder().setSubject(subject).build()));
+        return Stream.of(
+                        e.getAnswersList().stream().map(Answer::getCommand),
+                        Stream.of(e.getWaitingFor()),
+                        e.getEvidenceList().stream())
+                .flatMap(lines -> lines)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String doctor(Arguments a) throws Refusal {
+        RepairRequest.Builder repair =
+                RepairRequest.newBuilder().setCluster(ShopRecipe.NAME).setByHand(a.value("--by-hand"));
+        if (a.has("--by-hand")) {
+            repair.addIds(a.at(3));
+        }
+        List<Problem> problems = a.has("--fix") || a.has("--by-hand")
+                ? client.call(
+                                "Repair",
+                                (s, id) -> s.api()
+                                        .doctor()
+                                        .repair(ADMIN, repair.setRequestId(id).build()))
+                        .getLeftList()
+                : client.call(
+                                "Diagnose",
+                                (s, id) -> s.api().doctor().diagnose(ADMIN, DiagnoseRequest.getDefaultInstance()))
+                        .getProblemsList();
+        return problems.stream()
+                .map(p -> p.getSentence() + "\n" + p.getAdvice())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private void rollouts(Arguments a) throws Refusal {
+        String rollout = a.at(3);
+        RolloutControl control =
+                CONTROLS.get(a.at(2) + (a.has("--force") ? " --force" : a.has("--all") ? " --all" : ""));
+        if (control != null) {
+            control(rollout, control, a);
+        } else if (a.at(2).equals("finalize")) {
+            var q = FinalizeRolloutRequest.newBuilder().setRollout(rollout);
+            client.call(
+                    "FinalizeRollout",
+                    (s, id) -> s.api()
+                            .rollouts()
+                            .finalizeUpgrade(ADMIN, q.setRequestId(id).build()));
+        } else if (a.at(2).equals("adopt-recipe")) {
+            var q = AdoptRecipeRequest.newBuilder().setRollout(rollout).setReason("corrected");
+            world.active().ifPresent(world.oracle()::doubtUnconfirmedMigrations);
+            client.call(
+                    "AdoptRecipe",
+                    (s, id) -> s.api()
+                            .rollouts()
+                            .adoptRecipe(ADMIN, q.setRequestId(id).build()));
+        } else {
+            throw unknown(a);
+        }
+    }
+
+    private void control(String rollout, RolloutControl control, Arguments a) throws Refusal {
+        var q = ControlRolloutRequest.newBuilder()
+                .setRollout(rollout)
+                .setControl(control)
+                .setReason(a.value("--reason"));
+        if (control == RolloutControl.ROLLOUT_CONTROL_RETRY) {
+            world.active()
+                    .filter(r -> r.status() instanceof RolloutStatus.Held)
+                    .ifPresent(world.oracle()::doubtUnconfirmedMigrations);
+        }
+        boolean atFinalize = world.active()
+                .filter(r -> r.currentBatch().filter(b -> b.has(Phase.FINALIZE)).isPresent()
+                        && !r.hop().to().equals(r.plan().to()))
+                .isPresent();
+        Rollout answer = client.call(
+                control.name(),
+                (s, id) -> s.api().rollouts().control(ADMIN, q.setRequestId(id).build()));
+        if (a.at(2).equals("abort")) {
+            world.committed().rollout(answer.getId()).ifPresent(world.oracle()::abortAccepted);
+        } else if (a.at(2).equals("skip") && atFinalize) {
+            world.steps().finalizeManually();
+        }
+    }
+
+    /** The operator changes the product's members too: a new machine copies a running node, and a removed one is scrapped. */
+    private void nodes(Arguments a) throws Refusal {
+        Shop shop = world.shop();
+        String node = a.at(a.at(2).equals("add") ? 4 : 3);
+        Optional<Server> donor = shop.donor(node);
+        if (a.at(2).equals("restore")) {
+            plans.plan(a);
+        } else if (a.at(2).equals("accept")) {
+            var q = AcceptNodesRequest.newBuilder().setSubject(node).setReason("intended");
+            client.call(
+                    "AcceptNodes",
+                    (s, id) -> s.api().doctor().accept(ADMIN, q.setRequestId(id).build()));
+        } else if (a.at(2).equals("add")
+                && donor.isPresent()
+                && shop.server(node).isEmpty()) {
+            var q = AddNodeRequest.newBuilder().setCluster(ShopRecipe.NAME).setNode(node);
+            client.call(
+                    "AddNode",
+                    (s, id) -> s.api().inventory().add(ADMIN, q.setRequestId(id).build()));
+            world.provision(node, donor.get());
+        } else if (a.at(2).equals("replace") && donor.isPresent()) {
+            var q = ReplaceNodeRequest.newBuilder().setNode(node);
+            client.call(
+                    "ReplaceNode",
+                    (s, id) -> s.api()
+                            .inventory()
+                            .replace(ADMIN, q.setRequestId(id).build()));
+            world.provision(node, donor.get());
+        } else if (a.at(2).equals("remove")
+                && shop.servers().stream().anyMatch(s -> !s.name.equals(node) && !s.destroyed)) {
+            var q = RemoveNodeRequest.newBuilder().setNode(node);
+            client.call(
+                    "RemoveNode",
+                    (s, id) ->
+                            s.api().inventory().remove(ADMIN, q.setRequestId(id).build()));
+            world.agent(node).powerOff();
+            shop.server(node).ifPresent(shop::remove);
+        } else {
+            throw unknown(a);
+        }
+    }
+
+    /** Instead of a file, {@code rota run} takes the steps: a version to upgrade to, {@code restart} or {@code manual}. */
+    private void script(Arguments a) throws Refusal {
+        if (a.at(2).equals("confirm") || a.at(2).equals("abort")) {
+            RunControl control = RunControl.valueOf("RUN_CONTROL_" + a.at(2).toUpperCase(Locale.ROOT));
+            var q = ControlRunRequest.newBuilder().setRun("nightly").setControl(control);
+            client.call(
+                    control.name(),
+                    (s, id) ->
+                            s.api().scripts().control(ADMIN, q.setRequestId(id).build()));
+            return;
+        }
+        RunScriptRequest.Builder q = RunScriptRequest.newBuilder();
+        q.getScriptBuilder().setName("nightly");
+        for (String step : a.words().subList(2, a.words().size())) {
+            ScriptStep.Builder b = q.getScriptBuilder().addStepsBuilder();
+            if (step.equals("manual")) {
+                b.setManual("Tell the users.");
+            } else if (step.equals("restart")) {
+                b.getOperationBuilder().setCluster(ShopRecipe.NAME).setRestart(true);
+            } else {
+                b.getOperationBuilder().setCluster(ShopRecipe.NAME).setTo(step);
+            }
+        }
+        ScriptAnswer answer = client.call(
+                "RunScript",
+                (s, id) -> s.api().scripts().run(ADMIN, q.setRequestId(id).build()));
+        if (!answer.hasRun()) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    answer.getProblemsList().stream()
+                            .map(ScriptProblem::getSentence)
+                            .collect(Collectors.joining("\n")));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.sim.Agent;
+import dev.rota.coordinator.sim.Fault;
+import java.util.List;
+import java.util.Locale;
+
+/** Runs the lines of a sequence that are not {@code rota} commands: waiting, faults, repairs and changes of the configuration. */
+final class Events {
+
+    /** In the order of {@link Site#strikeLeader}. */
+    static final List<String> LEADER_FAULTS =
+            List.of("paused", "deposed", "isolated", "killed", "killed-with-all", "cut-off");
+
+    private final OperatorWorld world;
+    private final Shop shop;
+
+    Events(OperatorWorld world) {
+        this.world = world;
+        this.shop = world.shop();
+    }
+
+    void run(String line) {
+        Arguments a = Arguments.of(line);
+        world.trace(() -> "# " + line);
+        switch (a.at(0)) {
+            case "settle" -> world.settle();
+            case "sleep" -> world.sleep(1_000L * a.number("sleep"));
+            case "until" -> world.awaitPhase(a.at(1));
+            case "fail" -> world.arm(Phase.valueOf(a.at(1).toUpperCase(Locale.ROOT)), Fault.valueOf(a.at(2)));
+            case "rehearsals" -> world.failRehearsals(a.at(1).equals("fail"));
+            case "outage" -> world.outage(1_000L * a.number("outage"));
+            case "leader" -> world.strikeLeader(LEADER_FAULTS.indexOf(a.at(1)));
+            case "config" -> world.reconfigure(a.at(1), !a.has("off"));
+            case "heal" -> heal();
+            default -> shop.server(a.at(1)).filter(s -> !s.destroyed).ifPresent(s -> strike(a.at(0), s));
+        }
+    }
+
+    private void strike(String fault, Server s) {
+        Agent agent = world.agent(s.name);
+        switch (fault) {
+            case "stop-agent" -> agent.stop();
+            case "lose-jobs" -> agent.loseJobs();
+            case "sicken" -> s.sick = s.runs();
+            case "mute" -> s.mute = s.runs();
+            case "crash" -> crash(s);
+            case "power-off" -> {
+                crash(s);
+                agent.powerOff();
+            }
+            case "destroy" -> {
+                crash(s);
+                agent.powerOff();
+                shop.destroy(s);
+            }
+            default -> throw new IllegalArgumentException("no event " + fault);
+        }
+    }
+
+    private void crash(Server s) {
+        shop.stop(s);
+        s.disturbed = true;
+    }
+
+    /** Ends every fault. Products that have stopped stay stopped, and destroyed hosts stay gone. */
+    void heal() {
+        world.disarm();
+        world.failRehearsals(false);
+        for (Server s : shop.servers()) {
+            s.sick = false;
+            s.mute = false;
+            if (!s.destroyed) {
+                world.agent(s.name).start();
+            }
+        }
+        world.sleep(1_000);
+    }
+}

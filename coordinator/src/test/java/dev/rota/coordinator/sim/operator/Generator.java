@@ -1,0 +1,291 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.coordinator.sim.Fault;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Chooses the lines of a sequence while it runs, so that most commands fit the situation. Some are sent blindly. */
+final class Generator {
+
+    static final int RELEASES = 3;
+
+    private static final List<String> CONTROLS = List.of(
+            "pause shop",
+            "resume shop",
+            "abort shop",
+            "abort shop --force --reason gone",
+            "retry shop",
+            "skip shop",
+            "rollback shop",
+            "rollback shop --all",
+            "confirm shop",
+            "accept-migration shop --reason repaired",
+            "adopt-recipe shop --reason corrected");
+    private static final List<Fault> STEP_FAILURES =
+            List.of(Fault.FAILS_BEFORE_EFFECT, Fault.FAILS_AFTER_EFFECT, Fault.HALF_DONE);
+
+    private final Session session;
+    private final OperatorWorld world;
+    private final Shop shop;
+    private final Random random;
+    private boolean destroyed;
+
+    Generator(Session session, Random random) {
+        this.session = session;
+        this.world = session.world();
+        this.shop = world.shop();
+        this.random = random;
+    }
+
+    void run() {
+        for (int operations = 2 + random.nextInt(3); operations > 0; operations--) {
+            maybe(20, this::nodeFault);
+            maybe(18, this::inventory);
+            maybe(8, this::requirement);
+            if (chance(22)) {
+                waitingOperation();
+            } else {
+                maybe(45, this::stepFault);
+                operation("");
+                for (int n = random.nextInt(3); n > 0 && world.active().isPresent(); n--) {
+                    interrupt();
+                }
+            }
+            finish();
+            maybe(60, () -> line("heal"));
+        }
+    }
+
+    /** Starts an operation that has to wait, and changes its requirements meanwhile. */
+    private void waitingOperation() {
+        int kind = random.nextInt(3);
+        maybe(30, () -> line("config approval"));
+        line(List.of("rota freezes add sale", "rota hold --all", "rota windows add night")
+                .get(kind));
+        operation(kind == 2 ? " --in-window night" : "");
+        maybe(25, () -> line("rota rollouts pause shop"));
+        line("sleep 5");
+        for (int n = 1 + random.nextInt(2); n > 0; n--) {
+            requirement();
+        }
+        line("sleep " + pick(2, 12));
+        line(List.of("rota freezes remove sale", "rota hold --release", "sleep 60")
+                .get(kind));
+        maybe(40, this::coordinatorFault);
+        maybe(40, () -> line("rota rollouts pause shop"));
+        maybe(20, () -> line("rota windows remove night"));
+    }
+
+    private void requirement() {
+        int to =
+                world.active().map(r -> ShopSteps.release(r.plan().to().text())).orElseGet(() -> pick(2, 3));
+        String release = "shop " + ShopNode.version(to);
+        String review = "rota releases review " + release + " --from " + ShopNode.version(Math.max(1, to - 1));
+        switch (random.nextInt(12)) {
+            case 0, 1 -> line("rota releases withdraw " + release);
+            case 2 -> line(review + " --full-stop");
+            case 3 -> line(pick(review, "rota releases import shop"));
+            case 4, 5 -> line("rota identities revoke approver");
+            case 6 -> line("config approval" + pick("", "", " off"));
+            case 7 -> line("config review" + pick("", "", " off"));
+            case 8, 9 -> {
+                line("rehearsals " + pick("fail", "fail", "pass"));
+                line("rota rehearse PLAN --wait");
+                maybe(20, () -> line("rota rehearse override shop"));
+            }
+            case 10 -> {
+                line("rota rehearse PLAN");
+                maybe(50, () -> line("rota rehearse cancel shop"));
+            }
+            default -> {
+                line("rota releases remove " + release);
+                maybe(70, () -> line("rota releases add " + release));
+            }
+        }
+    }
+
+    private void operation(String window) {
+        int newest = shop.servers().stream().mapToInt(s -> s.installed).max().orElseThrow();
+        boolean mixed = shop.servers().stream().anyMatch(s -> s.installed < newest || !s.runs());
+        int dice = newest == 1 && chance(75) ? 0 : random.nextInt(100);
+        if (dice < 32) {
+            int to = mixed && newest > 1 && chance(80) ? newest : Math.min(RELEASES, newest + pick(1, 1, 2));
+            plan("rota plan shop --to " + ShopNode.version(to) + options() + selection()
+                    + option(50, "--again repaired") + (shop.has(Trait.FINALIZE) ? option(45, "--defer-finalize") : "")
+                    + window);
+        } else if (dice < 62) {
+            plan("rota plan shop --rollback-of " + pick("UPGRADE", "ROLLOUT") + option(20, "--from-backups")
+                    + option(40, "--accept-loss") + option(5, "--no-backup") + options() + window);
+        } else if (dice < 68) {
+            plan("rota plan shop --to " + ShopNode.version(Math.max(1, newest - 1)) + " --allow-downgrade" + options()
+                    + window);
+        } else if (dice < 77) {
+            plan("rota restart shop" + options() + selection() + window);
+        } else if (dice < 83) {
+            plan("rota nodes restore " + node() + option(70, "--accept-loss") + window);
+        } else if (dice < 88) {
+            plan(pick("rota patch shop", "rota reload shop") + selection() + window);
+        } else if (dice < 92) {
+            line("rota doctor shop --fix");
+        } else if (dice < 96) {
+            line("rota rollouts finalize UPGRADE");
+        } else {
+            line("rota run " + pick("", "manual ", "restart ") + ShopNode.version(Math.min(RELEASES, newest + 1))
+                    + pick("", " manual", " restart"));
+            line("sleep 3");
+            maybe(60, () -> line("rota run " + pick("confirm", "confirm", "abort") + " nightly"));
+        }
+    }
+
+    /** Plans and applies, and usually does what a refusal asks for. */
+    private void plan(String command) {
+        Commands.Output output = line(command + " --apply");
+        for (int tries = 0; tries < 2 && output.refused() && chance(85); tries++) {
+            String text = output.text();
+            Matcher remedy = Pattern.compile("rota (releases review|nodes accept|restart|rollouts finalize) [^']*")
+                    .matcher(text);
+            Matcher option = Pattern.compile("--(accept-loss|mode full-stop|exclude n\\d|from-backups)")
+                    .matcher(text);
+            if (text.contains("APPROVAL_REQUIRED")) {
+                line("rota plan approve PLAN");
+                output = line("rota apply PLAN");
+            } else if (remedy.find()) {
+                boolean restart = remedy.group(1).equals("restart");
+                output = line(remedy.group() + (restart ? " --mode full-stop --apply" : ""));
+                output = restart ? output : line(command + " --apply");
+            } else if (option.find()) {
+                output = line(command + " " + option.group() + " --apply");
+            }
+        }
+    }
+
+    private String options() {
+        return option(18, "--mode full-stop")
+                + option(25, "--retries 1")
+                + option(25, "--on-failure " + pick("rollback-node", "rollback-all"))
+                + option(8, "--max-unavailable 2")
+                + option(8, "--canary 1" + option(60, "--pause-after-canary"));
+    }
+
+    private String selection() {
+        return option(22, pick("--nodes ", "--exclude ") + node());
+    }
+
+    /** Waits for a step of the rollout, and does something while it runs. */
+    private void interrupt() {
+        line("until " + phase());
+        switch (random.nextInt(12)) {
+            case 10, 11 -> stepFault();
+            case 0, 1, 2 -> line("rota rollouts " + pick("pause shop", "abort shop", "abort shop", pick(CONTROLS)));
+            case 3, 4 -> coordinatorFault();
+            case 5, 6, 7 -> nodeFault();
+            case 8 -> line(pick("config recipe", "rota hold --all", "rota freezes add sale"));
+            default ->
+                pick(List.<Runnable>of(this::inventory, this::requirement)).run();
+        }
+    }
+
+    /** Answers the rollout until it ends, or gives up. */
+    private void finish() {
+        line("settle");
+        for (int answers = 0; answers < 5 && world.active().isPresent(); answers++) {
+            maybe(30, () -> line("heal"));
+            List<String> offered = Pattern.compile("(?m)^rota (rollouts|hold|freezes) .*$")
+                    .matcher(session.run("rota why shop").text())
+                    .results()
+                    .map(m -> m.group().replaceAll("shop-\\d+", "shop"))
+                    .toList();
+            if (offered.isEmpty() || chance(12)) {
+                line("rota rollouts " + pick(CONTROLS));
+            } else {
+                line(answers < 2 && chance(35) ? offered.get(0) : pick(offered));
+            }
+            maybe(10, this::stepFault);
+            line("settle");
+        }
+    }
+
+    private String phase() {
+        return shop.has(Trait.MIGRATE) && chance(40)
+                ? "migrate"
+                : pick(
+                        "stage",
+                        "backup",
+                        "drain",
+                        "stop",
+                        "stop",
+                        "install",
+                        "start",
+                        "start",
+                        "undrain",
+                        pick("restore", "finalize", "join", "leave"));
+    }
+
+    private void stepFault() {
+        String phase = phase();
+        // Most faults last for the step's whole time limit.
+        boolean brief = chance(60) || (phase.equals("migrate") && shop.has(Trait.SLOW));
+        Fault fault = brief ? pick(STEP_FAILURES) : pick(List.of(Fault.values()));
+        // Only the health gate can notice that a step lied, and it follows only a start.
+        line("fail " + (fault == Fault.CLAIMS_EFFECT ? "start" : phase) + " " + fault);
+    }
+
+    private void coordinatorFault() {
+        line(chance(60) ? "outage " + pick(2, 50) : "leader " + pick(Events.LEADER_FAULTS));
+    }
+
+    private void nodeFault() {
+        String fault = pick(
+                "stop-agent",
+                "stop-agent",
+                "lose-jobs",
+                "lose-jobs",
+                "sicken",
+                "mute",
+                "crash",
+                "power-off",
+                "destroy");
+        if (!fault.equals("destroy") || (!destroyed && shop.servers().size() > 1)) {
+            destroyed |= fault.equals("destroy");
+            line(fault + " " + node());
+        }
+    }
+
+    private void inventory() {
+        line("rota nodes " + pick("add shop n4", "remove " + node(), "replace " + node(), "accept shop"));
+        line("sleep 2");
+    }
+
+    private String node() {
+        return pick(shop.servers()).name;
+    }
+
+    private Commands.Output line(String line) {
+        return session.run(line);
+    }
+
+    private String option(int percent, String option) {
+        return chance(percent) ? " " + option : "";
+    }
+
+    private void maybe(int percent, Runnable action) {
+        if (chance(percent)) {
+            action.run();
+        }
+    }
+
+    private boolean chance(int percent) {
+        return random.nextInt(100) < percent;
+    }
+
+    @SafeVarargs
+    private <T> T pick(T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.rota.coordinator.sim.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.coordinator.sim.Runs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Random sequences of operator commands and faults. See {@code contributing/simulation.md} for the properties that it reads. */
+class OperatorSimulationTest {
+
+    private static final int SAMPLE = 100;
+    private static final int SEQUENCES = Integer.getInteger("sim.sequences", 2_000);
+    private static final int FIRST = Integer.getInteger("sim.first", 1);
+    /** How many failures of each rule are shrunk and shown. */
+    private static final int SHOWN = Integer.getInteger("sim.shown", 1);
+
+    @Test
+    @Tag("core")
+    void noSampledSequenceBreaksARule() {
+        check(Runs.seeds(SAMPLE));
+    }
+
+    @Test
+    @Tag("core")
+    void noSequenceBreaksARule() {
+        check(Runs.seeds(SEQUENCES).stream().map(seed -> seed + FIRST - 1).toList());
+    }
+
+    /** Replays a file, or the sequence of a seed, and prints its trace. */
+    @Test
+    @EnabledIfSystemProperty(named = "sim.replay", matches = ".+")
+    void replay() throws IOException {
+        String what = System.getProperty("sim.replay");
+        Sequence sequence = what.matches("\\d+")
+                ? Session.generate(Long.parseLong(what)).sequence()
+                : Sequence.parse(Files.readString(Path.of(what)));
+        Session.Result result = Session.replay(sequence);
+        System.out.println(sequence + String.join("\n", result.trace()));
+        assertThat(result.detail()).isEmpty();
+    }
+
+    private static void check(List<Long> seeds) {
+        List<Session.Result> results = Runs.inParallel("operator", seeds, Session::generate);
+        Map<String, List<Sequence>> failures = new TreeMap<>();
+        results.stream()
+                .filter(r -> !r.rule().isEmpty())
+                .forEach(r -> failures.computeIfAbsent(r.rule(), rule -> new ArrayList<>())
+                        .add(r.sequence()));
+        List<String> summary = new ArrayList<>();
+        failures.forEach((rule, sequences) -> {
+            summary.add(sequences.size() + " x " + rule);
+            sequences.stream()
+                    .sorted(Comparator.comparingInt(s -> s.lines().size()))
+                    .limit(SHOWN)
+                    .forEach(s -> report(Session.replay(s.shrink(rule))));
+        });
+        assertThat(summary)
+                .as("broken rules; the shrunk scripts and their traces are in target/sim")
+                .isEmpty();
+    }
+
+    private static void report(Session.Result result) {
+        String script = result.sequence()
+                + result.detail().lines().map(l -> "# " + l + "\n").collect(Collectors.joining());
+        System.out.println(script);
+        try {
+            Path directory = Files.createDirectories(Path.of("target", "sim"));
+            Files.writeString(directory.resolve(result.sequence().seed() + ".txt"), script);
+            Files.write(directory.resolve(result.sequence().seed() + ".trace"), result.trace());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Recipes;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.coordinator.port.check.ClusterChecks;
+import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.MemoryArtifacts;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.sim.Agent;
+import dev.rota.coordinator.sim.Breach;
+import dev.rota.coordinator.sim.Site;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** One run: the machines, the {@link Shop} and the oracles. Callers let virtual time pass until what they wait for has happened. */
+final class OperatorWorld extends Site {
+
+    private static final int OBSERVE_MS = 5_000;
+    /** Longer than any step that is not a slow migration, with the coordinator's grace. */
+    private static final int STUCK_MS = 60_000;
+
+    private final Set<Trait> traits;
+    private final Inventory inventory;
+    private final Shop shop;
+    private final ShopSteps steps;
+    private final Requirements requirements;
+    private final RolloutOracle oracle = new RolloutOracle(this);
+    private final MemoryArtifacts artifacts = new MemoryArtifacts();
+    private final Map<Coordinator, Services> services = new HashMap<>();
+    private final Set<String> plansWithLoss = new HashSet<>();
+    private final Map<String, Integer> begun = new HashMap<>();
+    private Optional<Breach> breach = Optional.empty();
+    private Optional<RolloutState> newest = Optional.empty();
+    private long progressMs;
+    private int revision;
+    private boolean approval;
+    private boolean review;
+    private boolean rehearsalsFail;
+
+    OperatorWorld(long seed, Set<Trait> traits) {
+        super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));
+        List<String> nodes = traits.contains(Trait.TWO_NODES) ? List.of("n1", "n2") : List.of("n1", "n2", "n3");
+        this.traits = traits;
+        this.inventory = new Inventory(List.of(new Inventory.Cluster(
+                ShopRecipe.NAME,
+                ShopRecipe.NAME,
+                nodes.stream().map(n -> new Inventory.Node(n, "")).toList())));
+        this.shop = new Shop(traits, nodes);
+        this.steps = new ShopSteps(
+                shop,
+                id -> committed()
+                        .rollout(id)
+                        .filter(r -> r.hop().mode() == Mode.FULL_STOP)
+                        .isPresent(),
+                id -> committed()
+                        .rollout(id)
+                        .filter(r -> plansWithLoss.contains(r.plan().id()))
+                        .isPresent());
+        this.requirements = new Requirements(schedule);
+        createCoordinators();
+        shop.servers().forEach(s -> addAgent(s.name, new ShopNode(this, s)));
+        boot();
+        observeForever();
+    }
+
+    private void observeForever() {
+        shop.write();
+        agents().forEach(Agent::report);
+        List<Coordinator> up = coordinators();
+        up.forEach(c -> up.forEach(other -> c.members().supports(other.members().own(), FeatureLevel.SUPPORTED)));
+        schedule.in(OBSERVE_MS, this::observeForever);
+    }
+
+    @Override
+    protected ClusterConfig.Settings settings(Executor process) {
+        ClusterChecks checks =
+                new ClusterChecks(Optional.empty(), List.of(), false, PlanDefaults.NONE, approval, review);
+        return new ClusterConfig.Settings(
+                inventory,
+                ShopRecipe.of(traits, revision),
+                new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of(ShopRecipe.NAME, checks)));
+    }
+
+    @Override
+    protected void onBoot(Coordinator coordinator) {
+        services.put(coordinator, Services.of(coordinator, artifacts));
+    }
+
+    @Override
+    protected void onCommit(int index) {
+        Optional<RolloutState> before = newest;
+        newest = committed().inOrder().stream().reduce((a, b) -> b);
+        try {
+            newest.filter(r -> before.filter(b -> b.id().equals(r.id()) && b.revision() == r.revision())
+                            .isEmpty())
+                    .ifPresent(r -> {
+                        progressMs = schedule.nowMs();
+                        oracle.committed(r);
+                        atGates(r);
+                    });
+        } catch (Breach e) {
+            // Thrown from here, it would pass through the coordinator's own handlers.
+            breach = breach.or(() -> Optional.of(e));
+        }
+    }
+
+    /** Lets time pass until the condition holds, but no longer than the limit. Returns whether it holds. */
+    boolean await(long limitMs, BooleanSupplier condition) {
+        long until = schedule.nowMs() + limitMs;
+        while (!condition.getAsBoolean()) {
+            if (schedule.nowMs() >= until) {
+                return false;
+            }
+            schedule.step();
+            if (breach.isPresent()) {
+                throw breach.get();
+            }
+        }
+        return true;
+    }
+
+    void sleep(long ms) {
+        await(ms, () -> false);
+    }
+
+    /** Waits until a step of this phase begins, or until no rollout moves. */
+    void awaitPhase(String phase) {
+        int before = begun.getOrDefault(phase, 0);
+        long start = schedule.nowMs();
+        await(
+                Integer.MAX_VALUE,
+                () -> begun.getOrDefault(phase, 0) > before
+                        || schedule.nowMs() - Math.max(start, progressMs) > (moving() ? STUCK_MS : 2_000)
+                        || schedule.nowMs() - start > 10L * STUCK_MS);
+    }
+
+    /** Waits until no rollout moves, and the agents have reported the result. */
+    void settle() {
+        awaitPhase("");
+        agents().forEach(Agent::report);
+        sleep(300);
+    }
+
+    private boolean moving() {
+        return newest.filter(r ->
+                        r.status() instanceof RolloutStatus.Running || r.status() instanceof RolloutStatus.Stopping)
+                .isPresent();
+    }
+
+    void begun(String phase) {
+        begun.merge(phase, 1, Integer::sum);
+    }
+
+    /** Edits the configuration and reloads every running coordinator. The setting is approval, review or recipe. */
+    void reconfigure(String setting, boolean on) {
+        switch (setting) {
+            case Requirements.APPROVAL -> approval = on;
+            case Requirements.REVIEW -> review = on;
+            case "recipe" -> {
+                revision = 1;
+                agents().forEach(a -> a.crash(500));
+            }
+            default -> throw new IllegalArgumentException("no setting " + setting);
+        }
+        requirements.lift(on ? "nothing" : setting);
+        for (Coordinator c : coordinators()) {
+            CompletableFuture<List<String>> done = c.configurationChanges().apply(settings(Runnable::run));
+            await(Integer.MAX_VALUE, () -> done.isDone() || !coordinators().contains(c));
+        }
+        if (on) {
+            requirements.impose(setting);
+        }
+    }
+
+    /** What the agents can run: the current recipe, the earlier one, and that of the operating system. */
+    List<String> recipeDigests() {
+        Recipes now = ShopRecipe.of(traits, revision);
+        return Stream.of(
+                        now.find(ShopRecipe.NAME),
+                        ShopRecipe.of(traits, 0).find(ShopRecipe.NAME),
+                        now.find(Recipes.SYSTEM))
+                .map(recipe -> recipe.orElseThrow().digest())
+                .distinct()
+                .toList();
+    }
+
+    /** Sets up a machine like a running node, with an agent of its own. */
+    void provision(String node, Server like) {
+        shop.server(node).ifPresent(old -> agent(node).powerOff());
+        Agent agent = addAgent(node, new ShopNode(this, shop.provision(node, like)));
+        agent.crash(500);
+    }
+
+    /** The rollout that has not ended. */
+    Optional<RolloutState> active() {
+        return newest.filter(r -> !r.status().ended());
+    }
+
+    /** The id of the newest rollout of one of these kinds, or an id that does not exist. */
+    String newest(OperationKind... kinds) {
+        return committed().inOrder().stream()
+                .filter(r -> List.of(kinds).contains(r.plan().operation().kind()))
+                .reduce((a, b) -> b)
+                .map(RolloutState::id)
+                .orElse(ShopRecipe.NAME + "-0");
+    }
+
+    void acceptLoss(String planId) {
+        plansWithLoss.add(planId);
+    }
+
+    void failRehearsals(boolean fail) {
+        rehearsalsFail = fail;
+    }
+
+    boolean rehearsalsFail() {
+        return rehearsalsFail;
+    }
+
+    Services services(Coordinator coordinator) {
+        return Objects.requireNonNull(services.get(coordinator));
+    }
+
+    Shop shop() {
+        return shop;
+    }
+
+    ShopSteps steps() {
+        return steps;
+    }
+
+    Requirements requirements() {
+        return requirements;
+    }
+
+    RolloutOracle oracle() {
+        return oracle;
+    }
+}

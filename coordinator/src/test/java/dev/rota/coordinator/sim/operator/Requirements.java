@@ -1,0 +1,108 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.sim.Breach;
+import dev.rota.coordinator.sim.Schedule;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** What the operator has demanded before a rollout may change anything, recorded from their own commands. */
+final class Requirements {
+
+    /** A change that was decided before a demand can be committed this much later. */
+    private static final long IN_FLIGHT_MS = 1_000;
+
+    static final String FREEZE = "freeze";
+    static final String HOLD = "hold";
+    static final String APPROVAL = "approval";
+    static final String REVIEW = "review";
+
+    private final Schedule schedule;
+    private final Map<String, Long> since = new HashMap<>();
+    private final Map<String, Set<String>> approvers = new HashMap<>();
+    private final Set<String> reviewed = new HashSet<>();
+    private long windowOpensMs;
+
+    Requirements(Schedule schedule) {
+        this.schedule = schedule;
+    }
+
+    static String withdrawn(String version) {
+        return "withdrawn " + version;
+    }
+
+    static String banned(String from, String to) {
+        return "banned " + from + " " + to;
+    }
+
+    static String failedRehearsal(String from, String to) {
+        return "rehearsal " + from + " " + to;
+    }
+
+    static String revoked(String operator) {
+        return "revoked " + operator;
+    }
+
+    /** Call when Rota has acknowledged the demand. */
+    void impose(String demand) {
+        since.putIfAbsent(demand, schedule.nowMs());
+    }
+
+    /** Call before Rota is asked to lift the demands that begin with this text. */
+    void lift(String prefix) {
+        since.keySet().removeIf(demand -> demand.startsWith(prefix));
+    }
+
+    void approve(String planId, String by) {
+        approvers.computeIfAbsent(planId, id -> new HashSet<>()).add(by);
+    }
+
+    void review(String to) {
+        reviewed.add(to);
+    }
+
+    void windowOpens(long atMs) {
+        windowOpensMs = atMs;
+    }
+
+    private boolean inForce(String demand) {
+        return since.getOrDefault(demand, Long.MAX_VALUE) < schedule.nowMs() - IN_FLIGHT_MS;
+    }
+
+    /** The first change of a rollout of this plan is being committed. */
+    void check(Plan plan) {
+        OperationKind kind = plan.operation().kind();
+        if (kind == OperationKind.REPAIR) {
+            return;
+        }
+        require(!inForce(HOLD), "during hold --all");
+        require(!inForce(FREEZE) || kind == OperationKind.ROLLBACK || kind == OperationKind.RESTORE, "during a freeze");
+        require(plan.options().binding().isEmpty() || schedule.nowMs() >= windowOpensMs, "outside its window");
+        require(
+                !inForce(APPROVAL)
+                        || kind == OperationKind.FINALIZE
+                        || approvers.getOrDefault(plan.id(), Set.of()).stream().anyMatch(by -> !inForce(revoked(by))),
+                "without approval");
+        for (PlannedHop hop : plan.hops()) {
+            String from = hop.from().text();
+            String to = hop.to().text();
+            if (hop.to().compareTo(hop.from()) > 0 && kind != OperationKind.FINALIZE) {
+                require(!inForce(withdrawn(to)), "for a withdrawn release");
+                require(hop.mode() != Mode.SOFT || !inForce(banned(from, to)), "against a ban");
+                require(!inForce(REVIEW) || reviewed.contains(to), "without a review");
+                require(!inForce(failedRehearsal(from, to)), "after a failed rehearsal");
+            }
+        }
+    }
+
+    private void require(boolean met, String otherwise) {
+        if (!met) {
+            throw new Breach("a rollout starts " + otherwise, since.toString());
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.sim.Breach;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Compares what Rota commits about its rollouts with the {@link Shop} and with what the operator asked for. */
+final class RolloutOracle {
+
+    private static final Set<Phase> CHANGES = EnumSet.of(
+            Phase.DRAIN,
+            Phase.LEAVE,
+            Phase.STOP,
+            Phase.INSTALL,
+            Phase.MIGRATE,
+            Phase.RESTORE,
+            Phase.START,
+            Phase.RELOAD,
+            Phase.FINALIZE);
+
+    private final OperatorWorld world;
+    private final Set<String> seen = new HashSet<>();
+    private final Set<String> changing = new HashSet<>();
+    private final Set<String> ended = new HashSet<>();
+    /** The batch in which each rollout's abort was accepted. */
+    private final Map<String, Integer> aborted = new HashMap<>();
+
+    RolloutOracle(OperatorWorld world) {
+        this.world = world;
+    }
+
+    void committed(RolloutState r) {
+        if (seen.add(r.id())) {
+            world.shop().servers().forEach(s -> s.disturbed = false);
+        }
+        if (!r.status().ended()) {
+            for (Effect effect : PendingEffects.of(r)) {
+                if (effect instanceof Effect.RunStep step && !step.back() && !step.undo()) {
+                    ordered(r, step.key());
+                }
+            }
+        } else if (ended.add(r.id())) {
+            world.trace(() -> r.id() + " ends as " + r.status().label() + ": " + world.shop());
+            doubtUnconfirmedMigrations(r);
+            if (r.status() instanceof RolloutStatus.Succeeded) {
+                succeeded(r);
+            }
+        }
+    }
+
+    void abortAccepted(RolloutState r) {
+        aborted.putIfAbsent(r.id(), r.batch());
+    }
+
+    /** A migration may be repeated by the operator if Rota has not shown them that it was done. */
+    void doubtUnconfirmedMigrations(RolloutState r) {
+        for (String node : r.nodes().keySet()) {
+            int attempts = r.attempts(node, Phase.MIGRATE);
+            if (attempts > 0
+                    && r.historyOf(node).stream()
+                            .noneMatch(s -> s.phase() == Phase.MIGRATE
+                                    && s.attempt() == attempts
+                                    && s.outcome() == StepReport.Outcome.DONE)) {
+                world.steps().doubtMigrations(r.id());
+            }
+        }
+    }
+
+    private void ordered(RolloutState r, StepKey step) {
+        if (CHANGES.contains(step.phase()) && changing.add(r.id())) {
+            world.requirements().check(r.plan());
+        }
+        int since = aborted.getOrDefault(r.id(), r.batch());
+        if (CHANGES.contains(step.phase())
+                && IntStream.rangeClosed(since + 1, r.batch())
+                        .anyMatch(i -> r.plan().batches().get(i).safePoint())) {
+            throw new Breach("an aborted rollout goes on past a safe point", step.toString());
+        }
+    }
+
+    private void succeeded(RolloutState r) {
+        Plan plan = r.plan();
+        Shop shop = world.shop();
+        OperationKind kind = plan.operation().kind();
+        int target = ShopSteps.release(plan.to().text());
+        boolean installs = kind == OperationKind.UPGRADE || kind == OperationKind.ROLLBACK;
+        for (Server s : shop.servers()) {
+            boolean verified = plan.batches().stream()
+                    .flatMap(b -> b.lane(s.name).stream())
+                    .anyMatch(lane -> lane.steps().stream().anyMatch(step -> step.phase() == Phase.VERIFY));
+            boolean asked =
+                    kind == OperationKind.UPGRADE && plan.options().selection().includes(s.name);
+            if (kind == OperationKind.RELOAD
+                    || kind == OperationKind.FINALIZE
+                    || s.disturbed
+                    || !(verified || asked)
+                    || r.leftOut(s.name)) {
+                continue;
+            }
+            if ((verified && !shop.serves(s)) || (installs && s.installed != target)) {
+                throw new Breach("a rollout succeeds and its node does not serve the target", r.id() + ", " + s.name);
+            }
+            boolean newerUser =
+                    shop.servers().stream().anyMatch(other -> other.store == s.store && other.installed > target);
+            if (kind == OperationKind.ROLLBACK
+                    && shop.has(Trait.REVERT)
+                    && s.store.version > target
+                    && !newerUser
+                    && plan.rollbackOf().equals(Optional.of(s.store.migratedIn))) {
+                throw new Breach("a rollback succeeds without reverting a migration", r.id() + ", " + s.name);
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.rota.coordinator.sim.operator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The truth about one node of the {@link Shop}. */
+final class Server {
+
+    /** {@code data} is absent if the data is shared and another node dumped it. */
+    record Backup(String rollout, String hop, String sha256, int release, Optional<Store> data) {}
+
+    final String name;
+    final Store store;
+    /** Oldest first. */
+    final List<Backup> backups = new ArrayList<>();
+
+    int installed;
+    /** The release that runs, or 0. */
+    int running;
+    /** Nodes with the same number are members of one cluster. */
+    int group;
+
+    boolean drained;
+    /** It serves, but one of its health checks fails. */
+    boolean sick;
+    /** It serves, but does not answer its agent. */
+    boolean mute;
+    /** Its host and disk are gone for good. */
+    boolean destroyed;
+    /** A fault has stopped it since the last rollout began. */
+    boolean disturbed;
+
+    boolean moduleLoaded;
+
+    Server(String name, int release, Store store) {
+        this.name = name;
+        this.installed = release;
+        this.running = release;
+        this.store = store;
+    }
+
+    boolean runs() {
+        return running > 0;
+    }
+
+    @Override
+    public String toString() {
+        return name + (destroyed ? " destroyed" : runs() ? " runs " + running : " stopped at " + installed) + ", "
+                + store + (drained ? ", drained" : "") + (group == 0 ? "" : ", group " + group);
+    }
+}

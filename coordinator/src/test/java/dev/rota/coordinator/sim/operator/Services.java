@@ -1,0 +1,49 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.coordinator.port.ArtifactReplication;
+import dev.rota.coordinator.port.ArtifactStore;
+import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.access.AccessRecords;
+import dev.rota.coordinator.runtime.approval.ApprovalCommands;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.runtime.review.ReviewCommands;
+import dev.rota.coordinator.service.OperatorApi;
+import dev.rota.coordinator.service.OperatorWiring;
+import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.access.IdentityService;
+import dev.rota.coordinator.service.audit.ApprovalService;
+import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.review.ReviewService;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/** The service layer of one coordinator, wired as the program wires it behind gRPC. */
+record Services(
+        OperatorApi api,
+        ApprovalService approvals,
+        ReviewService reviews,
+        RehearsalService rehearsals,
+        IdentityService identities) {
+
+    static Services of(Coordinator c, ArtifactStore artifacts) {
+        Executor direct = Runnable::run;
+        StateReader state = c.stateReader();
+        Catalogue catalogue = c.newCatalogue(artifacts, ArtifactReplication.ALONE);
+        PlanCreation operations = c.newOperations(artifacts, catalogue::notes, direct);
+        c.startScripts(operations);
+        OperatorApi api =
+                OperatorWiring.create(c, operations, catalogue, artifacts, direct, Duration.ofSeconds(5), "1");
+        RequestGate gate = new RequestGate(c.reads(), c.members(), direct);
+        ReviewCommands reviews =
+                new ReviewCommands(state, c.config(), c.revisions(), c.agents(), catalogue::notes, c.proposer());
+        return new Services(
+                api,
+                new ApprovalService(
+                        gate, new ApprovalCommands(state, c.config(), c.proposer(), c.clock()), api.plans()),
+                new ReviewService(gate, state, c.members(), reviews, c.clock()),
+                new RehearsalService(gate, state, c.rehearsals()),
+                new IdentityService(gate, new AccessRecords(state, c.proposer(), c.members()), c.clock()));
+    }
+}

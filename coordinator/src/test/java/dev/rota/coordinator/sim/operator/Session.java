@@ -1,0 +1,91 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.coordinator.sim.Breach;
+import dev.rota.coordinator.sim.LoopFailures;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Runs one sequence: sets the cluster up, runs the lines, ends all faults and follows Rota's advice. */
+final class Session {
+
+    private final OperatorWorld world;
+    private final Client client;
+    private final Commands commands;
+    private final Events events;
+    private final List<String> lines = new ArrayList<>();
+
+    /** {@code rule} is the broken rule, and empty if the sequence passed. {@code trace} is kept only for replays. */
+    record Result(Sequence sequence, String rule, String detail, Set<String> granted, List<String> trace) {}
+
+    private Session(long seed, Set<Trait> traits) {
+        world = new OperatorWorld(seed, traits);
+        client = new Client(world);
+        commands = new Commands(world, client);
+        events = new Events(world);
+    }
+
+    static Result generate(long seed) {
+        // Consecutive seeds would begin with nearly the same numbers.
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        return run(seed, Trait.random(random), session -> new Generator(session, random).run(), false);
+    }
+
+    static Result replay(Sequence sequence) {
+        return run(
+                sequence.seed(), sequence.traits(), session -> sequence.lines().forEach(session::run), true);
+    }
+
+    private static Result run(long seed, Set<Trait> traits, Consumer<Session> script, boolean traced) {
+        return LoopFailures.watch(() -> {
+            Session session = new Session(seed, traits);
+            String rule = "";
+            String detail = "";
+            try {
+                session.setUp();
+                script.accept(session);
+                session.events.heal();
+                new AdviceFollower(session.world, session.commands).recover();
+            } catch (Breach e) {
+                rule = e.rule();
+                detail = e.getMessage() + "\n" + session.world.shop();
+            } catch (RuntimeException e) {
+                rule = e.getClass().getName();
+                detail = e + " at " + Arrays.stream(e.getStackTrace()).limit(8).toList();
+            }
+            return new Result(
+                    new Sequence(seed, traits, session.lines),
+                    rule,
+                    detail,
+                    session.client.granted(),
+                    traced ? session.world.lines() : List.of());
+        });
+    }
+
+    private void setUp() {
+        for (int release = 1; release <= Generator.RELEASES; release++) {
+            Commands.Output output = commands.run("rota releases add shop " + ShopNode.version(release));
+            if (output.refused()) {
+                throw new IllegalStateException(output.text());
+            }
+        }
+        world.sleep(7_000);
+    }
+
+    /** Runs and records a line. */
+    Commands.Output run(String line) {
+        lines.add(line);
+        if (line.startsWith("rota ")) {
+            return commands.run(line);
+        }
+        events.run(line);
+        return new Commands.Output(false, "");
+    }
+
+    OperatorWorld world() {
+        return world;
+    }
+}

@@ -1,0 +1,212 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.coordinator.sim.Breach;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The product as it really is: its nodes, their data and the acknowledged writes. It knows nothing of Rota's records, and throws a
+ * {@link Breach} when something is done to it that a real product would not survive.
+ */
+final class Shop {
+
+    private final Set<Trait> traits;
+    private final SortedMap<String, Server> servers = new TreeMap<>();
+    private final Store shared = new Store(1);
+    private final BitSet acknowledged = new BitSet();
+    private String master = "";
+    private int writes;
+    private int groups;
+
+    Shop(Set<Trait> traits, List<String> nodes) {
+        this.traits = traits;
+        nodes.forEach(n -> servers.put(n, new Server(n, 1, has(Trait.SHARED) ? shared : new Store(1))));
+        elect();
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    List<Server> servers() {
+        return List.copyOf(servers.values());
+    }
+
+    Optional<Server> server(String name) {
+        return Optional.ofNullable(servers.get(name));
+    }
+
+    List<Server> running() {
+        return servers.values().stream().filter(Server::runs).toList();
+    }
+
+    /** The running nodes of this node's cluster. */
+    List<Server> members(Server of) {
+        return running().stream().filter(s -> s.group == of.group).toList();
+    }
+
+    /** The name of the master, or an empty string. */
+    String master() {
+        return has(Trait.MASTER) ? master : "";
+    }
+
+    boolean hasQuorum() {
+        return !has(Trait.QUORUM) || running().size() > servers.size() / 2;
+    }
+
+    boolean serves(Server s) {
+        return s.runs() && !s.store.empty && (!s.drained || has(Trait.NO_UNDRAIN));
+    }
+
+    boolean allServe() {
+        return servers.values().stream().allMatch(s -> serves(s) && members(s).size() == servers.size());
+    }
+
+    /** Whether a release runs on the data of a newer one. For shared data, that is what makes a soft upgrade possible. */
+    boolean readsNewerData() {
+        return has(Trait.DOWNGRADE) || (has(Trait.SHARED) && !has(Trait.FULL_STOP));
+    }
+
+    /** Whether any copy of the data is left, in a node or in a backup that the recipe can restore. */
+    boolean dataExists() {
+        return servers.values().stream()
+                .filter(s -> !s.destroyed)
+                .anyMatch(s -> s.store.usable()
+                        || (has(Trait.RESTORE)
+                                && s.backups.stream()
+                                        .anyMatch(b ->
+                                                b.data().filter(Store::usable).isPresent())));
+    }
+
+    /** A client writes through a serving node, if there is one. */
+    void write() {
+        servers.values().stream()
+                .filter(s -> serves(s) && hasQuorum())
+                .findFirst()
+                .ifPresent(through -> {
+                    members(through).forEach(s -> s.store.writes.set(writes));
+                    acknowledged.set(writes++);
+                });
+    }
+
+    /** Counts the acknowledged writes that no node has any more, and gives them up. */
+    int takeLostWrites() {
+        BitSet lost = (BitSet) acknowledged.clone();
+        servers.values().forEach(s -> lost.andNot(s.store.writes));
+        acknowledged.andNot(lost);
+        return lost.cardinality();
+    }
+
+    /** The rule that starting the installed release would break. */
+    Optional<String> startObstacle(Server s) {
+        Store data = s.store;
+        if (data.unfinished != 0) {
+            return Optional.of("a release starts on half-changed data");
+        } else if (s.installed < data.floor) {
+            return Optional.of("a release starts on data that a newer one has finalized");
+        } else if (!data.empty && data.version > s.installed && !readsNewerData()) {
+            return Optional.of("a release starts on data that it cannot read");
+        } else if (!data.empty && data.version < s.installed && has(Trait.MIGRATE)) {
+            return Optional.of("a release starts on data that was not migrated");
+        } else if (has(Trait.FULL_STOP) && members(s).stream().anyMatch(other -> other.running != s.installed)) {
+            return Optional.of("releases run together that need a full stop");
+        }
+        return Optional.empty();
+    }
+
+    void start(Server s) {
+        if (s.runs()) {
+            return;
+        }
+        startObstacle(s).ifPresent(rule -> {
+            throw new Breach(rule, s.name + " starts");
+        });
+        s.running = s.installed;
+        s.store.version = s.store.empty ? s.installed : Math.max(s.store.version, s.installed);
+        s.drained &= !has(Trait.NO_UNDRAIN);
+        List<Server> members = members(s);
+        members.forEach(m -> s.store.writes.or(m.store.writes));
+        members.forEach(m -> m.store.writes.or(s.store.writes));
+        elect();
+    }
+
+    void stop(Server s) {
+        s.running = 0;
+        s.sick = false;
+        s.mute = false;
+        elect();
+    }
+
+    /** Draining a master hands its role over. */
+    void drain(Server s) {
+        s.drained = true;
+        if (s.name.equals(master)) {
+            running().stream().filter(other -> !other.drained).findFirst().ifPresent(other -> master = other.name);
+        }
+    }
+
+    private void elect() {
+        if (server(master).filter(Server::runs).isEmpty()) {
+            master = running().stream()
+                    .min(Comparator.comparing(s -> s.drained))
+                    .map(s -> s.name)
+                    .orElse("");
+        }
+    }
+
+    /** The node is on its own from now on. */
+    void detach(Server s) {
+        s.group = ++groups;
+    }
+
+    void join(Server s, Server peer) {
+        if (s.group != peer.group) {
+            s.group = peer.group;
+            s.store.replaceWith(peer.store);
+            s.store.version = s.running;
+            s.store.migratedIn = "";
+        }
+    }
+
+    /** A running node with data, which the named node can join. */
+    Optional<Server> donor(String node) {
+        return running().stream()
+                .filter(s -> !s.store.empty && !s.name.equals(node))
+                .max(Comparator.<Server>comparingInt(s -> members(s).size()).thenComparingInt(s -> s.running));
+    }
+
+    /** Sets up a new machine with the release and data of a running node. It replaces any machine of that name. */
+    Server provision(String name, Server like) {
+        Server s = new Server(name, like.running, has(Trait.SHARED) ? shared : like.store.copy());
+        s.group = like.group;
+        servers.put(name, s);
+        takeLostWrites();
+        return s;
+    }
+
+    void destroy(Server s) {
+        stop(s);
+        s.destroyed = true;
+        s.backups.clear();
+        if (!has(Trait.SHARED)) {
+            s.store.erase();
+        }
+        takeLostWrites();
+    }
+
+    void remove(Server s) {
+        servers.remove(s.name);
+        destroy(s);
+    }
+
+    @Override
+    public String toString() {
+        return servers.values().stream().map(Server::toString).collect(Collectors.joining("; "));
+    }
+}

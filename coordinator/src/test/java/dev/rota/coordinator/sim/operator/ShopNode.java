@@ -1,0 +1,144 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.Digest;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.sim.NodeModel;
+import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.Hello;
+import dev.rota.wire.agent.v1.ListBackups;
+import dev.rota.wire.agent.v1.ListModules;
+import dev.rota.wire.agent.v1.Module;
+import dev.rota.wire.agent.v1.ModuleList;
+import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.Observe;
+import dev.rota.wire.agent.v1.RehearsalOutcome;
+import dev.rota.wire.agent.v1.RehearsalResult;
+import dev.rota.wire.agent.v1.Rehearse;
+import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepResult;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** A node of the {@link Shop}, as its agent sees it. */
+record ShopNode(OperatorWorld world, Server server) implements NodeModel {
+
+    /** The one module of the product, and the one package of its host. */
+    static final String MODULE = "cart";
+
+    static String version(int release) {
+        return release + ".0";
+    }
+
+    static byte[] artifact(int release) {
+        return ("shop " + version(release)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Hello.Builder hello() {
+        List<String> revisions = world.recipeDigests();
+        return Hello.newBuilder()
+                .setRecipe(ShopRecipe.NAME)
+                .setRecipeDigest(revisions.get(0))
+                .addAllRecipeRevisions(revisions);
+    }
+
+    @Override
+    public boolean reportsUnasked() {
+        return true;
+    }
+
+    @Override
+    public Observation observe(Observe ask) {
+        Shop shop = world.shop();
+        boolean answers = server.runs() && !server.mute;
+        boolean healthy = answers && !server.sick && shop.hasQuorum();
+        Observation.Builder b = Observation.newBuilder()
+                .setRequestId(ask.getRequestId())
+                .setAt(TimeCodec.timestamp(world.schedule().now()))
+                .setMember(server.name)
+                .setArtifactSha256(Digest.sha256(artifact(server.installed)))
+                .setHealthy(healthy)
+                .setUnhealthyReason(healthy ? "" : "/bin/ready failed")
+                .setDiskFreeBytes(1L << 30)
+                .setNotStopped(server.runs() ? "the process of /run/shop.pid runs" : "");
+        if (ask.getSurvey()) {
+            b.setSurveyKnown(true).setInstalledVersion(version(server.installed));
+        }
+        if (answers) {
+            b.setRunningVersion(version(server.running))
+                    .setMembersKnown(true)
+                    .setMaster(ask.getMaster() ? shop.master() : "");
+            shop.members(server).forEach(m -> b.addMembers(m.name));
+        }
+        if (answers && ask.getVoters() && shop.has(Trait.QUORUM)) {
+            b.setVotersKnown(true);
+            shop.servers().forEach(s -> b.addVoters(s.name));
+        }
+        return b.build();
+    }
+
+    @Override
+    public ModuleList modules(ListModules ask) {
+        boolean current = server.moduleLoaded && ask.getRecipe().isEmpty();
+        return ModuleList.newBuilder()
+                .setRequestId(ask.getRequestId())
+                .setRecipe(ask.getRecipe())
+                .addModules(Module.newBuilder()
+                        .setName(MODULE)
+                        .setLoaded(current ? "b" : "a")
+                        .setInstalled("b")
+                        .setChange(current ? "none" : "code"))
+                .build();
+    }
+
+    @Override
+    public BackupList backups(ListBackups ask) {
+        BackupList.Builder list = BackupList.newBuilder().setRequestId(ask.getRequestId());
+        server.backups.forEach(b -> list.addBackupsBuilder(0)
+                .setRollout(b.rollout())
+                .setHop(b.hop())
+                .setNode(server.name)
+                .setVersion(version(b.release()))
+                .setSha256(b.sha256())
+                .setVerified(true));
+        return list.build();
+    }
+
+    @Override
+    public RehearsalResult rehearse(Rehearse ask) {
+        RehearsalResult.Builder b =
+                RehearsalResult.newBuilder().setId(ask.getId()).setRestored(true);
+        if (world.rehearsalsFail()) {
+            b.addHopsBuilder();
+            return b.setOutcome(RehearsalOutcome.REHEARSAL_OUTCOME_FAILED)
+                    .setCode("EXIT_STATUS")
+                    .setFailedStage("start")
+                    .build();
+        }
+        ask.getHopsList()
+                .forEach(hop ->
+                        b.addHopsBuilder().setMigrated(true).setStarted(true).setVerified(true));
+        return b.setOutcome(RehearsalOutcome.REHEARSAL_OUTCOME_PASSED).build();
+    }
+
+    @Override
+    public void begins(RunStep order) {
+        world.steps().begins(order);
+        world.begun(order.getId().getPhase());
+    }
+
+    @Override
+    public String perform(RunStep order) {
+        return world.steps().perform(order);
+    }
+
+    @Override
+    public void breaksOff(RunStep order) {
+        world.steps().breaksOff(order);
+    }
+
+    @Override
+    public StepResult ends(RunStep order, StepResult result) {
+        return world.steps().ends(order, result);
+    }
+}

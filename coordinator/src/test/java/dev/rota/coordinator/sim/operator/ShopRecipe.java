@@ -1,0 +1,126 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.Recipes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Writes and loads the recipe that describes a product with given traits. The agents are models, so its commands never run. */
+final class ShopRecipe {
+
+    /** The name of the recipe, and of the cluster. */
+    static final String NAME = "shop";
+
+    private static final Map<String, Recipes> LOADED = new ConcurrentHashMap<>();
+    private static final String FIXED = """
+            format: 1
+            recipe: shop
+            version: {detect: {run: [/bin/version], capture: '(?<version>[0-9.]+)'}}
+            members: {run: [/bin/members], each: '(?<member>\\S+)'}
+            health: [{run: [/bin/ready]}]
+            installed: /opt/shop/current
+            gate: {wait: 0s, stable: 0s, retry: 6s, every: 2s}
+            rehearsal:
+              backup: {within: 20s, do: [{run: [/bin/dump]}]}
+              restore: {within: 20s, do: [{run: [/bin/load]}]}
+              start: {within: 20s, do: [{run: [/bin/start]}]}
+              stop: {within: 20s, do: [{run: [/bin/stop]}]}
+            modules:
+              list: {run: [/bin/modules], each: '^(?<name>\\S+) (?<loaded>\\S*) (?<installed>\\S*) (?<change>\\S+)$'}
+              gate: {retry: 6s, every: 2s}
+              phases:
+                reload: {within: 10s, do: [{run: [/bin/reload, "${module.names}"]}]}
+                verify: {within: 10s, do: [{run: [/bin/verify, "${module.names}"]}]}
+            """;
+
+    private final Set<Trait> traits;
+    private final StringBuilder text = new StringBuilder(FIXED);
+
+    private ShopRecipe(Set<Trait> traits) {
+        this.traits = traits;
+    }
+
+    /** Each {@code revision} has another digest. */
+    static Recipes of(Set<Trait> traits, int revision) {
+        return LOADED.computeIfAbsent(new ShopRecipe(traits).write(revision), ShopRecipe::load);
+    }
+
+    private String write(int revision) {
+        text.append("about: Revision ").append(revision).append(".\n");
+        text.append("path: {rule: ")
+                .append(has(Trait.HOPS) ? "every-release" : "direct")
+                .append("}\n");
+        line(Trait.SHARED, "shared_data: true");
+        line(Trait.SHRINK, "full_stop: {strategy: shrink}");
+        line(Trait.DOWNGRADE, "downgrade: true");
+        line(Trait.FULL_STOP, "procedure: full-stop");
+        line(Trait.QUORUM, "quorum: majority\nvoters: {run: [/bin/voters], each: '(?<member>\\S+)'}");
+        line(Trait.MASTER, "master: {run: [/bin/master], capture: '(?<member>\\S+)'}");
+        line(
+                Trait.MANUAL,
+                "manual: [{release: '2.0', due: " + (has(Trait.FULL_STOP) ? "stopped" : "start")
+                        + ", what: Edit a file.}]");
+        phases();
+        if (has(Trait.REVERT) || has(Trait.RESTORE)) {
+            text.append("rollback:\n");
+        }
+        line(Trait.REVERT, phase("migrate", ""));
+        line(Trait.RESTORE, "  restore: {within: 10s, do: [{restore: {from: '${backup.dir}/d.tar.gz', to: /srv}}]}");
+        return text.toString();
+    }
+
+    private void phases() {
+        text.append("phases:\n  stage: {within: 10s, estimate: 1s, do: [{fetch: artifact}]}\n")
+                .append("  backup: {within: 10s, estimate: 1s, stopped: ")
+                .append(has(Trait.STOPPED_BACKUP))
+                .append(", do: [")
+                .append(has(Trait.SHARED) ? "{run: [/bin/dump, '${backup.shared}']}, " : "")
+                .append("{archive: {paths: [/srv], to: '${backup.dir}/d.tar.gz'}}]}\n")
+                .append(
+                        "  stop: {within: 10s, estimate: 1s, do: [{run: [/bin/stop], until: [{process: {pid: /run/shop.pid, runs: false}}]}]}\n");
+        Stream.of("drain", "install", "start", "cleanup")
+                .forEach(name -> text.append(phase(name, "")).append('\n'));
+        if (!has(Trait.NO_UNDRAIN)) {
+            text.append(phase("undrain", "")).append('\n');
+        }
+        line(Trait.JOIN, phase("leave", "on: peer, ") + "\n" + phase("join", ""));
+        String migrate = phase("migrate", "once: " + has(Trait.ONCE) + ", ");
+        line(Trait.MIGRATE, has(Trait.SLOW) ? migrate.replace("10s", "12h") : migrate);
+        line(Trait.FINALIZE, phase("finalize", ""));
+    }
+
+    private static String phase(String name, String keys) {
+        String argument = name.equals("join") ? ", '${peer.member}'" : "";
+        return "  " + name + ": {" + keys + "within: 10s, estimate: 1s, do: [{run: [/bin/" + name + argument + "]}]}";
+    }
+
+    private void line(Trait trait, String line) {
+        if (has(trait)) {
+            text.append(line).append('\n');
+        }
+    }
+
+    private boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    private static Recipes load(String text) {
+        try {
+            Path directory = Files.createTempDirectory("recipes");
+            Path file = Files.writeString(directory.resolve(NAME + ".yaml"), text);
+            try {
+                return Recipes.load(directory);
+            } finally {
+                Files.delete(file);
+                Files.delete(directory);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,309 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipes;
+import dev.rota.contract.Values;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.sim.Breach;
+import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepOutcome;
+import dev.rota.wire.agent.v1.StepResult;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** What the recipe's phases do to the {@link Shop}, and the rules that a step can break. */
+final class ShopSteps {
+
+    /** The agents' setting {@code backups.keep}. The smallest value makes every clean-up count. */
+    private static final int KEEP_BACKUPS = 1;
+
+    private final Shop shop;
+    private final Predicate<String> fullStop;
+    private final Predicate<String> lossAccepted;
+    private final Set<String> begun = new HashSet<>();
+    /** The last upgrade that installed something, while it can be rolled back. */
+    private String lastUpgrade = "";
+    /** The release that an upgrade has started and nobody has finalized, or 0. */
+    private int unfinalized;
+
+    private int backups;
+
+    /** The predicates take the id of a rollout: whether it is in a full stop, and whether the operator gave {@code --accept-loss}. */
+    ShopSteps(Shop shop, Predicate<String> fullStop, Predicate<String> lossAccepted) {
+        this.shop = shop;
+        this.fullStop = fullStop;
+        this.lossAccepted = lossAccepted;
+    }
+
+    static int release(String version) {
+        return version.charAt(0) - '0';
+    }
+
+    void begins(RunStep order) {
+        StepKey key = StepCodec.key(order.getId());
+        if (!begun.add(key.toString())) {
+            throw new Breach("an attempt runs twice", key.toString());
+        }
+    }
+
+    /** Returns the error, or an empty string. */
+    String perform(RunStep order) {
+        shop.write();
+        Step step = new Step(order);
+        if (order.getModules()) {
+            step.server.moduleLoaded |= step.phase == Phase.RELOAD;
+            return "";
+        } else if (order.getRecipe().equals(Recipes.SYSTEM)) {
+            return "";
+        } else if (!order.getBackupSha256().isEmpty() && step.backup().isEmpty()) {
+            return "the backup is missing";
+        }
+        String error = step.perform();
+        int lost = shop.takeLostWrites();
+        if (lost > 0 && !lossAccepted.test(step.rollout)) {
+            throw new Breach("acknowledged writes are lost without --accept-loss", lost + " by " + step);
+        }
+        return error;
+    }
+
+    void breaksOff(RunStep order) {
+        Step step = new Step(order);
+        Store data = step.server.store;
+        if (step.phase == Phase.MIGRATE
+                && data.usable()
+                && (order.getBack() ? data.version > step.to : data.version < step.to)) {
+            step.checkMigration();
+            data.unfinished = Math.max(data.version, step.to);
+        } else if (step.phase == Phase.RESTORE
+                && step.backup().flatMap(Server.Backup::data).isPresent()) {
+            data.unfinished = Store.HALF_RESTORED;
+        }
+    }
+
+    /** Adds the facts of a step that is done. */
+    StepResult ends(RunStep order, StepResult result) {
+        if (result.getOutcome() != StepOutcome.STEP_OUTCOME_DONE
+                || shop.server(order.getId().getNode()).isEmpty()) {
+            return result;
+        }
+        Step step = new Step(order);
+        if (step.phase == Phase.MIGRATE && step.upgrades()) {
+            step.server.store.migratedIn = step.rollout;
+        }
+        return step.phase != Phase.BACKUP
+                ? result
+                : result.toBuilder()
+                        .putFacts("backup.sha256", step.backup().orElseThrow().sha256())
+                        .putFacts("backup.verified", "true")
+                        .build();
+    }
+
+    /** Rota has said that it does not know how a migration of this rollout ended, so the operator may repeat it. */
+    void doubtMigrations(String rollout) {
+        shop.servers().stream().filter(s -> s.store.migratedIn.equals(rollout)).forEach(s -> s.store.migratedIn = "");
+    }
+
+    /** The operator has declared that they finalize manually. */
+    void finalizeManually() {
+        unfinalized = 0;
+    }
+
+    private final class Step {
+        private final RunStep order;
+        private final Phase phase;
+        private final String rollout;
+        private final Server server;
+        private final int from;
+        private final int to;
+
+        Step(RunStep order) {
+            StepKey key = StepCodec.key(order.getId());
+            this.order = order;
+            this.phase = key.phase();
+            this.rollout = key.rolloutId();
+            // A command can outlive the removal of its node.
+            this.server = shop.server(key.node()).orElseGet(() -> new Server(key.node(), 1, new Store(1)));
+            this.from = release(order.getValuesOrThrow(Values.RELEASE_PREVIOUS));
+            this.to = release(order.getValuesOrThrow(Values.RELEASE_VERSION));
+        }
+
+        boolean upgrades() {
+            return !order.getBack() && to > from;
+        }
+
+        String perform() {
+            switch (phase) {
+                case BACKUP -> backUp();
+                case DRAIN -> shop.drain(server);
+                case UNDRAIN -> server.drained = false;
+                case LEAVE -> {
+                    shop.detach(server);
+                    server.store.erase();
+                }
+                case STOP -> stop();
+                case INSTALL -> install();
+                case MIGRATE -> migrate();
+                case RESTORE -> {
+                    return restore();
+                }
+                case START -> {
+                    shop.start(server);
+                    unfinalized = upgrades() && shop.has(Trait.FINALIZE) && server.store.floor < to ? to : unfinalized;
+                }
+                case JOIN -> {
+                    Optional<Server> peer = shop.server(order.getValuesOrDefault(Values.PEER_NAME, ""))
+                            .filter(Server::runs);
+                    if (peer.isEmpty() || !server.runs()) {
+                        return "cannot join";
+                    }
+                    shop.join(server, peer.get());
+                }
+                case FINALIZE -> {
+                    return finalizeRelease();
+                }
+                case CLEANUP -> cleanUp();
+                default -> {}
+            }
+            return "";
+        }
+
+        private String hop() {
+            return order.getBackupHop().isEmpty() ? order.getValuesOrThrow(Values.HOP_ID) : order.getBackupHop();
+        }
+
+        Optional<Server.Backup> backup() {
+            return server.backups.stream()
+                    .filter(b -> b.hop().equals(hop()))
+                    .filter(b -> order.getBackupSha256().isEmpty() || b.sha256().equals(order.getBackupSha256()))
+                    .findFirst();
+        }
+
+        private void backUp() {
+            boolean dumps = !shop.has(Trait.SHARED)
+                    || !order.getValuesOrDefault(Values.BACKUP_SHARED, "").isEmpty();
+            server.backups.removeIf(b -> b.hop().equals(hop()));
+            server.backups.add(new Server.Backup(
+                    rollout,
+                    hop(),
+                    "%064x".formatted(++backups),
+                    from,
+                    dumps ? Optional.of(server.store.copy()) : Optional.empty()));
+        }
+
+        /** The agent also does this before {@code install}, {@code migrate} and {@code restore} if the product runs. */
+        private void stop() {
+            if (server.runs() && !server.drained && !server.store.empty) {
+                throw new Breach(
+                        server.name.equals(shop.master())
+                                ? "a serving master is stopped undrained"
+                                : "a serving node is stopped undrained",
+                        toString());
+            }
+            shop.stop(server);
+        }
+
+        private void install() {
+            stop();
+            if (upgrades() && unfinalized == from) {
+                throw new Breach("a pending finalize is dropped", toString());
+            }
+            lastUpgrade = upgrades() ? rollout : order.getBack() && to != from ? "" : lastUpgrade;
+            server.installed = to;
+            if (shop.servers().stream().noneMatch(s -> s.installed == unfinalized)) {
+                unfinalized = 0;
+            }
+        }
+
+        private void migrate() {
+            stop();
+            Store data = server.store;
+            if (data.empty || (!order.getBack() && to <= from)) {
+                return;
+            }
+            boolean done = data.unfinished == 0 && (order.getBack() ? data.version <= to : data.version >= to);
+            // A shared migration without `once` runs on every node, so its recipe promises that it can be repeated.
+            boolean repeatable = order.getBack() || (shop.has(Trait.SHARED) && !shop.has(Trait.ONCE));
+            if (done && !repeatable && !data.migratedIn.isEmpty()) {
+                throw new Breach("a completed migration is repeated", this + ", first in " + data.migratedIn);
+            } else if (!done) {
+                checkMigration();
+                data.version = to;
+                data.unfinished = 0;
+                data.migratedIn = "";
+            }
+        }
+
+        void checkMigration() {
+            Store data = server.store;
+            List<Server> users = shop.running().stream()
+                    .filter(s -> s != server && s.store == data)
+                    .toList();
+            if (data.unfinished == Store.HALF_RESTORED
+                    || (!order.getBack() && data.unfinished != 0 && data.unfinished != to)) {
+                throw new Breach("a migration runs on data that something else left half changed", toString());
+            } else if (!order.getBack() && data.version < from) {
+                throw new Breach("a migration is skipped", toString());
+            } else if (order.getBack() && users.stream().anyMatch(s -> s.running > to)) {
+                throw new Breach("shared data is reverted under a newer node", toString());
+            } else if (!order.getBack()
+                    && users.stream().anyMatch(s -> s.running < to)
+                    && (shop.has(Trait.FULL_STOP) || fullStop.test(rollout))) {
+                throw new Breach("a full stop migrates shared data under an old node", toString());
+            }
+        }
+
+        private String restore() {
+            stop();
+            Optional<Server.Backup> backup = backup();
+            backup.flatMap(Server.Backup::data).ifPresent(data -> {
+                if (shop.running().stream().anyMatch(s -> s.store == server.store)) {
+                    throw new Breach("shared data is restored under a running node", toString());
+                }
+                server.store.replaceWith(data);
+                if (shop.has(Trait.JOIN)) {
+                    shop.detach(server);
+                }
+            });
+            return backup.isEmpty() ? "the backup is missing" : "";
+        }
+
+        private String finalizeRelease() {
+            if (shop.servers().stream().anyMatch(s -> s.installed != to)) {
+                throw new Breach("a release is finalized that not every node has", toString());
+            } else if (!server.runs()) {
+                return "the product does not run";
+            }
+            shop.servers().forEach(s -> s.store.floor = to);
+            unfinalized = 0;
+            lastUpgrade = "";
+            return "";
+        }
+
+        private void cleanUp() {
+            List<Server.Backup> old = server.backups.subList(0, Math.max(0, server.backups.size() - KEEP_BACKUPS));
+            old.removeIf(b -> {
+                boolean deleted = !b.rollout().equals(rollout)
+                        && !order.getKeepBackupsList().contains(b.rollout());
+                boolean needed = b.rollout().equals(lastUpgrade)
+                        && b.data().isPresent()
+                        && shop.has(Trait.RESTORE)
+                        && !shop.readsNewerData()
+                        && server.store.version > b.release();
+                if (deleted && needed) {
+                    throw new Breach(
+                            "a clean-up deletes the backup for the next rollback", this + " deletes " + b.hop());
+                }
+                return deleted;
+            });
+        }
+
+        @Override
+        public String toString() {
+            return StepCodec.key(order.getId()) + " from " + from + " to " + to;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.rota.coordinator.sim.operator;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Random;
+import java.util.Set;
+
+/** A property of the simulated product, its recipe or its installation. */
+enum Trait {
+    /** All nodes use one database. Otherwise each has a replica. */
+    SHARED,
+    /** Nodes leave and join; leaving erases their data. */
+    JOIN,
+    /** A full stop shrinks the cluster. */
+    SHRINK,
+    /** The phase {@code migrate} converts the data. Otherwise a release converts it when it starts. */
+    MIGRATE,
+    ONCE,
+    /** The migration may take 12 hours. */
+    SLOW,
+    /** The recipe has {@code rollback.migrate}. */
+    REVERT,
+    /** Older releases read newer data. */
+    DOWNGRADE,
+    /** The recipe has {@code rollback.restore}. */
+    RESTORE,
+    STOPPED_BACKUP,
+    FINALIZE,
+    /** Two releases cannot run together. */
+    FULL_STOP,
+    /** An upgrade installs every release on its way. */
+    HOPS,
+    QUORUM,
+    MASTER,
+    /** Draining is a failover, which needs no undoing. */
+    NO_UNDRAIN,
+    /** Release 2.0 has a manual step. */
+    MANUAL,
+    TWO_NODES,
+    THREE_COORDINATORS;
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static Trait of(String label) {
+        return valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /** Whether this trait makes sense together with those. */
+    boolean fits(Set<Trait> others) {
+        return switch (this) {
+            case JOIN -> !others.contains(SHARED);
+            case SHRINK -> others.contains(JOIN);
+            case ONCE -> others.contains(MIGRATE) && others.contains(SHARED);
+            case SLOW, REVERT -> others.contains(MIGRATE);
+            case STOPPED_BACKUP, QUORUM, NO_UNDRAIN -> !others.contains(JOIN);
+            case TWO_NODES -> !others.contains(QUORUM);
+            default -> true;
+        };
+    }
+
+    static Set<Trait> random(Random random) {
+        Set<Trait> chosen = EnumSet.noneOf(Trait.class);
+        for (Trait trait : values()) {
+            if (random.nextInt(100) < trait.percent() && trait.fits(chosen)) {
+                chosen.add(trait);
+            }
+        }
+        return chosen;
+    }
+
+    private int percent() {
+        return switch (this) {
+            case MIGRATE, ONCE, RESTORE -> 70;
+            case SHARED, SHRINK, MASTER, TWO_NODES -> 45;
+            case REVERT, DOWNGRADE, FINALIZE, FULL_STOP, HOPS -> 35;
+            case JOIN, STOPPED_BACKUP, NO_UNDRAIN, MANUAL -> 25;
+            case SLOW, QUORUM, THREE_COORDINATORS -> 15;
+        };
+    }
+}
