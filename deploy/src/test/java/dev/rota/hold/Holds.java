@@ -239,7 +239,8 @@ final class Holds {
                 o.master(),
                 o.survey(),
                 o.voters(),
-                Optional.of(objection));
+                Optional.of(objection),
+                o.notStopped());
     }
 
     private static String unfit(String code, String message) {

@@ -41,8 +41,8 @@ final class RecipeWarnings {
         recipe.rehearsal()
                 .ifPresent(
                         section -> rehearsal(section, root.require("rehearsal").map()));
-        if (has(Phase.DRAIN) && !has(Phase.UNDRAIN)) {
-            warn(phases, Phase.DRAIN, "the node never receives clients again; add the phase 'undrain'");
+        if (drainsProxy() && !has(Phase.UNDRAIN)) {
+            warn(phases, Phase.DRAIN, "the proxy never sends clients to the node again; add the phase 'undrain'");
         }
         if (has(Phase.LEAVE) && !has(Phase.JOIN)) {
             warn(phases, Phase.LEAVE, "the node never becomes a member again; add the phase 'join'");
@@ -54,6 +54,13 @@ final class RecipeWarnings {
         if (has(Phase.INSTALL) && !stops) {
             warn(phases, Phase.INSTALL, "files are replaced while the product is running; add the phase 'stop'");
         }
+    }
+
+    /** Other drains, such as a failover, may have nothing to undo. */
+    private boolean drainsProxy() {
+        return recipe.phase(Phase.DRAIN, false).stream()
+                .flatMap(drain -> drain.actions().stream())
+                .anyMatch(a -> a.work() instanceof Work.Haproxy || a.work() instanceof Work.Nginx);
     }
 
     private void rehearsal(Recipe.Rehearsal rehearsal, YamlMap section) {

@@ -112,9 +112,18 @@ class RecipeLintTest {
                 .extracting(Finding::text)
                 .satisfiesExactly(
                         text -> assertThat(text).startsWith("'drain' proves nothing"),
-                        text -> assertThat(text).startsWith("the node never receives clients again"),
                         text -> assertThat(text).startsWith("'leave' proves nothing"),
                         text -> assertThat(text).startsWith("'join' proves nothing"));
+    }
+
+    @Test
+    void onlyTheDrainOfAProxyNeedsAnUndrain() throws IOException {
+        assertThat(lint(TOP + "  drain: {do: [{run: [failover], until: [{run: [is-replica]}]}]}\n"))
+                .isEmpty();
+        assertThat(lint(TOP
+                        + "  drain: {do: [{proxy: {haproxy: /run/h.sock, backend: shop, server: n1, do: drain}}]}\n"))
+                .extracting(Finding::text)
+                .containsExactly("the proxy never sends clients to the node again; add the phase 'undrain'");
     }
 
     @Test

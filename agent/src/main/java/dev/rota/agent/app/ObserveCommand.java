@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Observe the product once and print the result, without connecting.")
 final class ObserveCommand implements Callable<Integer> {
-    private static final Set<String> MESSAGES = Set.of("healthy", "problems");
+    private static final Set<String> MESSAGES = Set.of("healthy", "stopped", "problems");
 
     @Mixin
     private ConfigOption config;

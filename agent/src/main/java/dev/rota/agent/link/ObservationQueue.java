@@ -184,6 +184,7 @@ final class ObservationQueue {
                 .addAllProblems(seen.problems())
                 .setProductMs((int) Math.min(seen.productMs(), Integer.MAX_VALUE));
         seen.master().ifPresent(b::setMaster);
+        seen.notStopped().ifPresent(b::setNotStopped);
         seen.members().ifPresent(m -> b.addAllMembers(m).setMembersKnown(true));
         seen.replicas().ifPresent(r -> b.putAllReplicas(r).setReplicasKnown(true));
         return b;

@@ -120,6 +120,9 @@ public final class MessageRedactor {
                 .putAllReplicas(entries(o.getReplicasMap(), (key, value) -> secrets.name(value)))
                 .clearFacts()
                 .putAllFacts(entries(o.getFactsMap(), (key, value) -> value(value, WORDS, value)));
+        if (o.hasNotStopped()) {
+            b.setNotStopped(secrets.text(o.getNotStopped()));
+        }
         if (o.hasStopObjection()) {
             b.setStopObjection(secrets.text(o.getStopObjection()));
         }

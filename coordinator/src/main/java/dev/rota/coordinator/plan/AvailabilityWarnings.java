@@ -4,11 +4,14 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Warnings about nodes that are down when a plan is made. */
+/** Warnings about nodes that do not serve when a plan is made. */
 public final class AvailabilityWarnings {
     private AvailabilityWarnings() {}
 
@@ -20,11 +23,23 @@ public final class AvailabilityWarnings {
                         in.recipe().phases().containsKey(phase) && !in.recipe().worksWhileStopped(phase))
                 .map(Phase::label)
                 .collect(Collectors.joining(", "));
-        List<String> stopped = in.stopped();
-        nodes.stream()
-                .filter(n -> stopped.contains(n.name()))
-                .forEach(n -> warnings.add(n.name() + " is stopped at " + in.version(n) + " and will be started"
-                        + (omitted.isEmpty() ? "" : "; its turn omits " + omitted)));
+        Set<String> masters = NodeStatus.masters(in.observations());
+        for (Inventory.Node n : nodes) {
+            NodeObservation seen = in.observations().get(n.name());
+            if (seen == null || seen.healthy()) {
+                continue;
+            }
+            if (masters.contains(seen.member())) {
+                warnings.add(n.name() + " is the master and fails its health check. Until its turn it counts against"
+                        + " --max-unavailable: repair it first, or raise that limit for a soft rollout");
+            } else if (in.status(n.name()) == NodeStatus.STOPPED) {
+                warnings.add(n.name() + " is stopped at " + in.version(n) + " and will be started"
+                        + (omitted.isEmpty() ? "" : "; its turn omits " + omitted));
+            } else if (!seen.answers()) {
+                warnings.add(status(in, n.name()) + ", so its turn omits nothing; " + in.version(n) + " is installed");
+            }
+        }
+        in.absent().forEach(n -> warnings.add(status(in, n) + "; it is excluded, and counts as out of service"));
         if (upgrade && !in.absent().isEmpty()) {
             warnings.add("keep " + NameLists.text(in.absent())
                     + " stopped until upgraded too, unless the old release may run beside the new one");
@@ -35,5 +50,12 @@ public final class AvailabilityWarnings {
                 .ifPresent(q -> warnings.add("members that are not in the inventory count as down and stay unchanged: "
                         + NameLists.text(q.unobserved())));
         return warnings;
+    }
+
+    private static String status(PlanInputs in, String node) {
+        return in.status(node) == NodeStatus.STOPPED
+                ? node + " is stopped"
+                : "the status of " + node + " is unknown ("
+                        + NodeStatus.mayServe(node, in.observations()).orElse("its agent does not answer") + ")";
     }
 }

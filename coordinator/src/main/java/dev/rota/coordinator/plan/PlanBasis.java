@@ -5,7 +5,10 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reload;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,6 +24,8 @@ import java.util.stream.Stream;
  * the plan stale.
  */
 public final class PlanBasis {
+    private static final String UNANSWERING = NodeStatus.UNKNOWN.label();
+
     private PlanBasis() {}
 
     /** The basis of a plan for this way. */
@@ -36,11 +41,36 @@ public final class PlanBasis {
     /** That the products on these nodes do not run; one that does meanwhile is another plan. */
     public static SortedMap<String, String> stopped(Collection<String> nodes) {
         SortedMap<String, String> basis = new TreeMap<>();
-        nodes.forEach(n -> basis.put(stopped(n), "stopped"));
+        nodes.forEach(n -> basis.put(stopped(n), NodeStatus.STOPPED.label()));
         return basis;
     }
 
-    /** Under which name a basis has it that the product on the node does not run. */
+    /** That the products on these nodes do not answer. Their turns omit nothing, so they may turn out to be stopped. */
+    static SortedMap<String, String> unanswering(Collection<String> nodes) {
+        SortedMap<String, String> basis = new TreeMap<>();
+        nodes.forEach(n -> basis.put(stopped(n), UNANSWERING));
+        return basis;
+    }
+
+    /** The present values of a plan's entries about nodes that do not answer. */
+    public static SortedMap<String, String> statuses(Plan plan, Map<String, NodeObservation> view) {
+        SortedMap<String, String> now = new TreeMap<>();
+        view.forEach((n, o) -> {
+            if (!o.answers()) {
+                now.put(
+                        stopped(n),
+                        takenForStopped(plan, n) ? NodeStatus.of(n, view).label() : UNANSWERING);
+            }
+        });
+        return now;
+    }
+
+    /** Whether the node's first turn omits the phases that need a running product. */
+    public static boolean takenForStopped(Plan plan, String node) {
+        return NodeStatus.STOPPED.label().equals(plan.basis().get(stopped(node)));
+    }
+
+    /** The name of the entry about a node whose product does not answer. */
     public static String stopped(String node) {
         return "whether the product on " + node + " runs";
     }

@@ -32,7 +32,7 @@ public final class PlanBuilder {
     private List<String> absent = List.of();
     private Optional<MetricPolicy> metrics = Optional.empty();
     private Evidence evidence = Evidence.none();
-    private SortedMap<String, String> basis = new TreeMap<>();
+    private final SortedMap<String, String> basis = new TreeMap<>();
 
     public PlanBuilder(
             Inventory.Cluster cluster,
@@ -56,6 +56,7 @@ public final class PlanBuilder {
         RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
         PlanBuilder builder = new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
         builder.absent = in.absent();
+        builder.basis.putAll(PlanBasis.unanswering(in.unanswering()));
         builder.metrics = in.monitoring().metrics();
         return builder;
     }
@@ -86,7 +87,7 @@ public final class PlanBuilder {
     }
 
     public PlanBuilder basis(SortedMap<String, String> value) {
-        basis = value;
+        basis.putAll(value);
         return this;
     }
 

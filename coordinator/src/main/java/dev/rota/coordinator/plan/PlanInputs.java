@@ -11,6 +11,7 @@ import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.Quorum;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.NodeSelection;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The cluster, recipe, releases, notes and observations that planners work from.
@@ -43,7 +45,7 @@ import java.util.function.UnaryOperator;
  * @param failed versions the cluster was rolled back from
  * @param monitoring the cluster's external checks and current probe result
  * @param recorded the version that each node was last recorded to run
- * @param absent excluded nodes that are down; {@code cluster} omits them
+ * @param absent excluded nodes that report no version, whether stopped or unknown; {@code cluster} omits them
  * @param reviews of release notes; empty while the journal cannot store review lists
  * @param data what earlier rollouts have proven about the cluster's data
  */
@@ -122,14 +124,15 @@ public record PlanInputs(
     }
 
     /**
-     * The same for an operation that can also work on stopped nodes whose release is known. If no node runs, the parameters are more
+     * The same for an operation that can also work on nodes that do not answer, if their release is known. If no node runs, the parameters are more
      * likely wrong than the product stopped, so the operator must name the nodes.
      */
     public Optional<Refused> notReady(NodeSelection selection) {
         boolean anyRuns =
                 observations.values().stream().anyMatch(o -> o.version().isPresent());
         return notReady(node -> anyRuns || selection.only().contains(node), this::orExclude)
-                .or(this::mustRun);
+                .or(this::mustRun)
+                .or(this::masterUnknown);
     }
 
     /** Joining can wipe a node, so its turn cannot do without the backup and the leave. */
@@ -137,14 +140,29 @@ public record PlanInputs(
         boolean able = recipe.availability().stoppedNodes()
                 && (!recipe.phases().containsKey(Phase.JOIN)
                         || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE)));
-        return stopped().stream()
+        return unanswering().stream()
                 .filter(node -> !able)
                 .findFirst()
                 .map(node -> new Refused(
                         RefusalCode.VERSION_UNKNOWN,
-                        "node " + node + " is stopped, and the recipe " + recipe.name()
+                        "node " + node
+                                + (status(node) == NodeStatus.STOPPED ? " is stopped" : " does not report its version")
+                                + ", and the recipe " + recipe.name()
                                 + " needs it running; start it, then plan again" + orExclude(node) + ". 'rota doctor "
                                 + cluster.name() + "' lists nodes that an earlier rollout stopped"));
+    }
+
+    /** A master that does not answer can neither hand over nor be stopped safely, and the others cannot go before it. */
+    private Optional<Refused> masterUnknown() {
+        return unanswering().stream()
+                .filter(node -> NodeStatus.isMaster(node, observations))
+                .findFirst()
+                .map(node -> new Refused(
+                        RefusalCode.NODE_UNKNOWN,
+                        "node " + node + " is the master and does not report its version, but may be serving ("
+                                + NodeStatus.mayServe(node, observations).orElseThrow()
+                                + "); repair it, or move the master role to another node, then plan again. 'rota why "
+                                + node + "' shows what fails"));
     }
 
     private Optional<Refused> notReady(Predicate<String> mayBeStopped, UnaryOperator<String> alternative) {
@@ -161,7 +179,7 @@ public record PlanInputs(
                                 + alternative.apply(n.name())));
             }
             if (o.version().isEmpty()
-                    && !(o.stopped()
+                    && !(!o.answers()
                             && mayBeStopped.test(n.name())
                             && installed(o).isPresent())) {
                 String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
@@ -186,12 +204,22 @@ public record PlanInputs(
         return cluster.nodes().size() > 1 ? ", or use --exclude " + node : "";
     }
 
-    /** The nodes whose product is stopped. */
+    /** The status of a node of the cluster, or of an absent one. */
+    public NodeStatus status(String node) {
+        return NodeStatus.of(node, observations);
+    }
+
+    /** The nodes whose product is proven to be stopped. Only their turns may omit phases. */
     public List<String> stopped() {
+        return unanswering().stream()
+                .filter(n -> status(n) == NodeStatus.STOPPED)
+                .toList();
+    }
+
+    /** The nodes whose agent answers and whose product does not: the stopped ones, and others that may be serving. */
+    public List<String> unanswering() {
         return cluster.nodeNames().stream()
-                .filter(n -> Optional.ofNullable(observations.get(n))
-                        .filter(NodeObservation::stopped)
-                        .isPresent())
+                .filter(n -> observations.containsKey(n) && !observations.get(n).answers())
                 .toList();
     }
 
@@ -210,16 +238,14 @@ public record PlanInputs(
         return Quorum.of(members, absent.size(), Safeguards.of(recipe, absent).votersListed(), observations);
     }
 
-    /** The same without the excluded nodes that are down, which become {@link #absent}. */
-    PlanInputs without(NodeSelection selection) {
+    /** The same without those nodes outside a selection that report no version. They become {@link #absent}, and keep their observations. */
+    public PlanInputs without(NodeSelection selection) {
         List<String> down = cluster.nodeNames().stream()
                 .filter(n -> !selection.includes(n)
                         && Optional.ofNullable(observations.get(n))
                                 .flatMap(NodeObservation::version)
                                 .isEmpty())
                 .toList();
-        SortedMap<String, NodeObservation> seen = new TreeMap<>(observations);
-        down.forEach(seen::remove);
         List<Inventory.Node> present =
                 cluster.nodes().stream().filter(n -> !down.contains(n.name())).toList();
         Inventory.Cluster rest = new Inventory.Cluster(cluster.name(), cluster.recipe(), present, cluster.assume());
@@ -229,14 +255,14 @@ public record PlanInputs(
                 releases,
                 notes,
                 notesDigest,
-                seen,
+                observations,
                 measured,
                 failed,
                 now,
                 by,
                 monitoring,
                 recorded,
-                down,
+                Stream.concat(absent.stream(), down.stream()).toList(),
                 reviews,
                 data);
     }

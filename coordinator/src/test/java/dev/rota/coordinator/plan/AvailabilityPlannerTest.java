@@ -7,8 +7,10 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -16,6 +18,8 @@ import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.maintenance.RestartPlanner;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,7 +59,8 @@ class AvailabilityPlannerTest {
                     Situation s = Vault.of(size).bounds(atOnce, 1).ask(Vault.excluding(excluded));
                     Stream.of(excluded).forEach(s::silent);
 
-                    boolean safe = size - down - atOnce > size / 2;
+                    // The members that are down count against the limit, except for its last slot.
+                    boolean safe = size - Math.max(atOnce, down + 1) > size / 2;
                     assertThat(s.result() instanceof PlanResult.Refused no ? no.code() : "planned")
                             .as("%d members, %d down, %d at once", size, down, atOnce)
                             .isEqualTo(safe ? "planned" : "QUORUM");
@@ -209,6 +214,91 @@ class AvailabilityPlannerTest {
         Survey onDisk = new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0"));
         Stream.of(nodes).forEach(node -> s.stopped(node).surveyed(node, onDisk));
         return s;
+    }
+
+    /** The product does not answer, and its port is open. */
+    private static Situation busy(Situation s, String node) {
+        NodeObservation o =
+                Objects.requireNonNull(stopped(s, node).inputs().observations().get(node));
+        return s.see(node, Observations.unanswering(o, Optional.of("the port is open")));
+    }
+
+    @Test
+    void anUnknownNodeIsBackedUpAndDrained() {
+        Plan plan = busy(Vault.of(3), "n3").plan();
+
+        assertThat(turn(plan, "n3")).startsWith(Phase.BACKUP, Phase.DRAIN, Phase.STOP);
+        assertThat(plan.evidence().warnings())
+                .singleElement()
+                .asString()
+                .contains("the status of n3 is unknown", "the port is open");
+    }
+
+    @Test
+    void aPlanThatOmitsPhasesIsStaleWithoutItsProofButOneThatOmitsNoneIsNot() {
+        Situation stopped = stopped(Vault.of(3), "n3");
+        Situation busy = busy(Vault.of(3), "n3");
+
+        assertThat(fresh(stopped.plan(), stopped)).isTrue();
+        assertThat(fresh(stopped.plan(), busy)).isFalse();
+        assertThat(fresh(busy.plan(), busy)).isTrue();
+        assertThat(fresh(busy.plan(), stopped)).isTrue();
+    }
+
+    private static boolean fresh(Plan plan, Situation now) {
+        String key = PlanBasis.stopped("n3");
+        return Objects.requireNonNull(plan.basis().get(key))
+                .equals(PlanBasis.statuses(plan, now.inputs().observations()).get(key));
+    }
+
+    @Test
+    void aMasterThatDoesNotAnswerIsRefused() {
+        assertRefused(busy(Vault.of(5), "n1").leads("n1"), RefusalCode.NODE_UNKNOWN, "the port is open");
+        assertRefused(stopped(Vault.of(5), "n1").leads("n1"), RefusalCode.NODE_UNKNOWN, "names vault@n1 as the master");
+    }
+
+    @Test
+    void aMasterThatFailsItsHealthCheckGoesLastAndTakesASlot() {
+        Situation s = Vault.of(5).unready("n1").leads("n1").bounds(2, 1);
+
+        assertThat(titles(s.plan()))
+                .containsExactly("upgrade n2", "upgrade n3", "upgrade n4", "upgrade n5", "upgrade n1");
+        assertThat(s.plan().evidence().warnings()).anyMatch(w -> w.startsWith("n1 is the master and fails"));
+        assertThat(titles(s.mode(Mode.FULL_STOP).plan())).containsSubsequence("stop n5", "stop n1");
+        assertRefused(Vault.of(3).unready("n1").leads("n1"), RefusalCode.QUORUM, "down or unknown: n1");
+    }
+
+    private static Situation fullStopWithoutN3(String... listed) {
+        Situation s = Vault.of(3).mode(Mode.FULL_STOP).ask(Vault.excluding("n3"));
+        return listed.length == 0 ? s : s.lists("n1", listed).lists("n2", listed);
+    }
+
+    @Test
+    void aFullStopIsRefusedWhileAnExcludedNodeMayServe() {
+        assertRefused(
+                fullStopWithoutN3("n1", "n2", "n3").silent("n3"),
+                RefusalCode.NODE_UNKNOWN,
+                "lists vault@n3 as running");
+        assertRefused(busy(fullStopWithoutN3("n1", "n2"), "n3"), RefusalCode.NODE_UNKNOWN, "the port is open");
+        assertRefused(fullStopWithoutN3().silent("n3"), RefusalCode.NODE_UNKNOWN, "rota nodes remove n3");
+    }
+
+    @Test
+    void aFullStopMayExcludeANodeThatIsStoppedOrThatItsPeersHaveLost() {
+        assertThat(fullStopWithoutN3().stopped("n3").plan().evidence().warnings())
+                .anyMatch(w -> w.startsWith("n3 is stopped"));
+        assertThat(fullStopWithoutN3("n1", "n2").silent("n3").plan().evidence().warnings())
+                .anyMatch(w -> w.startsWith("the status of n3 is unknown"));
+    }
+
+    @Test
+    void anAbsentNodeCountsInBothBounds() {
+        Situation s = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3", "n4")
+                .silent("n4")
+                .ask(Vault.excluding("n4"));
+
+        assertThat(s.bounds(2, 1).plan().maxUnavailable()).isEqualTo(1);
+        assertRefused(s.bounds(1, 1).percent(0, 60), RefusalCode.MIN_SERVING, "--min-serving 3");
     }
 
     @Test

@@ -14,7 +14,7 @@ final class Observations {
 
     static Observation toWire(long request, NodeObservation o) {
         SortedMap<String, String> none = new TreeMap<>();
-        return Observation.newBuilder()
+        Observation.Builder b = Observation.newBuilder()
                 .setRequestId(request)
                 .setAt(TimeCodec.timestamp(o.at()))
                 .setMember(o.member())
@@ -28,6 +28,11 @@ final class Observations {
                 .putAllReplicas(o.replicas().orElse(none))
                 .setDiskFreeBytes(o.diskFreeBytes())
                 .setProductMs((int) o.productMs())
-                .build();
+                .setMaster(o.master().orElse(""));
+        if (!o.answers()) {
+            // Unless the model says otherwise, a product that does not answer has stopped.
+            b.setNotStopped(o.notStopped().orElse(""));
+        }
+        return b.build();
     }
 }

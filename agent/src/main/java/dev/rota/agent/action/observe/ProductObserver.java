@@ -43,6 +43,7 @@ public final class ProductObserver {
      * @param members as the product reports them; empty when it was not asked or did not answer
      * @param replicas what the replica query answered; empty when it was not asked or did not answer
      * @param master the member that leads the others; empty when it was not asked or not answered
+     * @param notStopped see {@link StopChecks#notStopped}; evaluated only if the product has no version and is not healthy
      * @param problems what could not be found out
      * @param productMs milliseconds the product's own commands and endpoints took, all together
      */
@@ -54,6 +55,7 @@ public final class ProductObserver {
             Optional<SortedSet<String>> members,
             Optional<SortedMap<String, String>> replicas,
             Optional<String> master,
+            Optional<String> notStopped,
             long diskFreeBytes,
             List<String> problems,
             long productMs) {}
@@ -103,6 +105,9 @@ public final class ProductObserver {
                 membersSeen,
                 replicasSeen,
                 masterSeen,
+                versionSeen.isEmpty() && !unhealthy.isEmpty()
+                        ? StopChecks.notStopped(context, deadline)
+                        : Optional.empty(),
                 free(problems),
                 problems.stream()
                         .limit(MAX_PROBLEMS)
@@ -162,6 +167,7 @@ public final class ProductObserver {
         lines.put("version", seen.version().isEmpty() ? "unknown" : seen.version());
         lines.put("artifact", seen.artifact().isEmpty() ? "unknown" : seen.artifact());
         lines.put("healthy", seen.unhealthy().isEmpty() ? "yes" : "no: " + seen.unhealthy());
+        seen.notStopped().ifPresent(why -> lines.put("stopped", why.isEmpty() ? "yes" : "no: " + why));
         lines.put("members", seen.members().map(m -> String.join(", ", m)).orElse("unknown"));
         seen.replicas().ifPresent(r -> lines.put("replicas", r.toString()));
         seen.master().ifPresent(m -> lines.put("master", m));

@@ -3,16 +3,24 @@ package dev.rota.agent.action.observe;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.Condition;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Work;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** The questions that precede a stop: who votes, and whether the product can spare this node. */
+/** The questions about a stop: who votes, whether the product can spare this node, and whether it has stopped. */
 public final class StopChecks {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int MAX_OBJECTION = 2_000;
     private static final int MAX_PROBLEM = 500;
+
+    private static final int UNIT_NOT_ACTIVE = 3;
 
     private StopChecks() {}
 
@@ -39,5 +47,59 @@ public final class StopChecks {
         List<String> missing = new ConditionEvaluator(context)
                 .allMissing(context.recipe().availability().okToStop(), Deadline.in(LIMIT, context.clock()));
         return ProductObserver.cut(String.join("; ", missing), MAX_OBJECTION);
+    }
+
+    /**
+     * The first condition of the phase {@code stop} that fails, or "" if all hold. Empty if nothing proves the phase's last action, or a
+     * condition needs the values of a step.
+     */
+    static Optional<String> notStopped(StepContext context, Deadline deadline) throws InterruptedException {
+        List<Condition> proof = new ArrayList<>();
+        List<Work> unproven = new ArrayList<>();
+        for (Recipe.Action action : context.recipe().phase(Phase.STOP, false).stream()
+                .flatMap(stop -> stop.actions().stream())
+                .filter(context.values()::applies)
+                .toList()) {
+            if (!(action.work() instanceof Work.Wait)) {
+                unproven.add(action.work());
+            }
+            // Only a running product can answer these.
+            if (proof.addAll(action.until().stream()
+                    .filter(c -> !(c instanceof Condition.MemberListed || c instanceof Condition.VersionRuns))
+                    .toList())) {
+                unproven.clear();
+            }
+        }
+        unproven.forEach(work -> implied(work).ifPresent(proof::add));
+        boolean complete = !proof.isEmpty()
+                && (unproven.isEmpty()
+                        || implied(unproven.get(unproven.size() - 1)).isPresent());
+        try {
+            return new ConditionEvaluator(context)
+                    .missing(proof, deadline)
+                    .map(answer -> ProductObserver.cut(answer.found(), MAX_OBJECTION))
+                    .or(() -> complete ? Optional.of("") : Optional.empty());
+        } catch (IllegalArgumentException needsStepValue) {
+            return Optional.empty();
+        }
+    }
+
+    /** What holds after the stop of a unit or a daemon. */
+    private static Optional<Condition> implied(Work work) {
+        if (!(work instanceof Work.Service service)
+                || !String.valueOf(service.verb()).equals("STOP")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                service.unit().isEmpty()
+                        ? new Condition.ProcessRuns(service.pidFile(), Optional.empty(), false)
+                        : new Condition.CommandAnswers(new Work.Run(
+                                List.of("systemctl", "is-active", "--", service.unit()),
+                                Map.of(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(UNIT_NOT_ACTIVE),
+                                List.of("^(inactive|failed)$"),
+                                List.of())));
     }
 }

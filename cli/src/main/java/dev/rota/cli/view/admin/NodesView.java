@@ -37,7 +37,7 @@ public final class NodesView {
                         Cell.of(node.getName()),
                         Cell.of(node.getZone()),
                         Cell.of(node.getVersion()),
-                        node.getConnected() ? Cell.expected(node.getServing()) : Cell.of("unknown", Tone.WARN),
+                        serving(node),
                         agent(node, page),
                         Cell.state(node.getPhase()),
                         Cell.of(node.getMembersCount() == 0 ? "" : Integer.toString(node.getMembersCount())),
@@ -50,6 +50,14 @@ public final class NodesView {
                 .forEach(
                         node -> problems(node, page).forEach(problem -> text.field(node.getName(), problem, Tone.BAD)));
         return text.toString();
+    }
+
+    /** A healthy node that a rollout has taken out does not serve. Older coordinators send no status. */
+    private static Cell serving(Node node) {
+        String status = node.getConnected() ? node.getStatus() : "unknown";
+        return status.equals("stopped") || status.equals("unknown")
+                ? Cell.of(status, Tone.WARN)
+                : Cell.expected(node.getServing());
     }
 
     private static Cell agent(Node node, Page page) {

@@ -12,17 +12,17 @@ import java.util.List;
 public final class SafeguardsView {
     private SafeguardsView() {}
 
-    /** The nodes that are left out, and those of them that are down; empty if there are none. */
+    /** The nodes that are left out, and those of them that reported no version; empty if there are none. */
     public static String leftOut(NodeScope scope, boolean complete) {
         if (scope.getLeftOutCount() == 0) {
             return "";
         }
         String names = Abbreviations.names(scope.getLeftOutList(), complete);
         String down = scope.getAbsentList().equals(scope.getLeftOutList())
-                ? " (down)"
+                ? " (stopped or unknown)"
                 : scope.getAbsentCount() == 0
                         ? ""
-                        : " (down: " + Abbreviations.names(scope.getAbsentList(), complete) + ")";
+                        : " (stopped or unknown: " + Abbreviations.names(scope.getAbsentList(), complete) + ")";
         return names
                 + down
                 + (scope.getLeftOutCount() == 1

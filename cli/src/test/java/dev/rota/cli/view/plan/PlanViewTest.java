@@ -102,7 +102,7 @@ class PlanViewTest {
 
         assertThat(summary(plan).lines())
                 .contains(
-                        "  left out     n4, n5 (down: n5): not changed, stay on their version",
+                        "  left out     n4, n5 (stopped or unknown: n5): not changed, stay on their version",
                         "  quorum       before each turn: a majority of the members must stay up, and the product must agree to the stop",
                         "  defaults     canary: 1",
                         "  finalize     " + statement)

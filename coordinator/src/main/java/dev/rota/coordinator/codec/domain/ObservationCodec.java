@@ -56,7 +56,8 @@ public final class ObservationCodec {
                 o.getMaster().isEmpty() ? Optional.empty() : Optional.of(o.getMaster()),
                 survey(o),
                 voters,
-                o.hasStopObjection() ? Optional.of(o.getStopObjection()) : Optional.empty());
+                o.hasStopObjection() ? Optional.of(o.getStopObjection()) : Optional.empty(),
+                o.hasNotStopped() ? Optional.of(o.getNotStopped()) : Optional.empty());
     }
 
     private static Optional<Survey> survey(Observation o) {

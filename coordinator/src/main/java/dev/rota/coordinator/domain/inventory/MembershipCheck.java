@@ -16,12 +16,13 @@ public final class MembershipCheck {
     public static List<String> disagreements(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         TreeSet<String> expected = new TreeSet<>();
         cluster.nodeNames()
-                .forEach(n -> observed(view, n).filter(o -> !o.stopped()).ifPresent(o -> expected.add(o.member())));
+                .forEach(n ->
+                        observed(view, n).filter(NodeObservation::answers).ifPresent(o -> expected.add(o.member())));
         MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
         List<String> sentences = new ArrayList<>();
         for (String node : cluster.nodeNames()) {
             Optional<List<String>> listed =
-                    observed(view, node).filter(o -> !o.stopped()).flatMap(NodeObservation::members);
+                    observed(view, node).filter(NodeObservation::answers).flatMap(NodeObservation::members);
             listed.flatMap(list -> compared.computeIfAbsent(list, l -> missing(expected, new TreeSet<>(l))))
                     .ifPresent(mismatch -> sentences.add(mismatch.sentence(node)));
         }

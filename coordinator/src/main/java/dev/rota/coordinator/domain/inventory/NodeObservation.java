@@ -20,6 +20,7 @@ import java.util.SortedMap;
  * @param survey empty when none was requested; not stored in the journal
  * @param voters the configured voting members, if they were requested and reported; not stored in the journal
  * @param stopObjection why the product must not be stopped here, or "" if it may; empty unless requested; not stored in the journal
+ * @param notStopped the conditions of {@code stop} that fail, or "" if all hold; empty unless evaluated; not stored in the journal
  */
 public record NodeObservation(
         String node,
@@ -37,7 +38,8 @@ public record NodeObservation(
         Optional<String> master,
         Optional<Survey> survey,
         Optional<List<String>> voters,
-        Optional<String> stopObjection) {
+        Optional<String> stopObjection,
+        Optional<String> notStopped) {
     /** Copies the lists. */
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -108,7 +110,13 @@ public record NodeObservation(
                 master,
                 survey,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
+    }
+
+    /** Whether the product reports a version or is healthy. One that does not answer may still be serving; see {@link NodeStatus}. */
+    public boolean answers() {
+        return version.isPresent() || healthy;
     }
 
     /** Whether the product shows no sign of life: it reports no version and fails its health check. */
@@ -134,6 +142,7 @@ public record NodeObservation(
                 master,
                 survey,
                 voters,
-                stopObjection);
+                stopObjection,
+                notStopped);
     }
 }

@@ -1,8 +1,18 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What the observations of a cluster prove about one node's product. */
+/**
+ * What the observations of a cluster prove about one node's product. A node whose agent did not answer is missing from the view. Only
+ * nodes that report a version count as witnesses for others: on a stopped node, a query can read only what was left behind.
+ */
 public enum NodeStatus {
     /** The product passes its health check. */
     SERVING,
@@ -11,12 +21,76 @@ public enum NodeStatus {
     /** Neither is proven, so the product may be serving. */
     UNKNOWN;
 
-    /** The status of a node; a node whose agent did not answer is missing from {@code view}. */
+    /** The status of a node. */
     public static NodeStatus of(String node, Map<String, NodeObservation> view) {
         NodeObservation own = view.get(node);
         if (own == null) {
             return UNKNOWN;
         }
-        return own.healthy() ? SERVING : own.stopped() ? STOPPED : UNKNOWN;
+        return own.healthy() ? SERVING : mayServe(node, view).isEmpty() ? STOPPED : UNKNOWN;
+    }
+
+    /**
+     * Why the product on a node may be serving; empty if nothing suggests that, and either the conditions of {@code stop} hold or its
+     * peers list their members without it. For a node whose agent is silent, the peers are the only evidence, and it stays unknown.
+     */
+    public static Optional<String> mayServe(String node, Map<String, NodeObservation> view) {
+        Optional<NodeObservation> own = Optional.ofNullable(view.get(node));
+        boolean proven = own.flatMap(NodeObservation::notStopped).isPresent();
+        String unproven = own.isEmpty()
+                ? "its agent does not answer"
+                : "nothing proves that it has stopped: the recipe's 'stop' has no condition, or the agent is too old to check it";
+        return signOfLife(node, view)
+                .or(() -> proven || witnesses(view).anyMatch(o -> o.members().isPresent())
+                        ? Optional.empty()
+                        : Optional.of(unproven));
+    }
+
+    /** What the node or a peer reports that contradicts a stop. */
+    public static Optional<String> signOfLife(String node, Map<String, NodeObservation> view) {
+        NodeObservation own = view.get(node);
+        if (own == null) {
+            // Its member name is not known, so it may be any member that no observed node claims.
+            Set<String> claimed =
+                    view.values().stream().map(NodeObservation::member).collect(Collectors.toSet());
+            return listed(view, member -> !claimed.contains(member));
+        }
+        if (own.answers()) {
+            return Optional.of(own.version().map(v -> "it runs " + v).orElse("it passes its health check"));
+        }
+        return own.notStopped()
+                .filter(why -> !why.isEmpty())
+                .map(why -> "a condition of 'stop' fails: " + why)
+                .or(() -> listed(view, own.member()::equals));
+    }
+
+    /** Whether any running node names this one as the master. The master's own checks do not matter. */
+    public static boolean isMaster(String node, Map<String, NodeObservation> view) {
+        NodeObservation own = view.get(node);
+        return own != null && masters(view).contains(own.member());
+    }
+
+    /** The member names that the running nodes give for their master. */
+    public static Set<String> masters(Map<String, NodeObservation> view) {
+        return witnesses(view).flatMap(o -> o.master().stream()).collect(Collectors.toSet());
+    }
+
+    private static Optional<String> listed(Map<String, NodeObservation> view, Predicate<String> member) {
+        Stream<String> asMaster = witnesses(view)
+                .flatMap(o -> o.master().filter(member).map(m -> o.node() + " names " + m + " as the master").stream());
+        Stream<String> asMember = witnesses(view)
+                .flatMap(o -> o.members().orElse(List.of()).stream()
+                        .filter(member)
+                        .map(m -> o.node() + " lists " + m + " as running"));
+        return asMaster.findFirst().or(asMember::findFirst);
+    }
+
+    private static Stream<NodeObservation> witnesses(Map<String, NodeObservation> view) {
+        return view.values().stream().filter(o -> o.version().isPresent());
+    }
+
+    /** The word in messages and JSON. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }

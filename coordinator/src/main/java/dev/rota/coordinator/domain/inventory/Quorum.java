@@ -88,7 +88,7 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
             down.add(unnamed + " excluded");
         }
         return Optional.of("the quorum needs " + majority() + " of " + size + " members, and only " + left.size()
-                + " would be up without " + names(nodes) + (down.isEmpty() ? "" : "; down: " + names(down)));
+                + " would be up without " + names(nodes) + (down.isEmpty() ? "" : "; down or unknown: " + names(down)));
     }
 
     private static String names(Collection<String> all) {

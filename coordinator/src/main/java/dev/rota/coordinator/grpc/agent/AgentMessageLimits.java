@@ -86,6 +86,7 @@ final class AgentMessageLimits {
         entries("observation.replicas", o.getReplicasMap(), 1000);
         texts("observation.voters", o.getVotersList(), ClusterLimits.MAX_MEMBERS, ClusterLimits.MAX_MEMBER_NAME);
         texts("observation.stop_objection", List.of(o.getStopObjection()), 1, 2_000);
+        texts("observation.not_stopped", List.of(o.getNotStopped()), 1, 2_000);
         texts("observation.installed_version", List.of(o.getInstalledVersion()), 1, 255);
         texts("observation.problems", o.getProblemsList(), 20, 500);
         texts("observation.stale_modules", o.getStaleModulesList(), 100, NAME);

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan.layout;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.FailureDomains;
 import dev.rota.coordinator.domain.plan.Turns.Why;
@@ -19,8 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Orders nodes: those not serving, then canaries, then the rest by zone, and the product's leader last. The first
- * matching category applies.
+ * Orders nodes: those not serving, then canaries, then the rest by zone, and the product's leader last, even if it
+ * fails its health check.
  */
 public final class TurnOrder {
     private final PlanInputs in;
@@ -47,10 +48,14 @@ public final class TurnOrder {
         this.in = in;
         this.request = request;
         this.nodes = nodes;
-        // The product answers ok_to_stop for one node, given that all others stay.
-        this.atOnce = in.recipe().availability().okToStop().isEmpty() ? atOnce : 1;
         this.firstAlone = firstAlone;
         this.masters = masters();
+        // A master that fails its health check takes a slot until its turn.
+        int waiting = (int) nodes.stream()
+                .filter(n -> masters.contains(n.name()) && !seen(n).healthy())
+                .count();
+        // The product answers ok_to_stop for one node, given that all others stay.
+        this.atOnce = in.recipe().availability().okToStop().isEmpty() ? Math.max(1, atOnce - waiting) : 1;
         SortedMap<String, String> zones = new TreeMap<>();
         in.cluster().nodes().forEach(n -> zones.put(n.name(), n.zone()));
         this.domains = FailureDomains.of(zones);
@@ -83,8 +88,7 @@ public final class TurnOrder {
 
     /** Whom the nodes say leads, by node; empty where the recipe cannot tell. */
     private Set<String> masters() {
-        Set<String> named = new TreeSet<>();
-        in.observations().values().forEach(o -> o.master().ifPresent(named::add));
+        Set<String> named = NodeStatus.masters(in.observations());
         Set<String> masters = new TreeSet<>();
         for (Inventory.Node n : in.cluster().nodes()) {
             if (named.contains(seen(n).member())) {
@@ -96,9 +100,8 @@ public final class TurnOrder {
 
     private void unready() {
         for (Inventory.Node n : nodes) {
-            if (!seen(n).healthy()) {
-                String said = seen(n).unhealthyReason().lines().findFirst().orElse("");
-                String why = "not serving" + (said.isEmpty() ? "" : ": " + said);
+            if (!seen(n).healthy() && !masters.contains(n.name())) {
+                String why = "not serving" + cause(seen(n));
                 if (request.nodes().contains(n.name())) {
                     canary(n.name(), request.nodes(), "; " + why);
                 } else {
@@ -106,6 +109,10 @@ public final class TurnOrder {
                 }
             }
         }
+    }
+
+    private static String cause(NodeObservation o) {
+        return o.unhealthyReason().lines().findFirst().map(line -> ": " + line).orElse("");
     }
 
     private void canaries() {
@@ -205,7 +212,8 @@ public final class TurnOrder {
 
     private void masterLast(String sentence) {
         for (String n : left()) {
-            alone(n, Why.MASTER, sentence);
+            NodeObservation o = Objects.requireNonNull(in.observations().get(n));
+            alone(n, Why.MASTER, sentence + (o.healthy() ? "" : ", although it fails its health check" + cause(o)));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Turns.Why;
 import dev.rota.coordinator.plan.PlanInputs;
@@ -14,17 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
- * Orders nodes for a rollback: unready nodes first, then the most recently upgraded. In soft mode the product's leader
- * goes last. Nodes that a full stop left down keep its stop order, because the last one has the newest data.
+ * Orders nodes for a rollback: unready nodes first, then the most recently upgraded. The product's leader goes last,
+ * even if it fails its health check. Nodes that a full stop left down keep its stop order, because the last one has the newest data.
  */
 final class RollbackOrder {
     private final PlanInputs in;
     private final RolloutSummary.Done done;
     private final List<String> stopOrder;
-    private final Set<String> masters = new TreeSet<>();
+    private final Set<String> masters;
 
     RollbackOrder(PlanInputs in, Plan plan, RolloutSummary.Done done) {
         this.stopOrder = plan.batches().subList(done.hop().firstBatch(), plan.endOf(done.hop())).stream()
@@ -34,15 +34,15 @@ final class RollbackOrder {
                 .toList();
         this.in = in;
         this.done = done;
-        in.observations().values().forEach(o -> o.master().ifPresent(masters::add));
+        this.masters = NodeStatus.masters(in.observations());
     }
 
     /** These nodes; in a full stop the last one is the first to come up. */
     List<String> of(List<Inventory.Node> nodes, boolean soft) {
         return nodes.stream()
                 .map(Inventory.Node::name)
-                .sorted(Comparator.comparing(this::healthy)
-                        .thenComparing(n -> soft && leads(n))
+                .sorted(Comparator.comparing(this::leads)
+                        .thenComparing(this::healthy)
                         .thenComparingInt(n -> soft || healthy(n) ? 0 : stopOrder.indexOf(n))
                         .thenComparing(
                                 Comparator.<String>comparingInt(this::upgraded).reversed()))
@@ -57,13 +57,14 @@ final class RollbackOrder {
     }
 
     private Why why(String node) {
-        return !healthy(node) ? Why.UNREADY : leads(node) ? Why.MASTER : Why.REVERSE;
+        return leads(node) ? Why.MASTER : healthy(node) ? Why.REVERSE : Why.UNREADY;
     }
 
     private String sentence(String node) {
         return switch (why(node)) {
             case UNREADY -> "not serving";
-            case MASTER -> "the master is rolled back last";
+            case MASTER ->
+                "the master is rolled back last" + (healthy(node) ? "" : ", although it fails its health check");
             default ->
                 upgraded(node) < 0
                         ? "not started by the rollout"

@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.cluster;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.rollout.state.Amendment;
@@ -40,7 +41,7 @@ public final class LeaderDeferral {
                         < MAX_PER_TURN;
         for (int later = plan.endOf(s.hop()) - 1; movable && later > s.batch(); later--) {
             for (Plan.Lane lane : plan.batches().get(later).lanes()) {
-                if (interchangeable(s, node, later, lane)) {
+                if (interchangeable(s, node, later, lane) && !leads(plan.member(lane.node()), view)) {
                     return Optional.of(traded(s, node, later, lane.node(), now));
                 }
             }
@@ -48,13 +49,13 @@ public final class LeaderDeferral {
         return Optional.empty();
     }
 
-    /** A node knows best whether it leads. */
+    /** A healthy node knows best whether it leads; for any other, its peers answer. */
     private static boolean leads(Plan.Member member, Map<String, NodeObservation> view) {
         return Optional.ofNullable(view.get(member.node()))
                 .filter(NodeObservation::healthy)
                 .flatMap(NodeObservation::master)
-                .filter(member.member()::equals)
-                .isPresent();
+                .map(member.member()::equals)
+                .orElseGet(() -> NodeStatus.masters(view).contains(member.member()));
     }
 
     /** Nodes that go in parallel must share a zone. */

@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.cluster;
 
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.Quorum;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.rollout.state.GateProblem;
@@ -28,9 +29,7 @@ public final class QuorumRules {
 
     /** Why the node must keep running. Nodes that are out of service count as down, because they are about to be stopped. */
     public static Optional<GateProblem> problem(RolloutState s, String node, Map<String, NodeObservation> view) {
-        boolean stopped = Optional.ofNullable(view.get(node))
-                .filter(NodeObservation::stopped)
-                .isPresent();
+        boolean stopped = NodeStatus.of(node, view) == NodeStatus.STOPPED;
         // When no node serves, there is no quorum to lose, and a rollback must be able to stop the broken node.
         boolean lost = (s.rollbacks().containsKey(node) || s.plan().operation().recovers())
                 && view.containsKey(node)

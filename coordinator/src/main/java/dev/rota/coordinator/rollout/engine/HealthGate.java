@@ -6,10 +6,12 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.MemberListCache;
 import dev.rota.coordinator.domain.inventory.MemberMismatch;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.FailureDomains;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Safeguards;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.rollout.state.Event;
@@ -69,6 +71,9 @@ final class HealthGate {
         switch (gate.purpose()) {
             case TAKE_OUT -> {
                 h.takeOut();
+                if (gate.phase() != Phase.DRAIN) {
+                    h.stillStopped();
+                }
                 if (!h.cures()) {
                     h.problems.addAll(ExternalCheckGate.probe(state, e.checkResults(), gate.passingSince(), e.at()));
                     h.problems.addAll(ExternalCheckGate.blockers(state, e.checkResults()));
@@ -76,7 +81,12 @@ final class HealthGate {
             }
             case LEAVE -> h.leave();
             case JOIN -> h.join();
-            case STOP -> h.quorum();
+            case STOP -> {
+                // Before a drain, this gate only finds out whether the node may be serving.
+                if (gate.phase() == Phase.STOP) {
+                    h.quorum();
+                }
+            }
             case METRICS -> throw new IllegalArgumentException("a metric gate does not observe nodes");
             case FINALIZE -> h.problems.addAll(FinalizeRules.problems(state, e.view()));
             case VERIFY -> {
@@ -93,13 +103,29 @@ final class HealthGate {
         QuorumRules.problem(state, node, view).ifPresent(problems::add);
     }
 
+    private boolean stopped() {
+        return NodeStatus.of(node, view) == NodeStatus.STOPPED;
+    }
+
+    /** A node that was planned as stopped may have been started while it waited for its turn. */
+    private void stillStopped() {
+        if (!back && hop.firstBatch() == 0 && PlanBasis.takenForStopped(plan, node) && view.containsKey(node)) {
+            NodeStatus.signOfLife(node, view)
+                    .ifPresent(why -> add(
+                            HoldCode.NOT_OK_TO_STOP,
+                            node + " was stopped at planning, so its turn has no drain, but now " + why
+                                    + "; drain and stop it manually, or abort and plan again",
+                            node));
+        }
+    }
+
     /** A stopped node has nothing to ask, and a broken one must not veto its own rollback. */
     private void productAgrees() {
         NodeObservation own = view.get(node);
         if (!plan.safeguards().okToStop()
                 || plan.operation().keepsNodesInService()
                 || own == null
-                || own.stopped()
+                || stopped()
                 || (cures() && !own.healthy())) {
             return;
         }
@@ -111,10 +137,7 @@ final class HealthGate {
 
     private void takeOut() {
         quorum();
-        if (!plan.operation().keepsNodesInService()
-                && Optional.ofNullable(view.get(node))
-                        .filter(NodeObservation::stopped)
-                        .isEmpty()) {
+        if (!plan.operation().keepsNodesInService() && !stopped()) {
             slots();
         }
         ownAnswers();

@@ -70,7 +70,7 @@ public final class ObservationRounds {
 
     /** Asks the nodes; {@code done} gets the answers of those that answered in time, on the loop's thread. */
     public void start(Collection<String> nodes, boolean replicas, Consumer<SortedMap<String, NodeObservation>> done) {
-        start(nodes, Observe.newBuilder().setReplicas(replicas), "", done);
+        start(nodes, Observe.newBuilder().setReplicas(replicas).setMaster(true), "", done);
     }
 
     /** The same with further questions. The node {@code stopping}, unless that is empty, is also asked whether it may be stopped. */

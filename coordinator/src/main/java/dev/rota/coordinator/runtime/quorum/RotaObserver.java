@@ -144,6 +144,7 @@ public final class RotaObserver {
                 Optional.of(members.leaderName()).filter(name -> !name.isEmpty()),
                 Optional.empty(),
                 Optional.of(voters),
+                Optional.empty(),
                 Optional.empty());
     }
 }

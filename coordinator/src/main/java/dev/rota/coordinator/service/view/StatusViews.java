@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
@@ -239,7 +240,9 @@ public final class StatusViews {
                 .setZone(n.zone())
                 .setConnected(live.connected())
                 .setAgentVersion(live.agentVersion())
-                .setServing(serving(c, n.name(), seen));
+                .setServing(serving(c, n.name(), seen))
+                .setStatus(NodeStatus.of(n.name(), seen).label());
+        unproven(n.name(), seen).ifPresent(b::addProblems);
         modules.stale(n.name()).ifPresent(s -> {
             b.addAllStaleModules(s.modules());
             if (!s.why().isEmpty()) {
@@ -273,6 +276,14 @@ public final class StatusViews {
             LiveRolloutViews.warning(r, n.name()).ifPresent(b::addProblems);
         });
         return b.build();
+    }
+
+    /** Why a product that does not answer is not reported as stopped. */
+    private static Optional<String> unproven(String node, SortedMap<String, NodeObservation> seen) {
+        return Optional.ofNullable(seen.get(node))
+                .filter(o -> !o.answers())
+                .flatMap(o -> NodeStatus.mayServe(node, seen))
+                .map(why -> "the product may still be serving: " + why);
     }
 
     /** While a rollout is in progress nodes leave and join as it is meant; otherwise this is for a person to repair. */
@@ -369,6 +380,7 @@ public final class StatusViews {
             }
             b.addAllEvidence(o.problems());
         });
+        unproven(node, seen).ifPresent(b::addEvidence);
         Optional<String> alone = alone(c, node, seen);
         if (alone.isPresent()) {
             return b.setState("not serving")

@@ -15,11 +15,11 @@ public record NodeHealth(String label, String tone, List<String> problems) {
                 .filter(text -> !text.isEmpty())
                 .distinct()
                 .toList();
-        if (!node.getConnected()) {
+        if (!node.getConnected() || node.getStatus().equals("unknown")) {
             return new NodeHealth("unknown", "warn", problems);
         }
         return node.getServing()
                 ? new NodeHealth("serving", "good", problems)
-                : new NodeHealth("not serving", "bad", problems);
+                : new NodeHealth(node.getStatus().equals("stopped") ? "stopped" : "not serving", "bad", problems);
     }
 }

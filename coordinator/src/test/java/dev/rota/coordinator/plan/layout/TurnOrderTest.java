@@ -71,10 +71,10 @@ class TurnOrderTest {
     }
 
     @Test
-    void anUnreadyMasterGoesFirst() {
+    void anUnreadyMasterStillGoesLast() {
         Plan plan = desk("n1", "n2", "n3").unready("n2").leads("n2").plan();
 
-        assertThat(reasons(plan)).first().isEqualTo("n2 unready");
+        assertThat(reasons(plan)).last().isEqualTo("n2 master");
     }
 
     @Test

@@ -105,7 +105,7 @@ class ImperfectClusterTest {
         assertThat(d.held().code()).isEqualTo("QUORUM");
         assertThat(d.held().sentence())
                 .isEqualTo(
-                        "n1 cannot be stopped: the quorum needs 2 of 3 members, and only 1 would be up without n1; down: n3");
+                        "n1 cannot be stopped: the quorum needs 2 of 3 members, and only 1 would be up without n1; down or unknown: n3");
         assertThat(nodesOf(d, Phase.STOP)).isEmpty();
         assertThat(answers(d)).containsExactly("retry", "rollback", "abort");
         assertThat(finish(d.control(Control.ROLLBACK), dead("n3")).rollout().status())

@@ -1,0 +1,29 @@
+package dev.rota.coordinator.runtime.agents;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.wire.agent.v1.Observation;
+import java.util.List;
+
+/**
+ * Supplies the proof of a stop where an agent cannot: agents of 1.0.0 and older do not evaluate the conditions of {@code stop}, and a
+ * recipe may have none. The proof is then a rollout's own {@code stop} step, as long as no rollout has started the node since.
+ */
+public final class RecordedStops {
+    private RecordedStops() {}
+
+    /** The observation, marked as stopped if the product does not answer and an ended rollout has left it stopped. */
+    public static Observation complete(CoordinatorState state, String node, Observation o) {
+        if (o.hasNotStopped() || o.getHealthy() || !o.getRunningVersion().isEmpty()) {
+            return o;
+        }
+        boolean stopped = state.clusterFacts().leftOver().values().stream()
+                .flatMap(List::stream)
+                .filter(left -> left.node().equals(node) && left.phase() == Phase.STOP)
+                .reduce((older, newer) -> newer)
+                .flatMap(left -> state.rollout(left.rollout()))
+                .filter(rollout -> rollout.facts().down().contains(node))
+                .isPresent();
+        return stopped ? o.toBuilder().setNotStopped("").build() : o;
+    }
+}
