@@ -29,30 +29,32 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
     /** Most characters kept of one rollout. */
     static final int MAX_ROLLOUT_CHARS = 16 << 20;
 
-    /** Most files that are kept open. */
+    /** Most files that are kept open, and most rollouts whose output is cached. */
     private static final int MAX_FILES = 8;
+    /** Most rollouts whose size is remembered; that of another is counted again from its file. */
+    private static final int MAX_COUNTED = 64;
 
     private static final String CUT = "... (more output, not kept)\n";
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryStepLogs.class);
 
     private final Path directory;
-    private final Map<String, Log> open = new HashMap<>();
-    /** The one that was not used for longest comes first. */
+    // In each map, the entry that was not used for longest comes first.
     private final Map<String, OutputStream> files = new LinkedHashMap<>(MAX_FILES, 0.75f, true);
+    private final Map<String, Size> sizes = new LinkedHashMap<>(MAX_COUNTED, 0.75f, true);
+    /** Only logs that were read: a followed one is read with every change. */
+    private final Map<String, List<Chunk>> cache = new LinkedHashMap<>(MAX_FILES, 0.75f, true);
 
     /** Keeps the logs in a directory, which is made if it does not exist. */
     public DirectoryStepLogs(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
     }
 
-    /** The chunks of a rollout and how many characters were kept. */
-    private static final class Log {
-        private final List<Chunk> chunks = new ArrayList<>();
+    /** How many characters of a rollout were kept. */
+    private static final class Size {
         private final Map<StepKey, Integer> kept = new HashMap<>();
         private long total;
 
         void add(Chunk c) {
-            chunks.add(c);
             kept.merge(c.key(), c.text().length(), Integer::sum);
             total += c.text().length();
         }
@@ -60,20 +62,47 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
 
     @Override
     public synchronized void append(StepKey key, Instant at, String text) {
-        Log log = open.computeIfAbsent(key.rolloutId(), this::load);
-        int kept = log.kept.getOrDefault(key, 0);
-        if (kept >= MAX_STEP_CHARS || log.total >= MAX_ROLLOUT_CHARS) {
+        Size size = size(key.rolloutId());
+        int kept = size.kept.getOrDefault(key, 0);
+        if (kept >= MAX_STEP_CHARS || size.total >= MAX_ROLLOUT_CHARS) {
             return;
         }
-        boolean fits = kept + text.length() < MAX_STEP_CHARS && log.total + text.length() < MAX_ROLLOUT_CHARS;
+        boolean fits = kept + text.length() < MAX_STEP_CHARS && size.total + text.length() < MAX_ROLLOUT_CHARS;
         String part = fits ? text : text.substring(0, Math.min(text.length(), MAX_STEP_CHARS - kept)) + CUT;
         Chunk chunk = new Chunk(key, at, part);
-        log.add(chunk);
+        size.add(chunk);
+        List<Chunk> cached = cache.get(key.rolloutId());
+        if (cached != null) {
+            cached.add(chunk);
+        }
         try {
             message(chunk).writeDelimitedTo(file(key.rolloutId()));
         } catch (IOException e) {
             LOG.warn("cannot save the output of {}: {}", key, e.toString());
         }
+    }
+
+    private Size size(String rolloutId) {
+        Size size = sizes.computeIfAbsent(rolloutId, id -> {
+            Size counted = new Size();
+            load(id).forEach(counted::add);
+            return counted;
+        });
+        if (sizes.size() > MAX_COUNTED) {
+            sizes.remove(sizes.keySet().iterator().next());
+        }
+        return size;
+    }
+
+    /** Deletes the log of a rollout. */
+    synchronized void delete(String rolloutId) throws IOException {
+        sizes.remove(rolloutId);
+        cache.remove(rolloutId);
+        OutputStream open = files.remove(rolloutId);
+        if (open != null) {
+            open.close();
+        }
+        Files.deleteIfExists(path(rolloutId));
     }
 
     /** Opens the file of a rollout to write to its end. */
@@ -103,11 +132,23 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
 
     @Override
     public synchronized List<Chunk> read(String rolloutId) {
-        return List.copyOf(open.computeIfAbsent(rolloutId, this::load).chunks);
+        List<Chunk> chunks = cache.get(rolloutId);
+        if (chunks == null) {
+            chunks = load(rolloutId);
+            cache.put(rolloutId, chunks);
+            while (cache.size() > MAX_FILES || (cache.size() > 1 && cachedChars() > MAX_ROLLOUT_CHARS)) {
+                cache.remove(cache.keySet().iterator().next());
+            }
+        }
+        return List.copyOf(chunks);
     }
 
-    private Log load(String rolloutId) {
-        Log log = new Log();
+    private long cachedChars() {
+        return cache.values().stream().flatMap(List::stream).mapToLong(c -> c.text().length()).sum();
+    }
+
+    private List<Chunk> load(String rolloutId) {
+        List<Chunk> log = new ArrayList<>();
         Path file = path(rolloutId);
         if (!Files.exists(file)) {
             return log;

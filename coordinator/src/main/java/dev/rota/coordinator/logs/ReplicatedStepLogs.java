@@ -167,6 +167,11 @@ public final class ReplicatedStepLogs implements StepLogs, StepLogFiles, AutoClo
     @Override
     public synchronized void retain(Collection<String> rollouts) throws IOException {
         cachedRollout = "";
+        for (String rollout : rolloutsOf(origin)) {
+            if (!rollouts.contains(rollout)) {
+                own.delete(rollout);
+            }
+        }
         for (String other : otherOrigins) {
             for (String rollout : rolloutsOf(other)) {
                 if (!rollouts.contains(rollout)) {

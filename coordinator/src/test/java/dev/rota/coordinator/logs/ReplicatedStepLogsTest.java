@@ -3,6 +3,7 @@ package dev.rota.coordinator.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepKey;
@@ -44,6 +45,36 @@ final class ReplicatedStepLogsTest {
             assertThat(texts(restarted)).containsExactly("one", "two", "three");
             restarted.retain(List.of("chat-2"));
             assertThat(texts(restarted)).isEmpty();
+        }
+    }
+
+    @Test
+    void aCoordinatorsOwnLogIsDeletedWithItsRollout() throws IOException {
+        try (ReplicatedStepLogs logs = open("c1")) {
+            append(logs, 1, "one");
+            logs.retain(ROLLOUTS);
+            assertThat(texts(logs)).containsExactly("one");
+            logs.retain(List.of("chat-2"));
+            assertThat(texts(logs)).isEmpty();
+            assertThat(directory.resolve("c1/logs")).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void onlyTheLogsThatWereReadLastStayInMemory() throws IOException {
+        try (ReplicatedStepLogs logs = open("c1")) {
+            Path file = directory.resolve("c1/logs/chat-1.log");
+            append(logs, 1, "one");
+            Files.write(file, new byte[0]);
+            assertThat(texts(logs)).as("appending caches nothing").isEmpty();
+
+            append(logs, 2, "two");
+            Files.write(file, new byte[0]);
+            assertThat(texts(logs)).containsExactly("two");
+            for (int i = 2; i < 10; i++) {
+                assertThat(logs.read("chat-" + i)).isEmpty();
+            }
+            assertThat(texts(logs)).isEmpty();
         }
     }
 

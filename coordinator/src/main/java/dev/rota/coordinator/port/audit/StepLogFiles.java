@@ -20,7 +20,7 @@ public interface StepLogFiles {
     /** Appends a piece to its copy, if that ends where the piece starts. Returns whether it did. */
     boolean extend(Piece piece) throws IOException;
 
-    /** Deletes the copies of all other rollouts. */
+    /** Deletes the logs of all other rollouts, this coordinator's own and the copies. */
     void retain(Collection<String> rollouts) throws IOException;
 
     /** A part of a file. */

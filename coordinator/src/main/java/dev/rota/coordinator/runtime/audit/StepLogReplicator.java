@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the step logs of the rollouts in the history from every other coordinator, including the copies they hold. One thread calls
+ * Copies the step logs of the rollouts in the history from every other coordinator, including the copies they hold, and
+ * deletes those of the rollouts that have left it. One thread calls
  * {@link #replicate} at intervals of {@link #TICK}.
  */
 public final class StepLogReplicator {
@@ -28,8 +29,8 @@ public final class StepLogReplicator {
     /** Peers are asked with every tick for this many ticks after a rollout has changed, and once in as many otherwise. */
     private static final int SLOW_TICKS = 10;
 
-    /** An hour: a coordinator that has just started may not know its newest rollouts yet. */
-    private static final int PRUNE_TICKS = 18_000;
+    /** A minute with a leader: a coordinator that has just started may not know its newest rollouts yet. */
+    private static final int PRUNE_TICKS = 300;
 
     private static final Logger LOG = LoggerFactory.getLogger(StepLogReplicator.class);
 
@@ -44,6 +45,7 @@ public final class StepLogReplicator {
     private long revisions;
     private long tick;
     private long lastActivity;
+    private int ticksWithLeader;
 
     public StepLogReplicator(StateReader state, CoordinatorMembers members, StepLogFiles files, StepLogPeers peers) {
         this.state = state;
@@ -66,11 +68,13 @@ public final class StepLogReplicator {
             if (!rollouts.isEmpty() && (tick - lastActivity < SLOW_TICKS || tick % SLOW_TICKS == 0)) {
                 ask(rollouts.keySet());
             }
-            if (tick % PRUNE_TICKS == 0 && !members.leaderName().isEmpty()) {
-                files.retain(rollouts.keySet());
+            ticksWithLeader = members.leaderName().isEmpty() ? 0 : ticksWithLeader + 1;
+            if (ticksWithLeader == PRUNE_TICKS) {
+                ticksWithLeader = 0;
+                files.retain(state.get().rollouts().keySet());
             }
         } catch (IOException e) {
-            LOG.warn("cannot copy step logs: {}", e.toString());
+            LOG.warn("cannot copy or delete step logs: {}", e.toString());
         }
     }
 
