@@ -184,6 +184,11 @@ public final class JobManager implements AutoCloseable {
             directory.result().ifPresent(listener::ended);
             return Optional.empty();
         }
+        if (open.containsKey(id)) {
+            // Its directory was removed under the running agent.
+            open.get(id).ifPresent(listener::ended);
+            return Optional.empty();
+        }
         Optional<Verdict> refusal =
                 new StepValidator(subjects.of(order.getRecipe(), order.getRecipeDigest())).refusal(id, order);
         if (refusal.isEmpty()) {
@@ -438,7 +443,7 @@ public final class JobManager implements AutoCloseable {
 
     /** How far this agent has come, for a coordinator to compare with its journal. */
     public synchronized StepHistory history() {
-        return history.toWire();
+        return history.toWire(contexts.clock().instant());
     }
 
     /** Whether a step is running. */

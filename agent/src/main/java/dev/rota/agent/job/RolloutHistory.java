@@ -12,6 +12,7 @@ import dev.rota.wire.agent.v1.StepHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -36,6 +37,9 @@ final class RolloutHistory {
 
     private final Path file;
     private final Deque<AcceptedStep> steps = new ArrayDeque<>();
+    /** When a rollout's jobs were last added or removed, before this process started. */
+    private final Instant jobsChanged;
+
     private long highest;
     private long stored;
 
@@ -48,6 +52,7 @@ final class RolloutHistory {
                     + "'; remove it to derive the number from the job and backup directories");
         }
         stored = Long.parseLong(text);
+        jobsChanged = Files.getLastModifiedTime(places.jobs()).toInstant();
         Map<JobId, JobDirectory> jobs = store.all();
         highest = jobs.keySet().stream()
                 .mapToLong(id -> RolloutNumbers.of(id.rollout()))
@@ -101,11 +106,14 @@ final class RolloutHistory {
         }
     }
 
-    StepHistory toWire() {
-        return StepHistory.newBuilder()
-                .setHighestRollout(highest)
-                .addAllSteps(steps)
-                .build();
+    StepHistory toWire(Instant now) {
+        StepHistory.Builder history =
+                StepHistory.newBuilder().setHighestRollout(highest).addAllSteps(steps);
+        if (steps.isEmpty()) {
+            long ms = Duration.between(jobsChanged, now).toMillis();
+            history.setEmptyForMs((int) Math.max(0, Math.min(ms, Integer.MAX_VALUE)));
+        }
+        return history.build();
     }
 
     private void append(AcceptedStep step) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.agent.file.FileTrees;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepHistory;
@@ -12,6 +13,9 @@ import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -111,6 +115,26 @@ class StepIdentityTest {
         Files.delete(directory);
         restartAgent();
         assertThat(jobs.history().getHighestRollout()).isEqualTo(207);
+    }
+
+    @Test
+    void anEmptyJobDirectoryReportsItsAge() throws IOException {
+        Instant hourAgo = Instant.now().minus(Duration.ofHours(1));
+        Files.setLastModifiedTime(scene.root.resolve("data/jobs"), FileTime.from(hourAgo));
+        restartAgent();
+        assertThat(jobs.history().getEmptyForMs()).isBetween(3_599_000, 3_900_000);
+        answer(order("a"));
+        assertThat(jobs.history().hasEmptyForMs()).isFalse();
+    }
+
+    @Test
+    void aStepWhoseDirectoryIsRemovedUnderTheAgentIsNotRunAgain() throws IOException {
+        StepResult result = answer(order("a"));
+        FileTrees.delete(scene.root.resolve("data/jobs").resolve(Scene.ID.getRolloutId()));
+        assertThat(answer(order("a"))).isEqualTo(result);
+        jobs.acknowledge(Scene.ID);
+        assertThat(jobs.open()).isEmpty();
+        assertThat(scene.lines("runs")).hasSize(1);
     }
 
     @Test

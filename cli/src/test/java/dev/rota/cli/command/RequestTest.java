@@ -304,6 +304,12 @@ class RequestTest {
                 Arguments.of("rollouts pause chat", control(RolloutControl.ROLLOUT_CONTROL_PAUSE)),
                 Arguments.of("rollouts resume chat", control(RolloutControl.ROLLOUT_CONTROL_RESUME)),
                 Arguments.of("rollouts abort chat", control(RolloutControl.ROLLOUT_CONTROL_ABORT)),
+                Arguments.of("rollouts abort chat --yes", control(RolloutControl.ROLLOUT_CONTROL_ABORT)),
+                Arguments.of(
+                        "rollouts abort chat --force --reason dead",
+                        control(RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT).toBuilder()
+                                .setReason("dead")
+                                .build()),
                 Arguments.of("rollouts retry chat", control(RolloutControl.ROLLOUT_CONTROL_RETRY)),
                 Arguments.of("rollouts rollback chat", control(RolloutControl.ROLLOUT_CONTROL_ROLLBACK)),
                 Arguments.of("rollouts skip chat", control(RolloutControl.ROLLOUT_CONTROL_SKIP)),

@@ -90,8 +90,8 @@ final class MetricsWiring {
     }
 
     private static StatusViews statusViews(Coordinator c) {
-        LiveRolloutViews rollouts =
-                new LiveRolloutViews(c.stateReader(), c.agents(), c.recipeAdoption(), c.revisions(), c.clock());
+        LiveRolloutViews rollouts = new LiveRolloutViews(
+                c.stateReader(), c.agents(), c.recipeAdoption(), c.revisions(), c.journal(), c.clock());
         return new StatusViews(
                 c.stateReader(),
                 c.config(),

@@ -14,6 +14,7 @@ import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +32,13 @@ public final class HoldAnswers {
         String retry = s.status() instanceof RolloutStatus.Held h ? HoldRemedy.of(s, h) : "retry the step";
         answers.add(new Answer("retry", retry, "rota rollouts retry " + id));
         String migrations = FailedMigrations.names(FailedMigrations.acceptable(s));
-        if (!migrations.isEmpty()) {
+        if (!migrations.isEmpty() || !UnknownSteps.migrations(s).isEmpty()) {
             answers.add(new Answer(
                     "accept-migration",
-                    "complete " + migrations + " manually, then continue after it; Rota does not check your repair",
+                    migrations.isEmpty()
+                            ? "if you have verified that the migration finished, continue after it; Rota does not check this"
+                            : "complete " + migrations
+                                    + " manually, then continue after it; Rota does not check your repair",
                     "rota rollouts accept-migration " + id + " --reason TEXT"));
         }
         boolean back = !stuck.isEmpty()
@@ -60,6 +64,14 @@ public final class HoldAnswers {
             answers.add(new Answer("skip", without(s, stuck), "rota rollouts skip " + id));
         }
         return answers;
+    }
+
+    /** The answer to a rollout that waits for a step which may never end. */
+    static Answer forceAbort(RolloutState s) {
+        return new Answer(
+                "force-abort",
+                "if a host has died, end the rollout at once; nothing is undone, and steps in progress may still run (admin)",
+                "rota rollouts abort " + s.id() + " --force --reason TEXT");
     }
 
     /** Why there is no way back, one line a node; for the evidence. */

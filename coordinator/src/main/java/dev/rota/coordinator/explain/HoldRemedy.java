@@ -4,6 +4,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -33,8 +34,10 @@ final class HoldRemedy {
             case BACKUP_UNREADABLE -> "check the disk and the backup's permissions on " + h.node() + ", then retry";
             case BACKUP_MISSING -> "copy the backup to " + h.node() + ", then retry";
             case BACKUP_CHANGED -> "replace the backup on " + h.node() + " with an intact copy, then retry";
-            case AGENT_SILENT ->
-                "start rota-agent on " + atFault(s, h) + " or run 'rota-agent check' there, then retry";
+            case AGENT_SILENT -> silent(s, h);
+            case JOB_LOST ->
+                "check on " + executor(s, h)
+                        + " that the step is no longer running and may be repeated, then run it again";
             case NODE_UNHEALTHY -> "bring " + atFault(s, h) + " back into service, then retry";
             case MEMBERS_DISAGREE -> "repair the cluster's membership with the product's own commands, then retry";
             case REPLICAS_DIFFER -> "let replication finish or repair it, then retry";
@@ -55,6 +58,13 @@ final class HoldRemedy {
             case BUDGET_EXCEEDED -> "review 'rota rollouts report " + s.id() + "', then continue with a fresh budget";
             case WINDOW_CLOSED -> "finish the turn of " + h.node() + " despite the closed window or freeze";
         };
+    }
+
+    private static String silent(RolloutState s, Held h) {
+        if (UnknownSteps.completed(s, h.node())) {
+            return "continue with the next step; the finished one is not repeated";
+        }
+        return "start rota-agent on " + atFault(s, h) + " or run 'rota-agent check' there, then retry";
     }
 
     /** The node whose agent ran the failed step. */

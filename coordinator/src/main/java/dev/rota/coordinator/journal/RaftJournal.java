@@ -16,6 +16,7 @@ import dev.rota.coordinator.journal.storage.Snapshot;
 import dev.rota.coordinator.journal.storage.Tombstone;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.JournalFullException;
 import dev.rota.coordinator.port.NotLeaderException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -347,6 +348,16 @@ public final class RaftJournal implements Journal {
             throw new NotLeaderException(leaderName());
         }
         return r;
+    }
+
+    @Override
+    public Optional<String> full() {
+        try {
+            admit(new byte[0]);
+            return Optional.empty();
+        } catch (JournalException e) {
+            return Optional.ofNullable(e.getMessage()).filter(message -> e instanceof JournalFullException);
+        }
     }
 
     private void admit(byte[] entry) throws JournalException {

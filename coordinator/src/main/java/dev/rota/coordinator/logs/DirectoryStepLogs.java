@@ -144,7 +144,10 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
     }
 
     private long cachedChars() {
-        return cache.values().stream().flatMap(List::stream).mapToLong(c -> c.text().length()).sum();
+        return cache.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(c -> c.text().length())
+                .sum();
     }
 
     private List<Chunk> load(String rolloutId) {

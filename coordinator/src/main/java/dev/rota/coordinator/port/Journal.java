@@ -1,6 +1,7 @@
 package dev.rota.coordinator.port;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
@@ -30,6 +31,11 @@ public interface Journal extends AutoCloseable {
      *     the entry may still be committed, now or at a later start
      */
     CompletionStage<Long> append(byte[] entry);
+
+    /** Why this leader's appends are refused for lack of space, if they are. */
+    default Optional<String> full() {
+        return Optional.empty();
+    }
 
     /** Whether this member may append. */
     boolean leader();

@@ -5,6 +5,7 @@ import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
+import dev.rota.coordinator.runtime.agents.RecordedStops;
 import dev.rota.coordinator.runtime.dispatch.Dispatcher;
 import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
 import dev.rota.coordinator.runtime.inventory.AgentRoster;
@@ -79,6 +80,7 @@ final class AgentInbox implements AgentEvents {
 
     @Override
     public void connected(String node, Hello hello) {
+        dispatcher.greeted(node, hello);
         nodes.connected(node, hello);
         LOG.info("agent of {} connected", node);
         loop.execute(() -> {
@@ -103,7 +105,7 @@ final class AgentInbox implements AgentEvents {
 
     @Override
     public void observation(String node, Observation o) {
-        NodeObservation seen = nodes.observed(node, o);
+        NodeObservation seen = nodes.observed(node, RecordedStops.complete(replica.state(), node, o));
         if (o.getRequestId() != 0) {
             looks.answered(o.getRequestId(), seen);
         }
@@ -130,7 +132,10 @@ final class AgentInbox implements AgentEvents {
     @Override
     public void result(String node, StepResult r) {
         nodes.seen(node);
-        loop.execute(() -> results.report(node, r));
+        loop.execute(() -> {
+            dispatcher.answered(node, r.getId());
+            results.report(node, r);
+        });
     }
 
     @Override

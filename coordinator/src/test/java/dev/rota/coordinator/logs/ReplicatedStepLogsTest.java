@@ -3,13 +3,13 @@ package dev.rota.coordinator.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.port.audit.StepLogFiles.Piece;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -24,6 +24,7 @@ public final class MemoryJournal implements Journal {
     private final List<String> changes = new ArrayList<>();
     private volatile List<Member> members = List.of(new Member(OWN, Role.LEADER, true, OptionalLong.empty()));
     private volatile Optional<JournalException> barrierFailure = Optional.empty();
+    private volatile Optional<String> full = Optional.empty();
     private volatile String leader = OWN;
     private final Deque<Append> undecided = new ArrayDeque<>();
     private boolean slow;
@@ -139,6 +140,16 @@ public final class MemoryJournal implements Journal {
         }
         receive(entry);
         return CompletableFuture.completedFuture((long) entries.size());
+    }
+
+    /** From now on it says that it is full for this reason. */
+    public void full(Optional<String> cause) {
+        full = cause;
+    }
+
+    @Override
+    public Optional<String> full() {
+        return full;
     }
 
     @Override

@@ -133,6 +133,7 @@ class MissedHazardTest {
                 coordinator.agents(),
                 coordinator.recipeAdoption(),
                 coordinator.revisions(),
+                coordinator.journal(),
                 coordinator.clock());
         assertThat(views.rollout(soft).getGoingBack()).contains("loses the data written since");
         assertThat(views.outlook(soft).sentence()).contains("loses the data written since");

@@ -54,7 +54,8 @@ final class Promises {
                 .filter(s -> s.node().equals(key.node())
                         && s.phase() == key.phase()
                         && s.attempt() == key.attempt()
-                        && s.gate().isEmpty())
+                        && s.gate().isEmpty()
+                        && !s.unknown())
                 .findFirst();
     }
 

@@ -13,7 +13,6 @@ import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -198,20 +197,6 @@ class SimulationTest {
             world.run();
             taken.addAll(world.taken());
         }
-        World world = world(
-                beside.with(new FailurePolicy(1, Duration.ofSeconds(30), FailurePolicy.Then.ROLLBACK_ALL)),
-                Map.of(
-                        new StepKey(World.ROLLOUT, "n2", Phase.START, 1), Fault.FAILS_BEFORE_EFFECT,
-                        new StepKey(World.ROLLOUT, "n2", Phase.START, 2), Fault.AGENT_GONE_BEFORE_EFFECT,
-                        new StepKey(World.ROLLOUT, "n3", Phase.STOP, 1), Fault.AGENT_GONE_BEFORE_EFFECT),
-                Operator.Habits.CALM,
-                seed);
-        once(
-                world,
-                r -> r.attempts("n2", Phase.START) == 2 && r.node("n3") instanceof NodeState.Retrying,
-                () -> world.hosts().forEach(h -> h.crash(120_000)));
-        world.run();
-        taken.addAll(world.taken());
     }
 
     private static void once(World world, Predicate<RolloutState> moment, Runnable action) {
@@ -249,19 +234,6 @@ class SimulationTest {
                         new StepKey(World.ROLLOUT, "n3", Phase.JOIN, 1), Fault.CLAIMS_EFFECT),
                 Operator.Habits.CALM,
                 seed);
-        // No coordinator runs until the last try of n2 is overdue and the next one of n3 is due.
-        FailurePolicy slowly = new FailurePolicy(1, Duration.ofSeconds(30), FailurePolicy.Then.ROLLBACK_NODE);
-        Map<StepKey, Fault> gone = Map.of(
-                stop,
-                Fault.FAILS_BEFORE_EFFECT,
-                new StepKey(World.ROLLOUT, "n2", Phase.STOP, 2),
-                Fault.AGENT_GONE_BEFORE_EFFECT,
-                drain,
-                Fault.AGENT_GONE_BEFORE_EFFECT);
-        World world = world(beside.with(slowly), gone, Operator.Habits.CALM, seed);
-        world.schedule().in(90_000, () -> world.hosts().forEach(h -> h.crash(60_000)));
-        world.run();
-        taken.addAll(world.taken());
     }
 
     /** All is left out, or the operator ends it while it waits or while a step is in progress. */

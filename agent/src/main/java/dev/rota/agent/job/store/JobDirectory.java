@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -123,8 +124,8 @@ public final class JobDirectory {
     public void ack() throws IOException {
         try {
             Files.createFile(path.resolve("acked"));
-        } catch (FileAlreadyExistsException e) {
-            // so it was told twice
+        } catch (FileAlreadyExistsException | NoSuchFileException e) {
+            // It was acknowledged twice, or its directory is gone.
         }
     }
 

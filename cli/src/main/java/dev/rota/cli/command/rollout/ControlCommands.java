@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.RolloutView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.RolloutControl;
@@ -45,12 +46,56 @@ public final class ControlCommands {
     @Command(
             name = "abort",
             header = "Abort a rollout.",
-            description = "End a rollout without starting another node's turn. Finished nodes stay upgraded.",
+            description =
+                    "End a rollout without starting another node's turn. Finished nodes stay upgraded. If a host has"
+                            + " died in the middle of a step, --force ends the rollout at once.",
             footerHeading = "%nExamples:%n",
-            footer = "  rota rollouts abort chat")
-    public static final class Abort extends Control {
+            footer = {"  rota rollouts abort chat", "  rota rollouts abort chat --force --reason 'n2 has died'"})
+    public static final class Abort extends RolloutsCommand.OneRollout {
+        @Option(
+                names = "--force",
+                description = "Do not wait for steps in progress, and undo nothing. Their outcomes are recorded as"
+                        + " unknown, and they may still be running. Admins only; needs --reason.")
+        boolean force;
+
+        @Option(names = "--reason", paramLabel = "TEXT", description = "Why the abort is forced.")
+        String reason = "";
+
+        @Option(names = "--yes", description = "Accepted for scripts; this command never asks.")
+        boolean yes;
+
         public Abort(CommandContext context) {
-            super(context, RolloutControl.ROLLOUT_CONTROL_ABORT);
+            super(context);
+        }
+
+        @Override
+        public void validate() {
+            if (force == reason.isBlank()) {
+                throw CommandFailure.of(ExitCode.USAGE, force ? "--force needs --reason" : "--reason needs --force");
+            }
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
+                    .setRequestId(context().requestId())
+                    .setRollout(name())
+                    .setControl(
+                            force ? RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT : RolloutControl.ROLLOUT_CONTROL_ABORT)
+                    .setReason(reason)
+                    .build();
+            try {
+                return context().show(client, client.control(request), RolloutView::acknowledged);
+            } catch (CommandFailure e) {
+                // The answer of released coordinators to a control that they do not know.
+                throw force && e.sentence().contains("a control must be given")
+                        ? CommandFailure.refused(
+                                ExitCode.REFUSED,
+                                "the coordinator is too old to force an abort; upgrade it first",
+                                RefusalCode.FEATURE_LEVEL.name(),
+                                e)
+                        : e;
+            }
         }
     }
 
@@ -149,8 +194,9 @@ public final class ControlCommands {
     @Command(
             name = "accept-migration",
             header = "Continue after a failed migration that you repaired manually.",
-            description = "Record your name and reason, and continue the held rollout after the failed migration. Later"
-                    + " migrations still run. Rota does not check your repair. Available when 'rota why' offers it.",
+            description =
+                    "Record your name and reason, and continue the held rollout after the failed migration. Later"
+                            + " migrations still run. A migration step whose outcome is unknown counts as finished. Rota does not check your repair. Available when 'rota why' offers it.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts accept-migration files --reason 'added the column manually'")
     public static final class AcceptMigration extends RolloutsCommand.OneRollout {

@@ -89,8 +89,21 @@ public final class RolloutView {
         if (!rollout.hasEndedAt()) {
             ScheduleView.addAhead(rollout, text);
             text.line("follow it with: rota rollouts watch " + id);
+        } else {
+            addUnknownSteps(rollout, text);
         }
         return text.toString();
+    }
+
+    private static void addUnknownSteps(Rollout rollout, Text text) {
+        for (NodeProgress node : rollout.getNodesList()) {
+            node.getStepsList().stream()
+                    .reduce((earlier, later) -> later)
+                    .filter(step -> step.getOutcome().equals("unknown"))
+                    .ifPresent(step -> text.line("the outcome of the " + step.getPhase() + " step of " + node.getNode()
+                            + " is unknown, and the agent of " + step.getExecutor()
+                            + " continues it if it can; see: rota doctor " + rollout.getCluster()));
+        }
     }
 
     private static void addFacts(Rollout rollout, Text text) {
@@ -185,7 +198,10 @@ public final class RolloutView {
                 .filter(step -> step.containsFacts(MigrationFacts.ACCEPTED))
                 .forEach(step -> text.field(
                         "accepted",
-                        "failed migration " + step.getFactsOrDefault(MigrationFacts.FAILED, "") + ", by "
+                        (step.containsFacts(MigrationFacts.FAILED)
+                                        ? "failed migration " + step.getFactsOrThrow(MigrationFacts.FAILED)
+                                        : "migration with an unknown outcome")
+                                + ", by "
                                 + step.getFactsOrThrow(MigrationFacts.ACCEPTED),
                         Tone.WARN));
     }

@@ -39,8 +39,10 @@ final class StatusCodec {
             s.asked().ifPresent(asked -> held.setAsked(stopping(asked)));
             b.setHeld(held);
         } else if (status instanceof RolloutStatus.Unconfirmed s) {
-            b.setUnconfirmed(
-                    UnconfirmedRecord.newBuilder().addAllOpen(s.open()).setSinceUs(TimeCodec.micros(s.since())));
+            UnconfirmedRecord.Builder manual =
+                    UnconfirmedRecord.newBuilder().addAllOpen(s.open()).setSinceUs(TimeCodec.micros(s.since()));
+            s.asked().ifPresent(asked -> manual.setAsked(stopping(asked)));
+            b.setUnconfirmed(manual);
         } else if (status instanceof RolloutStatus.Succeeded s) {
             b.setSucceeded(SucceededRecord.newBuilder().setAtUs(TimeCodec.micros(s.at())));
         } else if (status instanceof RolloutStatus.WaitingForCalendar s) {
@@ -73,7 +75,10 @@ final class StatusCodec {
             case UNCONFIRMED ->
                 new RolloutStatus.Unconfirmed(
                         r.getUnconfirmed().getOpenList(),
-                        TimeCodec.instant(r.getUnconfirmed().getSinceUs()));
+                        TimeCodec.instant(r.getUnconfirmed().getSinceUs()),
+                        r.getUnconfirmed().hasAsked()
+                                ? Optional.of(stopping(r.getUnconfirmed().getAsked()))
+                                : Optional.empty());
             case SUCCEEDED ->
                 new RolloutStatus.Succeeded(TimeCodec.instant(r.getSucceeded().getAtUs()));
             case ABORTED ->

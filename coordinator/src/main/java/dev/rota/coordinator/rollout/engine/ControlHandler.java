@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.MigrationFacts;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -10,6 +11,7 @@ import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Paused;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Running;
@@ -20,10 +22,12 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.Transition;
 import dev.rota.coordinator.rollout.state.Transition.Accepted;
 import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Handles an operator's commands: confirm, pause, resume, abort, retry, rollback and skip. */
 final class ControlHandler {
@@ -47,18 +51,13 @@ final class ControlHandler {
         for (String id : e.steps().isEmpty() ? u.open() : e.steps()) {
             facts = facts.confirmed(id);
         }
-        RolloutState on = s.with(facts).with(new Running());
+        RolloutState on = s.with(facts).with(u.goesOn());
         return new Accepted(CalendarGate.waited(s) ? BackupFreshness.resume(on, e.at()) : on);
     }
 
     static Transition controlled(RolloutState s, Event.Controlled e) {
         return switch (e.control()) {
-            case PAUSE ->
-                s.status() instanceof Running
-                        ? new Accepted(s.with(new Stopping(false, e.by(), e.at())))
-                        : s.status() instanceof WaitingForCalendar
-                                ? new Accepted(s.with(new Paused(e.by(), e.at())))
-                                : refuse(s, "paused");
+            case PAUSE -> pause(s, e);
             case RESUME -> resume(s, e.at());
             case ABORT -> abort(s, e);
             case RETRY -> {
@@ -71,6 +70,17 @@ final class ControlHandler {
             case ROLLBACK_ALL -> rollback(s, e, true);
             case SKIP -> skip(s, e);
         };
+    }
+
+    private static Transition pause(RolloutState s, Event.Controlled e) {
+        Stopping pausing = new Stopping(false, e.by(), e.at());
+        if (s.status() instanceof Held h && h.asked().isEmpty()) {
+            return new Accepted(s.with(h.with(Optional.of(pausing))));
+        }
+        if (s.status() instanceof WaitingForCalendar) {
+            return new Accepted(s.with(new Paused(e.by(), e.at())));
+        }
+        return s.status() instanceof Running ? new Accepted(s.with(pausing)) : refuse(s, "paused");
     }
 
     private static Transition resume(RolloutState s, Instant now) {
@@ -92,6 +102,12 @@ final class ControlHandler {
     }
 
     private static Transition abort(RolloutState s, Event.Controlled e) {
+        if (!e.acceptReason().isEmpty()) {
+            String why = "in progress when " + e.by() + " forced the abort: " + e.acceptReason();
+            return new Accepted(StepResultHandler.abandon(s, why, e.at())
+                    .closing("")
+                    .with(new RolloutStatus.Aborted(e.by(), e.at())));
+        }
         if (s.status() instanceof Running || (s.status() instanceof Stopping st && !st.abort())) {
             return new Accepted(s.with(new Stopping(true, e.by(), e.at())));
         }
@@ -105,7 +121,9 @@ final class ControlHandler {
                         "rollout " + s.id()
                                 + " is already aborting and ends at the next safe point; follow it with 'rota rollouts watch "
                                 + s.id()
-                                + "'");
+                                + "'. If a host has died, an admin can end it at once with 'rota rollouts abort "
+                                + s.id()
+                                + " --force --reason TEXT'");
     }
 
     private static Transition refuse(RolloutState s, String verb) {
@@ -138,8 +156,7 @@ final class ControlHandler {
             NodeRollback begun = state.rollbacks().get(node);
             s = begun == null
                     ? FailureHandler.startRollback(s, node, stuck.getValue(), e.by(), h.sentence(), all, e.at())
-                    : s.turned(node, all ? begun.andAll() : begun)
-                            .with(node, stuck.getValue().retry());
+                    : s.turned(node, all ? begun.andAll() : begun).with(node, again(s, node, stuck.getValue()));
         }
         return s.nodes().equals(state.nodes()) ? refuse(state, "rolled back: no node is stuck") : new Accepted(s);
     }
@@ -165,18 +182,30 @@ final class ControlHandler {
 
     private static Transition acceptMigration(RolloutState state, Event.Controlled e) {
         List<StepRecord> failed = FailedMigrations.acceptable(state);
-        if (!(state.status() instanceof Held h) || failed.isEmpty()) {
+        List<StepRecord> unknown = UnknownSteps.migrations(state);
+        if (!(state.status() instanceof Held h) || (failed.isEmpty() && unknown.isEmpty())) {
             return new Rejected(
                     RefusalCode.NOT_NOW,
                     "rollout " + state.id() + " is not held at a migration that can be accepted; see 'rota why "
                             + state.id() + "'");
         }
+        String accepted = e.by() + " at " + Instant.ofEpochSecond(e.at().getEpochSecond()) + ": " + e.acceptReason();
         RolloutState s = state;
         for (StepRecord step : failed) {
-            s = s.withFact(
-                    step,
-                    MigrationFacts.ACCEPTED,
-                    e.by() + " at " + Instant.ofEpochSecond(e.at().getEpochSecond()) + ": " + e.acceptReason());
+            s = s.withFact(step, MigrationFacts.ACCEPTED, accepted);
+        }
+        StepReport done = new StepReport(
+                StepReport.Outcome.DONE,
+                "",
+                "",
+                "",
+                "",
+                0,
+                0,
+                0,
+                new TreeMap<>(Map.of(MigrationFacts.ACCEPTED, accepted)));
+        for (StepRecord step : unknown) {
+            s = StepResultHandler.late(s, step, done, e.at());
         }
         return new Accepted(retry(s, h));
     }
@@ -200,8 +229,12 @@ final class ControlHandler {
     private static RolloutState retry(RolloutState state, Held held) {
         RolloutState s = BudgetRules.reset(state).with(held.goesOn()).closing("");
         for (Map.Entry<String, Stuck> stuck : WindowCloseRules.stuck(state).entrySet()) {
-            s = s.with(stuck.getKey(), stuck.getValue().retry());
+            s = s.with(stuck.getKey(), again(s, stuck.getKey(), stuck.getValue()));
         }
         return s;
+    }
+
+    private static NodeState again(RolloutState s, String node, Stuck stuck) {
+        return UnknownSteps.completed(s, node) ? stuck.skip() : stuck.retry();
     }
 }

@@ -52,11 +52,16 @@ public final class Engine {
             return handled;
         }
         RolloutState recorded = accepted.state();
+        if (recorded.status().ended()) {
+            // An abort that starts nothing needs no check, and no hold may take its place.
+            return new Accepted(waited(state, recorded, event.at()).nextRevision());
+        }
         RolloutState advanced = StepScheduler.advance(recorded, event.at());
         Optional<SafetyRules.Violation> violation = SafetyRules.check(state, advanced);
         RolloutState after = advanced;
         if (violation.isPresent()) {
             Optional<RolloutState> held = Stream.of(recorded, gateStuck(state, event))
+                    .filter(s -> s.status().asked().equals(recorded.status().asked()))
                     .map(s -> held(s, violation.get(), event.at()))
                     .filter(s -> SafetyRules.check(state, s).isEmpty())
                     .findFirst();

@@ -7,12 +7,10 @@ import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
-import dev.rota.coordinator.rollout.state.RolloutStatus.Stopping;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Applies the plan's failure policy to a failed step or health gate. */
 final class FailureHandler {
@@ -67,7 +65,7 @@ final class FailureHandler {
         if (s.status() instanceof Held before) {
             return BudgetRules.spent(s) ? s.with(held.with(before.asked())) : s;
         }
-        return s.with(held.with(s.status() instanceof Stopping st ? Optional.of(st) : Optional.empty()));
+        return s.with(held.with(s.status().asked()));
     }
 
     private static Duration pause(FailurePolicy policy, int used) {

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Advances a rollout by starting every step that is ready, opening the next batch, or finishing. */
@@ -44,7 +45,8 @@ final class StepScheduler {
         while (mayStart(s.status())) {
             List<String> open = s.unconfirmed().stream().map(ManualStep::id).toList();
             if (!open.isEmpty() && !undoing(s)) {
-                return s.with(new RolloutStatus.Unconfirmed(open, now));
+                return s.with(
+                        new RolloutStatus.Unconfirmed(open, now, s.status().asked()));
             }
             Optional<Batch> batch = s.currentBatch();
             if (batch.isEmpty()) {
@@ -89,7 +91,7 @@ final class StepScheduler {
             } else if (last || Compensations.noneOpen(s)) {
                 return s.with(rolledBack(s, now));
             } else {
-                s = undo(s);
+                s = undo(s, Set.of());
             }
         }
         return s;
@@ -240,23 +242,25 @@ final class StepScheduler {
     static RolloutState abort(RolloutState s, String by, Instant now) {
         boolean tried = s.currentBatch().filter(Plan.Batch::undoes).isPresent()
                 && s.nodes().values().stream().anyMatch(NodeState.Stuck.class::isInstance);
+        Set<String> busy = s.nodes().values().stream()
+                .flatMap(n -> n instanceof NodeState.Working w ? Stream.of(w.executor()) : Stream.empty())
+                .collect(Collectors.toSet());
+        RolloutState t = StepResultHandler.abandon(s, "in progress when " + by + " aborted the rollout", now)
+                .closing("");
         return tried || Compensations.noneOpen(s)
-                ? s.with(new RolloutStatus.Aborted(by, now))
-                : undo(s).with(new RolloutStatus.Stopping(true, by, now));
+                ? t.with(new RolloutStatus.Aborted(by, now))
+                : undo(t, busy).with(new RolloutStatus.Stopping(true, by, now));
     }
 
     /** Goes on with what undoes something, but not on nodes whose agents are still at work: there it stays on record. */
-    private static RolloutState undo(RolloutState s) {
+    private static RolloutState undo(RolloutState s, Set<String> busy) {
         int last = Compensations.undoBatch(s);
         RolloutState t = s.withBatch(last);
         for (String node : s.nodes().keySet()) {
             t = t.with(node, new NodeState.Waiting());
         }
         for (Plan.Lane lane : s.plan().batches().get(last).lanes()) {
-            boolean busy = s.nodes().values().stream()
-                    .anyMatch(n ->
-                            n instanceof NodeState.Working w && w.executor().equals(lane.node()));
-            t = busy ? t : t.with(lane.node(), new NodeState.Ready(0));
+            t = busy.contains(lane.node()) ? t : t.with(lane.node(), new NodeState.Ready(0));
         }
         return t;
     }
@@ -286,6 +290,10 @@ final class StepScheduler {
             return Optional.of(GatePurpose.TAKE_OUT);
         }
         return switch (step.phase()) {
+            case DRAIN ->
+                s.rollbacks().containsKey(node) && !s.begun(node, Phase.UNDRAIN)
+                        ? Optional.of(GatePurpose.STOP)
+                        : Optional.empty();
             case LEAVE -> Optional.of(GatePurpose.LEAVE);
             case JOIN -> Optional.of(GatePurpose.JOIN);
             case STOP ->

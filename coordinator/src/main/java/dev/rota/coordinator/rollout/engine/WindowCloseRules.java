@@ -16,6 +16,7 @@ import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,6 +107,7 @@ public final class WindowCloseRules {
         Map<String, Stuck> stuck = stuck(state);
         boolean stays = stuck.keySet().stream()
                 .anyMatch(n -> state.rollbacks().containsKey(n)
+                        || UnknownSteps.holding(state, n).isPresent()
                         || NodeRollbackSteps.obstacle(state, n).isPresent());
         if (stuck.isEmpty() || stays) {
             return state;

@@ -125,10 +125,11 @@ public sealed interface Event {
     /**
      * An operator asked for something.
      *
-     * @param acceptReason with {@link Control#RETRY}, why the failed migration counts as done; empty for a plain retry
+     * @param acceptReason why the operator accepts a risk: with {@link Control#RETRY} that the migration counts as done, with
+     *     {@link Control#ABORT} that the rollout ends at once; empty for the plain command
      */
     record Controlled(Control control, String by, String acceptReason, Instant at) implements Event {
-        /** A command that accepts no migration. */
+        /** A plain command. */
         public Controlled(Control control, String by, Instant at) {
             this(control, by, "", at);
         }

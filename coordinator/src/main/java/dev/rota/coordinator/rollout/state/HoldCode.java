@@ -6,6 +6,7 @@ public enum HoldCode {
     STEP_FAILED,
     STEP_TIMED_OUT,
     STEP_REFUSED,
+    JOB_LOST,
 
     // A backup cannot be relied on.
     BACKUP_UNVERIFIED,

@@ -25,6 +25,16 @@ public sealed interface RolloutStatus {
         return Optional.empty();
     }
 
+    /** The pause or abort that an operator has asked for and that has not taken effect yet. */
+    default Optional<Stopping> asked() {
+        return Optional.empty();
+    }
+
+    /** The status with which a held rollout continues. */
+    default RolloutStatus goesOn() {
+        return asked().<RolloutStatus>map(stopping -> stopping).orElseGet(Running::new);
+    }
+
     /** Steps are started as soon as their turn comes. */
     record Running() implements RolloutStatus {
         @Override
@@ -38,6 +48,11 @@ public sealed interface RolloutStatus {
         @Override
         public String label() {
             return abort ? "aborting" : "pausing";
+        }
+
+        @Override
+        public Optional<Stopping> asked() {
+            return Optional.of(this);
         }
     }
 
@@ -112,11 +127,6 @@ public sealed interface RolloutStatus {
             return new Held(code, node, phase, sentence, evidence, since, stopping, faulty);
         }
 
-        /** What it becomes when a person lets it go on. */
-        public RolloutStatus goesOn() {
-            return asked.<RolloutStatus>map(stopping -> stopping).orElseGet(Running::new);
-        }
-
         @Override
         public String label() {
             return "held";
@@ -133,10 +143,15 @@ public sealed interface RolloutStatus {
      *
      * @param open the manual steps that are not confirmed, by id
      */
-    record Unconfirmed(List<String> open, Instant since) implements RolloutStatus {
+    record Unconfirmed(List<String> open, Instant since, Optional<Stopping> asked) implements RolloutStatus {
         /** Copies the list. */
         public Unconfirmed {
             open = List.copyOf(open);
+        }
+
+        /** Nobody had asked for anything. */
+        public Unconfirmed(List<String> open, Instant since) {
+            this(open, since, Optional.empty());
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.state;
 
 import dev.rota.contract.BackupResult;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,9 @@ public record StepRecord(
         SortedMap<String, String> facts,
         boolean back,
         boolean undo) {
+    /** The fact of a step that ended without a result. */
+    public static final String UNKNOWN = "rota.unknown";
+
     /** Copies the facts. */
     public StepRecord {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
@@ -91,6 +95,35 @@ public record StepRecord(
                 ImmutableSorted.with(facts, name, value),
                 back,
                 undo);
+    }
+
+    /** The same attempt with a result that arrived late. */
+    public StepRecord reported(StepReport r, Instant now) {
+        return new StepRecord(
+                batch,
+                node,
+                phase,
+                gate,
+                attempt,
+                executor,
+                r.outcome(),
+                startedAt,
+                now,
+                r.commandMs(),
+                r.waitMs(),
+                r.message(),
+                r.facts(),
+                back,
+                undo);
+    }
+
+    /** Whether it ended without a result: it may have run, and may still be running. */
+    public boolean unknown() {
+        return facts.containsKey(UNKNOWN);
+    }
+
+    public StepKey key(String rolloutId) {
+        return new StepKey(rolloutId, node, phase, attempt);
     }
 
     /** Milliseconds from its start to its end as the coordinator saw it. */

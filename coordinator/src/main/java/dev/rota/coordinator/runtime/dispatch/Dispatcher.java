@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.dispatch;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -18,12 +19,17 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.engine.Engine;
 import dev.rota.coordinator.rollout.engine.FailedMigrations;
+import dev.rota.coordinator.rollout.engine.GateHandler;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.loop.EventLoops;
@@ -31,9 +37,11 @@ import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -70,6 +78,9 @@ public final class Dispatcher {
      */
     static final Duration SETTLING = Duration.ofSeconds(10);
 
+    /** How long a new leader waits for the agents' results and observations before it applies a deadline that has passed. */
+    static final Duration HEARING = Engine.ANSWER_GRACE;
+
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
     private final LiveNodes liveNodes;
@@ -90,6 +101,7 @@ public final class Dispatcher {
     private final ObservationCache recent = new ObservationCache();
     private final SharedRounds sharedRounds;
     private final CheckedHistories histories = new CheckedHistories();
+    private final AgentJobs jobs = new AgentJobs();
     private final HoldLog holds = new HoldLog(this::logLater);
 
     private long term;
@@ -159,6 +171,7 @@ public final class Dispatcher {
     public void lead(long newTerm) {
         term = newTerm;
         leaderSince = clock.now();
+        jobs.forgetRollouts();
         Runnable over = () -> settledTerm = Math.max(settledTerm, newTerm);
         var unused = loop.schedule(over, SETTLING.toMillis(), TimeUnit.MILLISECONDS);
         prober.lead();
@@ -175,6 +188,7 @@ public final class Dispatcher {
             return;
         }
         holds.committed(committed);
+        jobs.track(committed);
         prober.reconcile(committed);
         List<Effect> wanted = PendingEffects.of(speculative);
         watch(speculative, wanted);
@@ -199,16 +213,61 @@ public final class Dispatcher {
                 .filter(node -> liveNodes.of(node).history().isEmpty())
                 .collect(Collectors.toSet());
         Optional<String> conflict = histories.conflict(rollout, liveNodes::of);
+        Optional<AgentJobs.Straggler> straggler = jobs.straggler(rollout, links::connected, clock.now());
         for (Effect.RunStep step : steps) {
             recent.done(rollout.id(), step.key().phase());
             if (conflict.isPresent()) {
-                StepReport refusal = RestoreCheck.refusal(rollout, conflict.get());
-                LOG.warn("step {} is not dispatched: {}", step.key(), LogText.oneLine(refusal.message()));
-                propose.accept(rollout.id(), new Event.StepReported(step.key(), refusal, clock.now()));
-            } else if (!awaitsHistory(rollout, step, unheard)) {
-                run(rollout, step);
+                endUnsent(step, RestoreCheck.refusal(rollout, conflict.get()));
+            } else if (links.connected(step.executor())
+                    && !awaitsHistory(rollout, step, unheard)
+                    && !jobs.awaitsLateResult(rollout, step.key().node(), links::connected)) {
+                if (jobs.lost(rollout, step)) {
+                    endUnsent(step, lost(step));
+                } else if (straggler.isEmpty() || jobs.has(step.executor(), step.key())) {
+                    run(rollout, step);
+                } else if (straggler.get().certain()) {
+                    endUnsent(step, busy(straggler.get()));
+                }
             }
         }
+    }
+
+    private void endUnsent(Effect.RunStep step, StepReport report) {
+        LOG.warn("step {} is not dispatched: {}", step.key(), LogText.oneLine(report.message()));
+        propose.accept(step.key().rolloutId(), new Event.StepReported(step.key(), report, clock.now()));
+    }
+
+    private static StepReport lost(Effect.RunStep step) {
+        return UnknownSteps.report(
+                HoldCode.JOB_LOST.name(),
+                "the agent of " + step.executor() + " has lost its job directory, so it is unknown whether the "
+                        + step.key().phase().label() + " step of " + step.key().node() + " has run");
+    }
+
+    private static StepReport busy(AgentJobs.Straggler other) {
+        String message = "the " + other.step().getPhase() + " step of rollout "
+                + other.step().getRolloutId() + " is still running on " + other.agent()
+                + "; retry when it has ended, or stop its command there";
+        return new StepReport(
+                StepReport.Outcome.REFUSED, StepCode.BUSY.name(), message, "", "", 0, 0, 0, new TreeMap<>());
+    }
+
+    /** Whether the rollout's deadlines may be applied. A step may have ended in time while there was no leader to tell. */
+    public boolean deadlinesApply(RolloutState rollout, Instant now) {
+        return !hearing(now)
+                || rollout.nodes().values().stream()
+                        .noneMatch(n -> n instanceof NodeState.Working w && now.isAfter(w.deadline()));
+    }
+
+    /** A term of 0 also means that the journal has made this member the leader, and {@link #lead} is still to come. */
+    private boolean hearing(Instant now) {
+        return term == 0 || Duration.between(leaderSince, now).abs().compareTo(HEARING) < 0;
+    }
+
+    /** An agent that has not found this leader yet must not fail a gate whose time ran out while nobody observed it. */
+    private boolean premature(RolloutState rollout, Effect.ObserveGate look, Instant now) {
+        Instant limit = look.notBefore().plus(GateHandler.longestFailure(rollout.plan(), look.purpose()));
+        return hearing(now) && look.notBefore().isBefore(leaderSince) && !now.isBefore(limit);
     }
 
     /**
@@ -246,6 +305,16 @@ public final class Dispatcher {
         }
     }
 
+    /** Takes note of the steps that a connecting agent has. Thread-safe. */
+    public void greeted(String node, Hello hello) {
+        jobs.greeted(node, hello, clock.now());
+    }
+
+    /** The agent has sent the result of a step. */
+    public void answered(String node, StepId step) {
+        jobs.answered(node, step);
+    }
+
     /** The agent has (re)connected: what was sent to it may be lost. */
     public void connected(String node) {
         leadershipBarrier.connected(node);
@@ -262,6 +331,7 @@ public final class Dispatcher {
         recent.forgetAll();
         sharedRounds.clear();
         histories.clear();
+        jobs.forgetRollouts();
         holds.clear();
     }
 
@@ -285,7 +355,7 @@ public final class Dispatcher {
     }
 
     private void run(RolloutState rollout, Effect.RunStep step) {
-        if (!links.connected(step.executor()) || !leadershipBarrier.given(step.executor(), goOn)) {
+        if (!leadershipBarrier.given(step.executor(), goOn)) {
             return;
         }
         CoordinatorMessage message = CoordinatorMessage.newBuilder()
@@ -293,6 +363,7 @@ public final class Dispatcher {
                 .build();
         if (links.send(step.executor(), message)) {
             sent.add(new Sent(step.key(), step.executor()));
+            jobs.sent(step);
             RunStep order = message.getRunStep();
             logLater(() -> LOG.info(
                     "dispatched step {} to {}, term {}, token {}",
@@ -411,7 +482,7 @@ public final class Dispatcher {
                             look,
                             new TreeMap<>(),
                             new ExternalCheckResults(Optional.empty(), List.of(), results)));
-        } else if (settledTerm < term && !connected) {
+        } else if (!connected && (settledTerm < term || premature(rollout, look, clock.now()))) {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
         } else if (rollout.plan().upgradesRota()) {
             rotaGates.observe(rollout, look.node(), view -> looked(rollout, look, view, List.of()));
@@ -476,7 +547,9 @@ public final class Dispatcher {
     private static Observe.Builder questions(RolloutState rollout, Effect.ObserveGate look) {
         return Observe.newBuilder()
                 .setReplicas(look.replicas())
-                .setMaster(look.purpose() == GatePurpose.TAKE_OUT || look.purpose() == GatePurpose.VERIFY)
+                .setMaster(look.purpose() == GatePurpose.TAKE_OUT
+                        || look.purpose() == GatePurpose.VERIFY
+                        || look.purpose() == GatePurpose.STOP)
                 .setVoters(rollout.plan().safeguards().votersListed());
     }
 

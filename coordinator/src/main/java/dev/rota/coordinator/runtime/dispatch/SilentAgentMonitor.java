@@ -4,9 +4,13 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Duration;
@@ -24,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notifies operators when an agent stops responding during a step. The rollout is held only at the step's deadline,
- * which may be hours later; until then the agent can resume.
+ * which may be hours later; until then the agent can resume. The step of a revoked agent ends at once, with an unknown outcome.
  */
 public final class SilentAgentMonitor {
     static final Duration TOLD_AFTER = Duration.ofMinutes(5);
@@ -34,7 +38,7 @@ public final class SilentAgentMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(SilentAgentMonitor.class);
 
     private final Map<String, Instant> since = new TreeMap<>();
-    private final Set<String> told = new HashSet<>();
+    private final Set<StepKey> told = new HashSet<>();
     private volatile Map<String, List<String>> late = Map.of();
     private final StateReader state;
     private final AgentRegistry agents;
@@ -57,24 +61,34 @@ public final class SilentAgentMonitor {
     public void check() {
         Instant now = clock.now();
         Set<String> silent = new TreeSet<>();
+        Set<StepKey> awaited = new HashSet<>();
         Map<String, List<String>> found = new TreeMap<>();
         for (RolloutState s : state.get().rollouts().values()) {
             if (!s.status().ended()) {
                 s.nodes().forEach((node, progress) -> {
-                    if (progress instanceof NodeState.Working w
-                            && !agents.node(w.executor()).connected()) {
+                    if (!(progress instanceof NodeState.Working w)) {
+                        return;
+                    }
+                    StepKey key = new StepKey(s.id(), node, w.phase(), w.attempt());
+                    awaited.add(key);
+                    if (!agents.node(w.executor()).connected()) {
                         silent.add(w.executor());
-                        if (isLate(s, w, now)) {
+                        Optional<String> lockout =
+                                state.get().registry().access().lockout(w.executor());
+                        if (lockout.isPresent()) {
+                            giveUp(key, w, lockout.get());
+                        } else if (isLate(s, w, now)) {
                             String sentence = WaitExplanation.silence(s, node, w);
                             found.computeIfAbsent(s.id(), id -> new ArrayList<>())
                                     .add(sentence);
-                            tell(s, node, w, sentence);
+                            tell(s, key, w, sentence);
                         }
                     }
                 });
             }
         }
         since.keySet().retainAll(silent);
+        told.retainAll(awaited);
         late = found;
     }
 
@@ -89,11 +103,27 @@ public final class SilentAgentMonitor {
         return !since.computeIfAbsent(w.executor(), agent -> now).plus(patience).isAfter(now);
     }
 
-    private void tell(RolloutState s, String node, NodeState.Working w, String sentence) {
-        String id = "silent/" + new StepKey(s.id(), node, w.phase(), w.attempt());
-        if (told.add(id)) {
+    /** A revoked agent cannot deliver a result, so the step's deadline is not worth waiting for. */
+    private void giveUp(StepKey key, NodeState.Working w, String lockout) {
+        String sentence = "the agent of " + w.executor() + " cannot report the "
+                + w.phase().label() + " step of " + key.node() + ": " + lockout;
+        Event unknown =
+                new Event.StepReported(key, UnknownSteps.report(HoldCode.AGENT_SILENT.name(), sentence), clock.now());
+        proposer.after(
+                proposer.runNow(() -> {
+                    RolloutState s = state.rollout(key.rolloutId());
+                    return s.node(key.node()).equals(w)
+                            ? proposer.propose(new Entry.RolloutChanged("", s.id(), s.revision(), unknown))
+                            : s.id();
+                }),
+                () -> {},
+                failure -> LOG.warn("cannot end step {}: {}", key, Futures.reason(failure)));
+    }
+
+    private void tell(RolloutState s, StepKey key, NodeState.Working w, String sentence) {
+        if (told.add(key)) {
             Entry entry = new Entry.Announced(
-                    id,
+                    "silent/" + key,
                     s.plan().cluster(),
                     sentence,
                     clock.now(),
@@ -101,7 +131,7 @@ public final class SilentAgentMonitor {
             proposer.after(
                     proposer.runNow(() -> proposer.propose(entry)),
                     () -> LOG.warn("rollout {}: {}", s.id(), sentence),
-                    failure -> told.remove(id));
+                    failure -> told.remove(key));
         }
     }
 }

@@ -14,6 +14,8 @@ import dev.rota.coordinator.rollout.engine.ReloadRollbackCheck;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.coordinator.runtime.agents.AgentClock;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.loop.Replica;
@@ -122,11 +124,19 @@ public final class StepResultReceiver {
     /** The rollout that waits for exactly this result. */
     private static Optional<RolloutState> awaiting(CoordinatorState state, String node, StepKey key, StepResult r) {
         return state.rollout(key.rolloutId())
-                .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w
-                        && w.executor().equals(node))
-                .filter(s -> ExecutionTokens.awaited(s, key)
-                        .filter(token -> r.getToken().isEmpty() || r.getToken().equals(token))
-                        .isPresent());
+                .filter(s -> !s.status().ended())
+                .filter(s -> executor(s, key).equals(Optional.of(node)))
+                .filter(s -> r.getToken().isEmpty()
+                        || ExecutionTokens.recorded(s, key).equals(Optional.of(r.getToken())));
+    }
+
+    /** The agent from which a result is expected, in time or late. */
+    private static Optional<String> executor(RolloutState s, StepKey key) {
+        return s.nodes().get(key.node()) instanceof NodeState.Working w
+                        && w.phase() == key.phase()
+                        && w.attempt() == key.attempt()
+                ? Optional.of(w.executor())
+                : UnknownSteps.find(s, key).map(StepRecord::executor);
     }
 
     private void accept(RolloutState rollout, String node, StepKey key, StepResult r) {
@@ -135,8 +145,10 @@ public final class StepResultReceiver {
         Instant started = TimeCodec.instant(r.getStartedAt());
         boolean predatesStep = r.getToken().isEmpty()
                 && started.isAfter(Instant.EPOCH)
-                && rollout.node(key.node()) instanceof NodeState.Working w
-                && agentClock.isBefore(started, w.since());
+                && ExecutionTokens.recorded(rollout, key)
+                        .flatMap(ExecutionTokens::decidedAt)
+                        .filter(decided -> agentClock.isBefore(started, decided))
+                        .isPresent();
         if (predatesStep && !clockKnown) {
             // The agent's clock may just be behind; its first observation or heartbeat will show.
             reportAfter(agentClock.sampled(), node, r);

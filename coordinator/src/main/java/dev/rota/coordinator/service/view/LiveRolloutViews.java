@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
@@ -7,6 +8,7 @@ import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -26,10 +28,17 @@ public final class LiveRolloutViews {
     private final AgentRegistry agents;
     private final RecipeAdoption recipes;
     private final ClusterRecipes revisions;
+    private final Journal journal;
     private final Clock clock;
 
     public LiveRolloutViews(
-            StateReader state, AgentRegistry agents, RecipeAdoption recipes, ClusterRecipes revisions, Clock clock) {
+            StateReader state,
+            AgentRegistry agents,
+            RecipeAdoption recipes,
+            ClusterRecipes revisions,
+            Journal journal,
+            Clock clock) {
+        this.journal = journal;
         this.state = state;
         this.agents = agents;
         this.recipes = recipes;
@@ -67,7 +76,25 @@ public final class LiveRolloutViews {
     WaitExplanation why(RolloutState s) {
         WaitExplanation why = WaitExplanation.explain(
                 s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s));
-        return RestoreCheck.explain(why, s, agents::node);
+        return journal.full()
+                .filter(cause -> !s.status().ended())
+                .map(cause -> journalFull(why, cause))
+                .orElseGet(() -> RestoreCheck.explain(why, s, agents::node));
+    }
+
+    /** No result and no answer can be recorded, so the committed state may be behind the nodes. */
+    private static WaitExplanation journalFull(WaitExplanation recorded, String cause) {
+        return new WaitExplanation(
+                RefusalCode.JOURNAL.name(),
+                recorded.state(),
+                "space for the journal: " + cause,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(
+                        "agents keep their results until the journal can record them",
+                        "at the last recorded change, the rollout was waiting for: " + recorded.waitingFor()),
+                List.of());
     }
 
     /** The same for one of the cluster's nodes. A gate's hold belongs to the nodes that fail it, not to the one that waits. */

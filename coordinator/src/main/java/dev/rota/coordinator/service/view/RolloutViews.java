@@ -276,7 +276,7 @@ public final class RolloutViews {
                 .setPhase(r.undo() ? "undo " + r.phase().label() : r.phase().label())
                 .setAttempt(s.tryOf(r.node(), r.phase(), r.attempt()))
                 .setExecutor(r.executor())
-                .setOutcome(r.outcome().label())
+                .setOutcome(r.unknown() ? "unknown" : r.outcome().label())
                 .setStartedAt(TimeCodec.timestamp(r.startedAt()))
                 .setFinishedAt(TimeCodec.timestamp(r.finishedAt()))
                 .setTookMs((int) r.tookMs())

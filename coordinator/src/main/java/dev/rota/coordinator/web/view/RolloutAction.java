@@ -21,6 +21,7 @@ public enum RolloutAction {
     ROLLBACK("Roll back", Action.Kind.CONFIRMED),
     ROLLBACK_ALL("Roll back all nodes", Action.Kind.CONFIRMED),
     ABORT("Abort", Action.Kind.CONFIRMED),
+    FORCE_ABORT("Force abort", Action.Kind.CONFIRMED),
     ACCEPT_MIGRATION("Accept migration", Action.Kind.CONFIRMED),
     ADOPT_RECIPE("Adopt recipe", Action.Kind.CONFIRMED),
     FINALIZE("Finalize", Action.Kind.CONFIRMED);
@@ -43,7 +44,7 @@ public enum RolloutAction {
     }
 
     public boolean needsReason() {
-        return this == ACCEPT_MIGRATION || this == ADOPT_RECIPE;
+        return this == FORCE_ABORT || this == ACCEPT_MIGRATION || this == ADOPT_RECIPE;
     }
 
     /** The legal answers to the rollout now. */

@@ -332,12 +332,12 @@ class RollbackTest {
     }
 
     @Test
-    void aSilentAgentIsAskedAgain() {
+    void aSilentAgentIsNotAskedAgain() {
         Drive d = with(shop(), 1, Then.HOLD)
                 .untilWorking("n2", Phase.INSTALL)
                 .wait(Duration.ofMinutes(2))
                 .tick();
-        assertThat(d.rollout().node("n2")).isInstanceOf(Retrying.class);
+        assertThat(d.held().code()).isEqualTo("AGENT_SILENT");
     }
 
     @Test

@@ -105,7 +105,10 @@ public final class TransitionTable {
         boolean held = after.status() instanceof RolloutStatus.Held;
         for (String n : about) {
             boolean stuck = after.node(n) instanceof Stuck || turned(before, after, n);
-            add(all, before.node(n), after.node(n), led(before, after, n, name(before, event, stuck)));
+            // A late result that replaces a retry at its gate leads where a result in time does.
+            if (!(event instanceof Event.StepReported) || before.node(n) instanceof Working) {
+                add(all, before.node(n), after.node(n), led(before, after, n, name(before, event, stuck)));
+            }
         }
         String plain = name(before, event, held || about.stream().anyMatch(n -> turned(before, after, n)));
         String led = about.stream()
@@ -223,6 +226,9 @@ public final class TransitionTable {
                 "Ready (left out, a person must confirm)",
                 stuckBeforeConfirmation().control(Control.SKIP).rollout());
         all.put("Working (stage)", soft().rollout());
+        all.put(
+                "Working (another lane is held)",
+                soft().answer("n2", Outcome.FAILED).rollout());
         all.put("Working (drain)", soft().untilWorking("n1", Phase.DRAIN).rollout());
         all.put("Working (verify)", desk().untilWorking("n1", Phase.VERIFY).rollout());
         all.put("Working (undrain)", soft().untilWorking("n1", Phase.UNDRAIN).rollout());

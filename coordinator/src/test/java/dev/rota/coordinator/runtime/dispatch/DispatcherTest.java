@@ -27,6 +27,7 @@ import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.StepHistory;
+import dev.rota.wire.agent.v1.StepId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -228,6 +229,139 @@ class DispatcherTest {
         connect("n2", ran("chat-400", Phase.STOP, "", -60));
         reconcile();
         assertThat(terms).hasSize(2);
+    }
+
+    @Test
+    void aNewLeaderHearsTheAgentsBeforeItAppliesADeadline() {
+        drive.wait(Duration.ofDays(1));
+        assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now())).isFalse();
+        dispatcher.lead(3);
+        assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now())).isFalse();
+        assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now().plus(Dispatcher.HEARING)))
+                .isTrue();
+    }
+
+    @Test
+    void aGateWhoseTimeRanOutUnobservedWaitsLongerForTheAgents() {
+        drive.untilGating("n1", Phase.VERIFY).wait(Duration.ofDays(1));
+        away.add("n2");
+        dispatcher.lead(3);
+        reconcile();
+        loop.pass(Dispatcher.SETTLING.plusSeconds(5));
+        assertThat(looked).isEmpty();
+
+        drive.wait(Dispatcher.HEARING);
+        loop.pass(Duration.ofSeconds(1));
+        assertThat(looked).contains("n1");
+    }
+
+    /** An agent of the last release that has seen a term, and has the steps that the journal records for it. */
+    private Hello.Builder intact(String node) {
+        Hello.Builder hello = Hello.newBuilder().setInstance(node).setHighestTerm(2);
+        StepHistory.Builder history = hello.getHistoryBuilder();
+        drive.rollout().history().stream()
+                .filter(r -> r.gate().isEmpty() && r.executor().equals(node))
+                .forEach(r -> history.addStepsBuilder().setId(StepCodec.id(r.key(Drive.ID))));
+        return hello;
+    }
+
+    private void greet(String node, Hello.Builder hello) {
+        dispatcher.greeted(node, hello.build());
+        nodes.connected(node, hello.build());
+        dispatcher.connected(node);
+    }
+
+    /** What a new leader does with the steps in progress when n1 greets it so. */
+    private List<String> inherit(Hello.Builder n1) {
+        takeOver(3);
+        greet("n1", n1);
+        greet("n2", intact("n2"));
+        reconcile();
+        return codes();
+    }
+
+    private List<String> codes() {
+        return proposed.stream()
+                .map(e -> ((Event.StepReported) e).report().code())
+                .toList();
+    }
+
+    @Test
+    void aStepThatNeverReachedItsAgentIsSentByTheNextLeader() {
+        drive.untilWorking("n1", Phase.INSTALL);
+        assertThat(inherit(intact("n1"))).isEmpty();
+        assertThat(terms).hasSize(1);
+    }
+
+    @Test
+    void aStepIsNotSentToAnAgentThatLacksTheOneBefore() {
+        drive.untilWorking("n1", Phase.INSTALL);
+        assertThat(inherit(intact("n1").setHistory(StepHistory.getDefaultInstance())))
+                .containsExactly("JOB_LOST");
+        assertThat(terms).isEmpty();
+
+        drive.send(proposed.get(0));
+        drive.control(Event.Control.RETRY);
+        reconcile();
+        assertThat(terms).as("the operator's retry").hasSize(1);
+    }
+
+    @Test
+    void aFirstStepIsNotSentToAJobDirectoryThatIsYoungerThanTheStep() {
+        assertThat(inherit(intact("n1").setHistory(StepHistory.newBuilder().setEmptyForMs(5_000))))
+                .isEmpty();
+        assertThat(inherit(intact("n1").setHistory(StepHistory.newBuilder().setEmptyForMs(500))))
+                .containsExactly("JOB_LOST");
+    }
+
+    @Test
+    void anAgentOfTheFirstReleaseIsJudgedByItsTerm() {
+        drive.untilWorking("n1", Phase.INSTALL);
+        assertThat(inherit(intact("n1").clearHistory())).isEmpty();
+        assertThat(inherit(intact("n1").clearHistory().clearHighestTerm())).containsExactly("JOB_LOST");
+    }
+
+    @Test
+    void aStepIsNotResentToAnotherDataDirectory() {
+        dispatcher.lead(3);
+        greet("n1", intact("n1").clearHistory());
+        reconcile();
+        drive.wait(Duration.ofSeconds(1));
+        greet("n1", intact("n1").clearHistory().setInstance("another"));
+        reconcile();
+        assertThat(codes()).containsExactly("JOB_LOST");
+        assertThat(terms).hasSize(2);
+    }
+
+    @Test
+    void aRetryWaitsForTheResultOfTheAttemptThatTheAgentStillHas() {
+        StepKey first = drive.untilWorking("n1", Phase.INSTALL).key("n1");
+        drive.wait(Duration.ofDays(1)).tick().control(Event.Control.RETRY);
+        assertThat(inherit(intact("n1").addOpenSteps(StepCodec.id(first)))).isEmpty();
+        assertThat(terms).isEmpty();
+
+        drive.send(new Event.StepReported(first, Drive.report(StepReport.Outcome.FAILED, false), drive.now()));
+        reconcile();
+        assertThat(terms).hasSize(1);
+    }
+
+    @Test
+    void noNodeGetsAStepWhileAMigrationOfAnEndedRolloutRuns() {
+        drive.untilWorking("n1", Phase.INSTALL);
+        StepId migration = StepCodec.id(new StepKey("r0", "n2", Phase.MIGRATE, 1));
+        dispatcher.lead(3);
+        greet("n1", intact("n1"));
+        greet("n2", intact("n2").addOpenSteps(migration));
+        reconcile();
+        assertThat(codes()).as("its result may be on the way").isEmpty();
+        drive.wait(Duration.ofSeconds(6));
+        reconcile();
+        assertThat(codes()).containsExactly("BUSY");
+        assertThat(terms).isEmpty();
+
+        dispatcher.answered("n2", migration);
+        reconcile();
+        assertThat(terms).hasSize(1);
     }
 
     @Test

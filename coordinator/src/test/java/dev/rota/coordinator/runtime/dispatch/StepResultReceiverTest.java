@@ -10,7 +10,9 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.Shop;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
@@ -78,6 +80,20 @@ class StepResultReceiverTest {
         report(StepOutcome.STEP_OUTCOME_DONE, "another-1", shop.now());
         report(StepOutcome.STEP_OUTCOME_FAILED, token, shop.now());
         assertThat(recorded()).isEqualTo(StepReport.Outcome.FAILED);
+    }
+
+    @Test
+    void aResultAfterTheDeadlineIsRecordedAndNotRunAgain() {
+        String token = ExecutionTokens.awaited(rollout(), stop).orElseThrow();
+        shop.at(shop.now().plus(HOUR));
+        await().until(() -> rollout().status() instanceof RolloutStatus.Held);
+        report(StepOutcome.STEP_OUTCOME_DONE, token, shop.now());
+        shop.coordinator()
+                .rollouts()
+                .control("retry", "chat", Event.Control.RETRY, "ann")
+                .join();
+        await().until(() -> shop.ran("n1.install.1"));
+        assertThat(shop.ran("n1.stop.2")).isFalse();
     }
 
     @Test
