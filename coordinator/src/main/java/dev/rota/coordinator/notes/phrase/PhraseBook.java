@@ -47,6 +47,13 @@ public final class PhraseBook {
         return this;
     }
 
+    PhraseBook copy() {
+        PhraseBook copy = new PhraseBook();
+        byWord.forEach((word, entries) -> copy.byWord.put(word, new ArrayList<>(entries)));
+        byStart.forEach((start, entries) -> copy.byStart.put(start, new ArrayList<>(entries)));
+        return copy;
+    }
+
     /** All phrases in a sentence, from left to right. */
     public List<Hit> in(List<Token> tokens) {
         List<Hit> hits = new ArrayList<>();
