@@ -4,6 +4,9 @@ import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.wire.inventory.v1.AddNodeRequest;
@@ -195,6 +198,10 @@ final class Commands {
                     .filter(r -> r.status() instanceof RolloutStatus.Held)
                     .ifPresent(world.oracle()::doubtUnconfirmedMigrations);
         }
+        if (control == RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION
+                && !world.active().map(this::migrateManually).orElse(true)) {
+            throw new Refusal(Refusal.Kind.USAGE, "the operator accepts only a migration that they can complete");
+        }
         boolean atFinalize = world.active()
                 .filter(r -> r.currentBatch().filter(b -> b.has(Phase.FINALIZE)).isPresent()
                         && !r.hop().to().equals(r.plan().to()))
@@ -207,6 +214,13 @@ final class Commands {
         } else if (a.at(2).equals("skip") && atFinalize) {
             world.steps().finalizeManually();
         }
+    }
+
+    private boolean migrateManually(RolloutState r) {
+        return r.nodes().keySet().stream()
+                .filter(node -> r.node(node) instanceof NodeState.Stuck stuck && stuck.phase() == Phase.MIGRATE)
+                .allMatch(node -> world.steps()
+                        .migrateManually(new StepKey(r.id(), node, Phase.MIGRATE, r.attempts(node, Phase.MIGRATE))));
     }
 
     /** The operator changes the product's members too: a new machine copies a running node, and a removed one is scrapped. */

@@ -42,7 +42,7 @@ final class Generator {
     void run() {
         for (int operations = 2 + random.nextInt(3); operations > 0; operations--) {
             maybe(20, this::nodeFault);
-            maybe(18, this::inventory);
+            maybe(world.committed().rollouts().isEmpty() ? 5 : 30, this::inventory);
             maybe(8, this::requirement);
             if (chance(22)) {
                 waitingOperation();
@@ -111,9 +111,12 @@ final class Generator {
         boolean mixed = shop.servers().stream().anyMatch(s -> s.installed < newest || !s.runs());
         int dice = newest == 1 && chance(75) ? 0 : random.nextInt(100);
         if (dice < 32) {
-            int to = mixed && newest > 1 && chance(80) ? newest : Math.min(RELEASES, newest + pick(1, 1, 2));
+            int to = mixed && newest > 1 && chance(80)
+                    ? newest
+                    : Math.min(RELEASES, newest + (chance(shop.has(Trait.HOPS) ? 65 : 20) ? 2 : 1));
             plan("rota plan shop --to " + ShopNode.version(to) + options() + selection()
-                    + option(50, "--again repaired") + (shop.has(Trait.FINALIZE) ? option(45, "--defer-finalize") : "")
+                    + option(world.committed().rollouts().isEmpty() ? 0 : 70, "--again repaired")
+                    + option(shop.has(Trait.FINALIZE) ? 45 : 0, "--defer-finalize")
                     + window);
         } else if (dice < 62) {
             plan("rota plan shop --rollback-of " + pick("UPGRADE", "ROLLOUT") + option(20, "--from-backups")
@@ -214,6 +217,7 @@ final class Generator {
                         "stage",
                         "backup",
                         "drain",
+                        "drain",
                         "stop",
                         "stop",
                         "install",
@@ -233,7 +237,7 @@ final class Generator {
     }
 
     private void coordinatorFault() {
-        line(chance(60) ? "outage " + pick(2, 50) : "leader " + pick(Events.LEADER_FAULTS));
+        line(chance(60) ? "outage " + pick(2, 50, 50) : "leader " + pick(Events.LEADER_FAULTS));
     }
 
     private void nodeFault() {
@@ -246,15 +250,17 @@ final class Generator {
                 "mute",
                 "crash",
                 "power-off",
+                "destroy",
                 "destroy");
         if (!fault.equals("destroy") || (!destroyed && shop.servers().size() > 1)) {
             destroyed |= fault.equals("destroy");
-            line(fault + " " + node());
+            line(fault + " " + (world.active().isPresent() && chance(70) ? world.working() : node()));
         }
     }
 
     private void inventory() {
-        line("rota nodes " + pick("add shop n4", "remove " + node(), "replace " + node(), "accept shop"));
+        line("rota nodes "
+                + pick("add shop n4", "remove " + node(), "remove " + node(), "replace " + node(), "accept shop"));
         line("sleep 2");
     }
 

@@ -8,10 +8,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,8 @@ class OperatorSimulationTest {
     /** How many failures of each rule are shrunk and shown. */
     private static final int SHOWN = Integer.getInteger("sim.shown", 1);
 
+    private static final Pattern SHOWN_RULES = Pattern.compile(System.getProperty("sim.rules", ""));
+
     @Test
     @Tag("core")
     void noSampledSequenceBreaksARule() {
@@ -35,7 +39,13 @@ class OperatorSimulationTest {
     @Test
     @Tag("core")
     void noSequenceBreaksARule() {
-        check(Runs.seeds(SEQUENCES).stream().map(seed -> seed + FIRST - 1).toList());
+        String only = System.getProperty("sim.only", "");
+        check(
+                only.isEmpty()
+                        ? Runs.seeds(SEQUENCES).stream()
+                                .map(seed -> seed + FIRST - 1)
+                                .toList()
+                        : Arrays.stream(only.split(",", -1)).map(Long::valueOf).toList());
     }
 
     /** Replays a file, or the sequence of a seed, and prints its trace. */
@@ -60,10 +70,11 @@ class OperatorSimulationTest {
                         .add(r.sequence()));
         List<String> summary = new ArrayList<>();
         failures.forEach((rule, sequences) -> {
-            summary.add(sequences.size() + " x " + rule);
+            summary.add(sequences.size() + " x " + rule + ", seeds "
+                    + sequences.stream().limit(30).map(Sequence::seed).toList());
             sequences.stream()
                     .sorted(Comparator.comparingInt(s -> s.lines().size()))
-                    .limit(SHOWN)
+                    .limit(SHOWN_RULES.matcher(rule).find() ? SHOWN : 0)
                     .forEach(s -> report(Session.replay(s.shrink(rule))));
         });
         assertThat(summary)

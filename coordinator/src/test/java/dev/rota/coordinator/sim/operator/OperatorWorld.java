@@ -16,6 +16,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.sim.Agent;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.coordinator.sim.Site;
+import dev.rota.wire.agent.v1.StepId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,7 @@ final class OperatorWorld extends Site {
     private final Map<String, Integer> begun = new HashMap<>();
     private Optional<Breach> breach = Optional.empty();
     private Optional<RolloutState> newest = Optional.empty();
+    private String working = "n1";
     private long progressMs;
     private int revision;
     private boolean approval;
@@ -163,8 +165,14 @@ final class OperatorWorld extends Site {
                 .isPresent();
     }
 
-    void begun(String phase) {
-        begun.merge(phase, 1, Integer::sum);
+    void begun(StepId step) {
+        begun.merge(step.getPhase(), 1, Integer::sum);
+        working = step.getNode();
+    }
+
+    /** The node whose step began last. */
+    String working() {
+        return working;
     }
 
     /** Edits the configuration and reloads every running coordinator. The setting is approval, review or recipe. */

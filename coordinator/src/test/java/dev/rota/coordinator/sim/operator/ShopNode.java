@@ -124,7 +124,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     @Override
     public void begins(RunStep order) {
         world.steps().begins(order);
-        world.begun(order.getId().getPhase());
+        world.begun(order.getId());
     }
 
     @Override

@@ -9,10 +9,10 @@ import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** What the recipe's phases do to the {@link Shop}, and the rules that a step can break. */
@@ -24,7 +24,7 @@ final class ShopSteps {
     private final Shop shop;
     private final Predicate<String> fullStop;
     private final Predicate<String> lossAccepted;
-    private final Set<String> begun = new HashSet<>();
+    private final Map<StepKey, RunStep> begun = new HashMap<>();
     /** The last upgrade that installed something, while it can be rolled back. */
     private String lastUpgrade = "";
     /** The release that an upgrade has started and nobody has finalized, or 0. */
@@ -45,7 +45,7 @@ final class ShopSteps {
 
     void begins(RunStep order) {
         StepKey key = StepCodec.key(order.getId());
-        if (!begun.add(key.toString())) {
+        if (begun.put(key, order) != null) {
             throw new Breach("an attempt runs twice", key.toString());
         }
     }
@@ -105,6 +105,14 @@ final class ShopSteps {
     /** Rota has said that it does not know how a migration of this rollout ended, so the operator may repeat it. */
     void doubtMigrations(String rollout) {
         shop.servers().stream().filter(s -> s.store.migratedIn.equals(rollout)).forEach(s -> s.store.migratedIn = "");
+    }
+
+    /** The operator completes a migration that an agent began. Returns false if none did. */
+    boolean migrateManually(StepKey key) {
+        Optional<RunStep> order = Optional.ofNullable(begun.get(key));
+        doubtMigrations(key.rolloutId());
+        order.ifPresent(o -> new Step(o).migrate());
+        return order.isPresent();
     }
 
     /** The operator has declared that they finalize manually. */

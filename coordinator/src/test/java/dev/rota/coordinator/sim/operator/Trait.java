@@ -73,10 +73,11 @@ enum Trait {
     private int percent() {
         return switch (this) {
             case MIGRATE, ONCE, RESTORE -> 70;
-            case SHARED, SHRINK, MASTER, TWO_NODES -> 45;
-            case REVERT, DOWNGRADE, FINALIZE, FULL_STOP, HOPS -> 35;
-            case JOIN, STOPPED_BACKUP, NO_UNDRAIN, MANUAL -> 25;
-            case SLOW, QUORUM, THREE_COORDINATORS -> 15;
+            case SHARED, SHRINK, MASTER, TWO_NODES, FULL_STOP -> 45;
+            case REVERT, DOWNGRADE, FINALIZE, HOPS, MANUAL -> 40;
+            case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
+            case QUORUM -> 15;
+            case THREE_COORDINATORS -> 10;
         };
     }
 }
