@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
@@ -73,8 +74,13 @@ public final class JournalState {
 
     /** The record that raises the feature level to {@link FeatureLevel#SUPPORTED}. */
     public static byte[] activation() {
+        return activation(FeatureLevel.SUPPORTED);
+    }
+
+    /** The record that raises the feature level, to at least {@link FeatureLevel#OUTCOMES}. */
+    public static byte[] activation(int level) {
         return OutcomeRecord.newBuilder()
-                .setFormat(FeatureLevel.SUPPORTED)
+                .setFormat(level)
                 .setActivation(true)
                 .build()
                 .toByteArray();
@@ -114,10 +120,11 @@ public final class JournalState {
         if (!(outcome instanceof Outcome.Accepted accepted)) {
             return new Decision(ByteString.EMPTY, outcome, this);
         }
+        CoordinatorState after = storable(accepted.state());
         OutcomeRecord.Builder record = OutcomeRecord.newBuilder()
                 .setFormat(featureLevel)
                 .setBase(head)
-                .setChange(StateChangeCodec.diff(state, accepted.state()));
+                .setChange(StateChangeCodec.diff(state, after));
         if (!repeatedByItsChange(entry)) {
             record.setCause(EntryCodec.record(withoutView(entry)));
         }
@@ -125,8 +132,16 @@ public final class JournalState {
         // The leader continues from what the record holds, as followers do. A record that cannot be applied is thus
         // never appended.
         JournalState next = changed(record.getChange(), bytes);
-        assert next.state.equals(accepted.state()) : "the record loses part of the outcome of " + entry;
+        assert next.state.equals(after) : "the record loses part of the outcome of " + entry;
         return new Decision(ByteString.copyFrom(bytes), new Outcome.Accepted(next.state, accepted.subject()), next);
+    }
+
+    /** An older coordinator would lose the data records, so below their level they are derived from the history instead. */
+    private CoordinatorState storable(CoordinatorState decided) {
+        ClusterFacts facts = decided.clusterFacts();
+        return featureLevel >= FeatureLevel.DATA_RECORD || facts.data().isEmpty()
+                ? decided
+                : decided.withClusterFacts(new ClusterFacts(facts.leftOver(), facts.recorded()));
     }
 
     /** A rejection, which leaves this state as it is. */
@@ -157,7 +172,7 @@ public final class JournalState {
         if (bytes.isEmpty()) {
             return rejected(
                     RefusalCode.FEATURE_LEVEL,
-                    "this request needs feature level " + FeatureLevel.SUPPORTED
+                    "this request needs feature level " + FeatureLevel.OUTCOMES
                             + ", and the coordinators are at level " + featureLevel
                             + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
         }

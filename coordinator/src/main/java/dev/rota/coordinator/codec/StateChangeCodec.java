@@ -2,12 +2,14 @@ package dev.rota.coordinator.codec;
 
 import dev.rota.coordinator.codec.domain.CalendarCodec;
 import dev.rota.coordinator.codec.domain.CatalogueCodec;
+import dev.rota.coordinator.codec.domain.ClusterDataCodec;
 import dev.rota.coordinator.codec.domain.InventoryCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
 import dev.rota.coordinator.codec.rollout.CompensationCodec;
 import dev.rota.coordinator.codec.rollout.RunCodec;
 import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -87,8 +89,9 @@ public final class StateChangeCodec {
     private static void diff(ClusterFacts before, ClusterFacts after, StateChangeRecord.Builder b) {
         ClusterFacts put = new ClusterFacts(
                 Deltas.diff(before.leftOver(), after.leftOver(), b::addRemovedLeftOver),
-                Deltas.diff(before.recorded(), after.recorded(), b::addRemovedRecorded));
-        b.getPutBuilder().addAllLeftOver(CompensationCodec.encode(put));
+                Deltas.diff(before.recorded(), after.recorded(), b::addRemovedRecorded),
+                Deltas.diff(before.data(), after.data(), b::addRemovedData));
+        b.getPutBuilder().addAllLeftOver(CompensationCodec.encode(put)).addAllData(ClusterDataCodec.encode(put.data()));
         b.addAllRecorded(RecordedNodeCodec.groups(put.recorded()));
     }
 
@@ -124,9 +127,12 @@ public final class StateChangeCodec {
                 Deltas.apply(before.leftOver(), put.leftOver(), change.getRemovedLeftOverList());
         SortedMap<String, RecordedNode> recorded =
                 Deltas.apply(before.recorded(), nodes, change.getRemovedRecordedList());
-        return Deltas.same(leftOver, before.leftOver()) && Deltas.same(recorded, before.recorded())
+        SortedMap<String, ClusterData> data = Deltas.apply(before.data(), put.data(), change.getRemovedDataList());
+        return Deltas.same(leftOver, before.leftOver())
+                        && Deltas.same(recorded, before.recorded())
+                        && Deltas.same(data, before.data())
                 ? before
-                : new ClusterFacts(leftOver, recorded);
+                : new ClusterFacts(leftOver, recorded, data);
     }
 
     private static Runs apply(Runs before, Runs put, List<String> removed) {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.codec;
 import com.google.protobuf.CodedOutputStream;
 import dev.rota.coordinator.codec.domain.CalendarCodec;
 import dev.rota.coordinator.codec.domain.CatalogueCodec;
+import dev.rota.coordinator.codec.domain.ClusterDataCodec;
 import dev.rota.coordinator.codec.domain.InventoryCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
@@ -87,7 +88,9 @@ final class StateCodec {
         StateRecord.Builder nodes = format < FeatureLevel.OUTCOMES
                 ? part().addAllRecorded(RecordedNodeCodec.encode(recorded).getNodesList())
                 : part().addAllRecordedGroups(RecordedNodeCodec.groups(recorded));
-        nodes.build().writeTo(out);
+        nodes.addAllData(ClusterDataCodec.encode(s.clusterFacts().data()))
+                .build()
+                .writeTo(out);
         if (!s.calendar().equals(Calendar.empty())) {
             part().setCalendar(CalendarCodec.encode(s.calendar())).build().writeTo(out);
         }
@@ -166,7 +169,10 @@ final class StateCodec {
                 requestOrder,
                 notes,
                 coordinators,
-                new ClusterFacts(CompensationCodec.decode(r.getLeftOverList()), recorded),
+                new ClusterFacts(
+                        CompensationCodec.decode(r.getLeftOverList()),
+                        recorded,
+                        ClusterDataCodec.decode(r.getDataList())),
                 CalendarCodec.decode(r.getCalendar()),
                 new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()),
                 RegistryCodec.apply(Registry.EMPTY, r.getRegistry()));

@@ -9,11 +9,13 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.rollback.SavedBackup;
@@ -77,6 +79,7 @@ public final class RolloutHistory {
                         .hops(missed).stream()
                                 .takeWhile(done -> !takenBack.contains(done.id()))
                                 .map(done -> withLaterFinalization(done, succession.later()))
+                                .map(done -> recorded(all, state, done))
                                 .toList(),
                 left(succession.attempts().stream().reduce(state, (a, b) -> b)),
                 succession.halfChangedBy(),
@@ -85,6 +88,43 @@ public final class RolloutHistory {
                         .map(Compensation::node)
                         .collect(Collectors.toSet()),
                 bypassed(state));
+    }
+
+    /** Corrects a hop by the data record: backups of replaced machines are gone, and a finalize phase counts even if its rollout is evicted. */
+    private static RolloutSummary.Done recorded(CoordinatorState all, RolloutState state, RolloutSummary.Done done) {
+        if (!state.status().ended()) {
+            return done;
+        }
+        SortedMap<String, RollbackSource.Backup> backups = new TreeMap<>(done.backups());
+        backups.entrySet().removeIf(e -> replaced(all, e.getKey(), e.getValue()));
+        Set<Phase> phases = EnumSet.noneOf(Phase.class);
+        phases.addAll(done.phases());
+        if (state.plan().safeguards().finalizes()
+                && DataRecords.of(all, state.plan().cluster())
+                        .finalization()
+                        .filter(f -> f.done()
+                                && f.version().equals(done.hop().to())
+                                && done.hop().to().compareTo(done.hop().from()) > 0)
+                        .isPresent()) {
+            phases.add(Phase.FINALIZE);
+        }
+        return new RolloutSummary.Done(
+                done.id(),
+                done.hop(),
+                phases,
+                done.started(),
+                backups,
+                done.byHand(),
+                done.changed(),
+                done.converted());
+    }
+
+    private static boolean replaced(CoordinatorState all, String node, RollbackSource.Backup backup) {
+        return all.registry()
+                .inventory()
+                .replacedAt(node)
+                .filter(backup.at()::isBefore)
+                .isPresent();
     }
 
     private static Set<String> bypassed(RolloutState state) {
@@ -254,7 +294,9 @@ public final class RolloutHistory {
             boolean halfChanged = new RollbackChain(all, r).halfChangedBy().isPresent();
             for (RolloutSummary.Done done : new RolloutHistory(r).hops(MissedHazards.NONE)) {
                 RollbackSource.Backup backup = done.backups().get(node);
-                if (backup != null && !(halfChanged && done.hop().firstBatch() == 0)) {
+                if (backup != null
+                        && !replaced(all, node, backup)
+                        && !(halfChanged && done.hop().firstBatch() == 0)) {
                     saved.add(
                             0,
                             new SavedBackup(
@@ -349,6 +391,20 @@ public final class RolloutHistory {
                         + (state.hop().mode() == Mode.SOFT && !past.departed().isEmpty()
                                 ? "; it needs --mode full-stop while a node is outside the cluster"
                                 : "");
+        Set<String> members =
+                state.plan().members().stream().map(Plan.Member::node).collect(Collectors.toSet());
+        boolean otherNodes = all.inventory()
+                .cluster(state.plan().cluster())
+                .filter(c -> !members.equals(c.nodeNames().stream()
+                        .filter(n -> !state.plan().safeguards().absent().contains(n))
+                        .collect(Collectors.toSet())))
+                .isPresent();
+        if (otherNodes && verdict.reversibility() == Reversibility.WITH_RESTORE) {
+            return new Outlook(
+                    verdict.reversibility(),
+                    "unknown, because the cluster's nodes have changed; see 'rota plan "
+                            + state.plan().cluster() + " --rollback-of " + state.id() + " --dry-run'");
+        }
         String statement = unchanged
                 ? "possible, but only needed if a node is still outside the cluster"
                 : describe(state, past.hops(), verdict);
@@ -441,10 +497,25 @@ public final class RolloutHistory {
                         backups(hop),
                         byHand(hop),
                         changed(hop),
-                        missed.converts(state.plan(), hop)));
+                        missed.converts(state.plan(), hop) || halfMigrated(hop)));
             }
         }
         return all;
+    }
+
+    /** A recipe that lets the old release read migrated data says nothing about a migration that broke off, so a backup is preferred. */
+    private boolean halfMigrated(PlannedHop hop) {
+        Set<Phase> own =
+                hop.rollbackPath().steps().stream().map(Plan.PlannedStep::phase).collect(Collectors.toSet());
+        SortedMap<String, StepReport.Outcome> last = new TreeMap<>();
+        ended(hop)
+                .filter(r -> r.phase() == Phase.MIGRATE && r.outcome() != StepReport.Outcome.REFUSED)
+                .forEach(r -> last.put(r.node(), r.outcome()));
+        return hop.mode() == Mode.FULL_STOP
+                && own.contains(Phase.RESTORE)
+                && !own.contains(Phase.MIGRATE)
+                && !backups(hop).isEmpty()
+                && last.values().stream().anyMatch(outcome -> outcome != StepReport.Outcome.DONE);
     }
 
     private Stream<StepRecord> ended(PlannedHop hop) {

@@ -1,8 +1,10 @@
 package dev.rota.coordinator.ledger;
 
 import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.rollout.state.ImmutableSorted;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -13,8 +15,12 @@ import java.util.TreeMap;
  *
  * @param leftOver pending compensations of finished rollouts, by cluster
  * @param recorded by node: what it should run
+ * @param data by cluster; read it through {@link DataRecords}
  */
-public record ClusterFacts(SortedMap<String, List<Compensation>> leftOver, SortedMap<String, RecordedNode> recorded) {
+public record ClusterFacts(
+        SortedMap<String, List<Compensation>> leftOver,
+        SortedMap<String, RecordedNode> recorded,
+        SortedMap<String, ClusterData> data) {
     /** Copies the collections. */
     public ClusterFacts {
         SortedMap<String, List<Compensation>> all = new TreeMap<>();
@@ -25,6 +31,12 @@ public record ClusterFacts(SortedMap<String, List<Compensation>> leftOver, Sorte
         });
         leftOver = Collections.unmodifiableSortedMap(all);
         recorded = Collections.unmodifiableSortedMap(new TreeMap<>(recorded));
+        data = Collections.unmodifiableSortedMap(new TreeMap<>(data));
+    }
+
+    /** Without data records, as below feature level 8. */
+    public ClusterFacts(SortedMap<String, List<Compensation>> leftOver, SortedMap<String, RecordedNode> recorded) {
+        this(leftOver, recorded, new TreeMap<>());
     }
 
     /** Nothing is known. */
@@ -40,7 +52,7 @@ public record ClusterFacts(SortedMap<String, List<Compensation>> leftOver, Sorte
     ClusterFacts withLeftOver(String cluster, List<Compensation> all) {
         SortedMap<String, List<Compensation>> changed = new TreeMap<>(leftOver);
         changed.put(cluster, all);
-        return new ClusterFacts(changed, recorded);
+        return new ClusterFacts(changed, recorded, data);
     }
 
     /** Without what is recorded of nodes that are in no cluster. */
@@ -51,6 +63,20 @@ public record ClusterFacts(SortedMap<String, List<Compensation>> leftOver, Sorte
     }
 
     ClusterFacts withRecorded(SortedMap<String, RecordedNode> nodes) {
-        return new ClusterFacts(leftOver, nodes);
+        return new ClusterFacts(leftOver, nodes, data);
+    }
+
+    ClusterFacts with(String cluster, ClusterData record) {
+        return new ClusterFacts(leftOver, recorded, ImmutableSorted.with(data, cluster, record));
+    }
+
+    /** Without the data records of clusters that are gone or now run another product. */
+    ClusterFacts withDataOf(Inventory before, Inventory now) {
+        SortedMap<String, ClusterData> kept = new TreeMap<>(data);
+        kept.keySet()
+                .removeIf(cluster -> !now.cluster(cluster)
+                        .map(Inventory.Cluster::recipe)
+                        .equals(before.cluster(cluster).map(Inventory.Cluster::recipe)));
+        return kept.size() == data.size() ? this : new ClusterFacts(leftOver, recorded, kept);
     }
 }

@@ -2,6 +2,7 @@ package dev.rota.coordinator.ledger;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -13,6 +14,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.Transition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,7 +45,11 @@ public final class CoordinatorStateMachine {
         @Override
         public Outcome visit(Entry.InventoryDeclared e) {
             return accepted(
-                    s.with(e.inventory()).withClusterFacts(s.clusterFacts().of(e.inventory())), "", "");
+                    s.with(e.inventory())
+                            .withClusterFacts(
+                                    s.clusterFacts().of(e.inventory()).withDataOf(s.inventory(), e.inventory())),
+                    "",
+                    "");
         }
 
         @Override
@@ -329,10 +335,7 @@ public final class CoordinatorStateMachine {
         boolean over = changed.status().ended();
         String cluster = changed.plan().cluster();
         RolloutState r = over ? changed.withCompensations(List.of()) : changed;
-        CoordinatorState s = over
-                ? before.withClusterFacts(
-                        Drift.ended(before.clusterFacts().withLeftOver(cluster, changed.compensations()), changed))
-                : before;
+        CoordinatorState s = over ? ended(before, changed) : DataRecords.stored(before, cluster);
         if (s.rollouts().containsKey(r.id())) {
             return s.withRollouts(ImmutableSorted.with(s.rollouts(), r.id(), r), s.rolloutOrder());
         }
@@ -345,24 +348,33 @@ public final class CoordinatorStateMachine {
                 .filter(other -> other.plan().cluster().equals(cluster))
                 .toList();
         boolean clusterFull = tooMany(ofCluster.size(), r.plan());
-        if (clusterFull || order.size() > CoordinatorState.MAX_ROLLOUTS) {
-            forgettable(all, clusterFull ? ofCluster : all.inOrder()).ifPresent(id -> {
-                order.remove(id);
-                rollouts.remove(id);
-            });
+        Optional<RolloutState> evicted = clusterFull || order.size() > CoordinatorState.MAX_ROLLOUTS
+                ? forgettable(all, clusterFull ? ofCluster : all.inOrder())
+                : Optional.empty();
+        if (evicted.isEmpty()) {
+            return all;
         }
-        return s.withRollouts(rollouts, order);
+        order.remove(evicted.get().id());
+        rollouts.remove(evicted.get().id());
+        return DataRecords.stored(s, evicted.get().plan().cluster()).withRollouts(rollouts, order);
+    }
+
+    private static CoordinatorState ended(CoordinatorState before, RolloutState r) {
+        ClusterFacts facts = DataRecords.ended(before, r).clusterFacts();
+        return before.withClusterFacts(Drift.ended(facts.withLeftOver(r.plan().cluster(), r.compensations()), r));
     }
 
     /** The oldest rollout that has ended and that nothing else depends on, else the oldest that has ended. */
-    private static Optional<String> forgettable(CoordinatorState s, List<RolloutState> candidates) {
+    private static Optional<RolloutState> forgettable(CoordinatorState s, List<RolloutState> candidates) {
         List<RolloutState> ended =
                 candidates.stream().filter(r -> r.status().ended()).toList();
+        Map<String, ClusterData> data = new TreeMap<>();
         return ended.stream()
                 .filter(r -> !FailedVersions.remembers(s, r))
+                .filter(r -> !data.computeIfAbsent(r.plan().cluster(), c -> DataRecords.of(s, c))
+                        .needs(r.id()))
                 .findFirst()
-                .or(() -> ended.stream().findFirst())
-                .map(RolloutState::id);
+                .or(() -> ended.stream().findFirst());
     }
 
     /** The new state, which remembers the request. */

@@ -2,12 +2,9 @@ package dev.rota.coordinator.ledger;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.plan.Operation;
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import java.util.List;
 import java.util.Optional;
 
 /** How far the finalize phase of an upgrade is. */
@@ -26,7 +23,9 @@ public enum Finalization {
         OperationKind kind = r.plan().operation().kind();
         if (!r.plan().safeguards().finalizes()
                 || r.hop().downgrade()
-                || (kind != OperationKind.UPGRADE && kind != OperationKind.FINALIZE)) {
+                || (kind != OperationKind.UPGRADE
+                        && kind != OperationKind.FINALIZE
+                        && !(kind == OperationKind.ROLLBACK && r.status().ended()))) {
             return NONE;
         }
         if (FinalizeRules.done(r)) {
@@ -37,37 +36,18 @@ public enum Finalization {
                     ? PLANNED
                     : PENDING;
         }
-        boolean reached = r.status() instanceof RolloutStatus.Succeeded
-                || r.plan().members().stream()
-                        .map(Plan.Member::node)
-                        .allMatch(n -> r.facts().upgraded().contains(n)
-                                || r.versionBefore(n).equals(r.hop().to()));
-        return reached ? afterwards(s, r) : NONE;
+        return DataRecords.of(s, r.plan().cluster())
+                .finalization()
+                .filter(f -> f.version().equals(r.hop().to())
+                        && (f.rollout().equals(r.id())
+                                || r.status() instanceof RolloutStatus.Succeeded
+                                || kind == OperationKind.FINALIZE))
+                .map(f -> f.done() ? DONE : PENDING)
+                .orElse(NONE);
     }
 
-    private static Finalization afterwards(CoordinatorState s, RolloutState r) {
-        List<RolloutState> later = s.inOrder().stream()
-                .dropWhile(other -> !other.id().equals(r.id()))
-                .skip(1)
-                .filter(other -> other.plan().cluster().equals(r.plan().cluster()))
-                .toList();
-        for (RolloutState other : later) {
-            boolean sameTarget = other.hop().to().equals(r.hop().to());
-            if (sameTarget && FinalizeRules.done(other)) {
-                return DONE;
-            }
-            if (!sameTarget && !other.plan().operation().keepsReleaseAndData() && !other.untouched()) {
-                return NONE;
-            }
-        }
-        return PENDING;
-    }
-
-    /** The newest ended upgrade of a cluster that awaits finalization. */
+    /** The ended rollout of a cluster whose release awaits finalization. */
     public static Optional<RolloutState> pending(CoordinatorState s, String cluster) {
-        return s.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster) && r.status().ended())
-                .filter(r -> r.plan().operation() instanceof Operation.Upgrade && of(s, r) == PENDING)
-                .reduce((earlier, later) -> later);
+        return DataRecords.of(s, cluster).pendingFinalize().flatMap(f -> s.rollout(f.rollout()));
     }
 }

@@ -69,7 +69,12 @@ public sealed interface OperationRequest {
     }
 
     /** Roll back an ended rollout, given by id, id prefix or cluster. */
-    record Rollback(String rollout, DataLossPolicy loss) implements OperationRequest {
+    record Rollback(String rollout, DataLossPolicy loss, boolean fromBackups) implements OperationRequest {
+        /** One that restores backups only where it must. */
+        public Rollback(String rollout, DataLossPolicy loss) {
+            this(rollout, loss, false);
+        }
+
         @Override
         public OperationKind kind() {
             return OperationKind.ROLLBACK;

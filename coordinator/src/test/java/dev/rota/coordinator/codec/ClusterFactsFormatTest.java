@@ -66,7 +66,9 @@ class ClusterFactsFormatTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             RandomRun.run(desk, seed, state -> {
                 byte[] bytes = RecordedHistory.legacySnapshot(state);
-                assertThat(SnapshotCodec.decode(bytes)).isEqualTo(state);
+                ClusterFacts facts = state.clusterFacts();
+                assertThat(SnapshotCodec.decode(bytes))
+                        .isEqualTo(state.withClusterFacts(new ClusterFacts(facts.leftOver(), facts.recorded())));
             });
         }
     }

@@ -94,9 +94,9 @@ class JournalStateTest {
 
     @Test
     void anOlderCoordinatorSeesTheFormatNumber() throws IOException {
-        assertThat(EntryRecord.parseFrom(JournalState.activation()).getFormat()).isEqualTo(7);
-        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(7);
-        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(7);
+        assertThat(EntryRecord.parseFrom(JournalState.activation()).getFormat()).isEqualTo(8);
+        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(8);
+        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(8);
     }
 
     @Test
@@ -111,10 +111,10 @@ class JournalStateTest {
 
     @Test
     void aRecordAboveTheLevelIsAnError() {
-        assertThatThrownBy(() -> initial.apply(record(raised, C1))).hasMessage("it has format 7 at feature level 5");
+        assertThatThrownBy(() -> initial.apply(record(raised, C1))).hasMessage("it has format 8 at feature level 5");
         assertThatThrownBy(() -> raised.apply(
-                        OutcomeRecord.newBuilder().setFormat(8).build().toByteArray()))
-                .hasMessage("journal entry of format 8, this version reads up to 7");
+                        OutcomeRecord.newBuilder().setFormat(9).build().toByteArray()))
+                .hasMessage("journal entry of format 9, this version reads up to 8");
     }
 
     @Test

@@ -188,13 +188,13 @@ class SnapshotCodecTest {
 
     @Test
     void aLaterFormatIsRefusedByItsNumber() {
-        byte[] later = SnapshotRecord.newBuilder().setFormat(8).build().toByteArray();
+        byte[] later = SnapshotRecord.newBuilder().setFormat(9).build().toByteArray();
         assertThatThrownBy(() -> SnapshotCodec.decode(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 8, this version reads up to 7");
+                .hasMessage("snapshot of format 9, this version reads up to 8");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 0, this version reads up to 7");
+                .hasMessage("snapshot of format 0, this version reads up to 8");
     }
 
     @Test

@@ -85,6 +85,7 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         require(
                 !(rollback.loss.accept || rollback.loss.noBackup) || !rollback.of.isEmpty(),
                 (rollback.loss.accept ? "--accept-loss" : "--no-backup") + " needs --rollback-of");
+        require(!rollback.fromBackups || !rollback.of.isEmpty(), "--from-backups needs --rollback-of");
         require(upgrade.problem().isEmpty(), upgrade.problem());
         require(
                 upgrade.turns.canaries.canary.isEmpty() || rollback.of.isEmpty(),
@@ -103,6 +104,7 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
     public CreatePlanRequest.Builder request() {
         return upgrade.request(cluster, to)
                 .setRollbackOf(rollback.of)
+                .setFromBackups(rollback.fromBackups)
                 .setAcceptLoss(rollback.loss.accept)
                 .setNoBackup(rollback.loss.noBackup)
                 .setDryRun(dryRun);

@@ -13,6 +13,13 @@ final class RollbackOptions {
                     + " use the current data. The plan shows what is lost.")
     String of = "";
 
+    @Option(
+            names = "--from-backups",
+            description =
+                    "With --rollback-of: stop all nodes and restore the backups, whatever state the cluster is in."
+                            + " Works with every node down, and after later rollouts.")
+    boolean fromBackups;
+
     @Mixin
     DataLossOptions loss = new DataLossOptions();
 }

@@ -47,6 +47,7 @@ final class OperationReader {
             "dry-run",
             "explain",
             "from",
+            "from-backups",
             "in-window",
             "no-backup",
             "no-wait",

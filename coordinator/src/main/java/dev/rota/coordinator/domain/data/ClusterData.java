@@ -1,7 +1,126 @@
 package dev.rota.coordinator.domain.data;
 
-/** What step results prove about a cluster's data. */
-public record ClusterData() {
+import dev.rota.contract.Version;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What step results prove about a cluster's data. It does not depend on the recipe: every change is recorded both for its node and for the
+ * shared store, and {@link DataFit} decides which of the two counts. What is missing is unknown.
+ *
+ * @param at when the last recorded rollout ended
+ * @param installed the release that each node was left with
+ * @param backups oldest first
+ * @param needed the rollouts whose backups and history the next rollback may need, oldest first
+ * @param target of the last upgrade
+ * @param finalization of the newest release that needs one
+ */
+public record ClusterData(
+        Instant at,
+        SortedMap<String, Version> installed,
+        SortedMap<String, DataState> nodes,
+        Optional<DataState> shared,
+        List<RecordedBackup> backups,
+        List<String> needed,
+        Optional<Target> target,
+        Optional<Finalize> finalization) {
     /** The record of a cluster that Rota has not changed. */
-    public static final ClusterData UNKNOWN = new ClusterData();
+    public static final ClusterData UNKNOWN = new ClusterData(
+            Instant.EPOCH,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
+
+    /** Copies the collections. */
+    public ClusterData {
+        installed = Collections.unmodifiableSortedMap(new TreeMap<>(installed));
+        nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        backups = List.copyOf(backups);
+        needed = List.copyOf(needed);
+    }
+
+    /** The release that an upgrade set out for, and whether it may run beside the one before. */
+    public record Target(Version version, boolean soft) {}
+
+    /** The finalize phase of a release, and the rollout that installed the release. */
+    public record Finalize(String rollout, Version version, boolean done) {}
+
+    /** The state of a node's own data. */
+    public Optional<DataState> node(String name) {
+        return Optional.ofNullable(nodes.get(name));
+    }
+
+    /** The finalize phase that has not completed yet. */
+    public Optional<Finalize> pendingFinalize() {
+        return finalization.filter(f -> !f.done());
+    }
+
+    /** Whether a rollout must stay in the history. */
+    public boolean needs(String rollout) {
+        return needed.contains(rollout)
+                || pendingFinalize().filter(f -> f.rollout().equals(rollout)).isPresent();
+    }
+
+    /** Without the data and backups of a node whose machine is gone. */
+    public ClusterData without(String node) {
+        SortedMap<String, Version> releases = new TreeMap<>(installed);
+        SortedMap<String, DataState> states = new TreeMap<>(nodes);
+        releases.remove(node);
+        states.remove(node);
+        List<RecordedBackup> left =
+                backups.stream().filter(b -> !b.node().equals(node)).toList();
+        return new ClusterData(at, releases, states, shared, left, needed, target, finalization);
+    }
+
+    /** Completed by the releases that nodes are seen to run. */
+    public ClusterData observed(SortedMap<String, Version> running) {
+        SortedMap<String, Version> releases = new TreeMap<>(installed);
+        SortedMap<String, DataState> states = new TreeMap<>(nodes);
+        releases.putAll(running);
+        running.forEach((node, release) -> states.put(node, observed(node(node), release)));
+        Optional<DataState> common = running.values().stream()
+                .max(Comparator.naturalOrder())
+                .filter(newest -> shared.isEmpty() || running.values().stream().allMatch(newest::equals))
+                .map(newest -> observed(shared, newest))
+                .or(() -> shared);
+        return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
+    }
+
+    /** A running release beyond any that Rota set out for was installed by hand, with its migration. */
+    private DataState observed(Optional<DataState> state, Version running) {
+        boolean byHand = target.filter(t -> t.version().compareTo(running) >= 0).isEmpty();
+        return state.map(s -> byHand && running.compareTo(s.version()) > 0 ? s.at(running) : s)
+                .orElseGet(() -> DataState.of(running));
+    }
+
+    /** After an operator has vouched that these nodes run these releases on sound data. */
+    public ClusterData accepted(SortedMap<String, Version> running) {
+        SortedMap<String, Version> releases = new TreeMap<>(installed);
+        SortedMap<String, DataState> states = new TreeMap<>(nodes);
+        releases.putAll(running);
+        Optional<DataState> common = shared;
+        for (Map.Entry<String, Version> e : running.entrySet()) {
+            Version release = e.getValue();
+            boolean changedByHand = !release.equals(installed.get(e.getKey()));
+            boolean uniform = changedByHand && releases.values().stream().allMatch(release::equals);
+            states.computeIfPresent(e.getKey(), (node, state) -> accepted(state, release, changedByHand, false));
+            common = common.map(state -> accepted(state, release, uniform, true));
+        }
+        return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
+    }
+
+    /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release lives with. */
+    private static DataState accepted(DataState state, Version release, boolean changedByHand, boolean shared) {
+        return changedByHand || DataFit.problem(state, release, true, shared).isPresent() ? state.at(release) : state;
+    }
 }

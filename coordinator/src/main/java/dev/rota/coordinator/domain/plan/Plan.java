@@ -97,6 +97,12 @@ public record Plan(
         return operation.rollbackOf();
     }
 
+    /** Whether it is a rollback that begins by restoring backups, and so replaces whatever state the nodes are in. */
+    public boolean restoresBackups() {
+        return operation instanceof Operation.Rollback
+                && hops.get(0).rollbackOf().filter(RollbackSource::restores).isPresent();
+    }
+
     /** The version the nodes to be upgraded run. */
     public Version from() {
         return hops.get(0).from();

@@ -7,6 +7,7 @@ import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
@@ -56,8 +57,9 @@ public final class BatchLayout {
      *
      * @param stopped nodes whose turns omit the phases that need the running product
      * @param finalizes whether the recipe's finalize phase follows the turns
+     * @param migrated nodes whose data needs no migration
      */
-    public record Scope(OperationKind kind, List<String> stopped, boolean finalizes) {}
+    public record Scope(OperationKind kind, List<String> stopped, boolean finalizes, Set<String> migrated) {}
 
     private BatchLayout(Recipe recipe, List<String> nodes, Estimates estimates, Scope scope) {
         this.recipe = recipe;
@@ -177,9 +179,7 @@ public final class BatchLayout {
     }
 
     public static boolean migratesOnce(Recipe recipe) {
-        return Optional.ofNullable(recipe.phases().get(Phase.MIGRATE))
-                .map(Recipe.PhaseSpec::once)
-                .orElse(false);
+        return new DataFit(recipe).migratesOnce();
     }
 
     private void all(String title, List<Phase> phases, boolean safePoint) {
@@ -218,7 +218,7 @@ public final class BatchLayout {
                 .filter(l -> !l.node().equals(node))
                 .anyMatch(l -> l.steps().stream().anyMatch(s -> s.phase() == Phase.MIGRATE));
         PhaseSpec spec = recipe.phases().get(Phase.MIGRATE);
-        return spec != null && (!spec.once() || !done);
+        return spec != null && !scope.migrated().contains(node) && (!spec.once() || !done);
     }
 
     private boolean has(Phase phase) {

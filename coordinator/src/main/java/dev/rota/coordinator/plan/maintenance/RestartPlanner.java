@@ -112,7 +112,7 @@ public final class RestartPlanner {
                         bounds.atOnce(in.cluster().nodes().size()),
                         false);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
-        BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false);
+        BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false, Set.of());
         List<Batch> batches = stop
                 ? BatchLayout.fullStop(
                         recipe, strategy, order.stream().flatMap(List::stream).toList(), estimates, scope)
@@ -164,7 +164,7 @@ public final class RestartPlanner {
                 patching.map(p -> packages(p) + "; " + kept).orElse("nothing is installed: " + kept),
                 !stop));
         patching.ifPresent(p -> reasons.addAll(p.unsure()));
-        List<PlannedStep> back = RollbackPaths.steps(recipe, estimates).stream()
+        List<PlannedStep> back = RollbackPaths.steps(in, recipe, estimates).stream()
                 .filter(s -> !INSTALLS.contains(s.phase()))
                 .toList();
         Optional<ArtifactRef> known =

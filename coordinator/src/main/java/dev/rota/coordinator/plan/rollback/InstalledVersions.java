@@ -54,7 +54,8 @@ final class InstalledVersions {
     List<String> stopped() {
         return in.cluster().nodes().stream()
                 .map(Inventory.Node::name)
-                .filter(n -> seen(n).version().isEmpty())
+                .filter(n ->
+                        in.observations().containsKey(n) && seen(n).version().isEmpty())
                 .toList();
     }
 
@@ -74,7 +75,8 @@ final class InstalledVersions {
         return seen.version()
                 .or(() -> Release.from(seen.artifactSha256(), in.releases()).map(Release::version))
                 .or(() -> seen.survey().flatMap(Survey::installed))
-                .or(() -> Optional.ofNullable(left.get(n.name())));
+                .or(() -> Optional.ofNullable(left.get(n.name())))
+                .or(() -> Optional.ofNullable(in.data().installed().get(n.name())));
     }
 
     private NodeObservation seen(String node) {

@@ -36,8 +36,16 @@ final class RecoveryPlanBuilder {
     private final PlanRequest request;
     private final InstalledVersions standing;
     private final DataLossPolicy loss;
+    private final List<String> broken;
 
     RecoveryPlanBuilder(PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss) {
+        this(in, request, standing, loss, standing.stopped());
+    }
+
+    /** With other nodes that are neither checked nor backed up than those that report no version. */
+    RecoveryPlanBuilder(
+            PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss, List<String> broken) {
+        this.broken = broken;
         this.in = in;
         this.request = request;
         this.standing = standing;
@@ -95,17 +103,25 @@ final class RecoveryPlanBuilder {
      *
      * @param order in which nodes are taken out; the last one comes up first
      * @param arrived nodes that have the release the hop leads to already
+     * @param reverted nodes that revert a migration
      * @param source of the release to install
      */
     List<Plan.Batch> layout(
-            Mode mode, List<String> order, RollbackSource hop, List<String> arrived, RollbackLayout.Source source) {
+            Mode mode,
+            List<String> order,
+            RollbackSource hop,
+            List<String> arrived,
+            Set<String> reverted,
+            RollbackLayout.Source source) {
         RollbackLayout layout = new RollbackLayout(
                 in.recipe(),
                 order,
                 hop.restored().keySet(),
+                reverted,
                 estimates(),
                 new RollbackLayout.LeftOut(
-                        Set.copyOf(standing.stopped()),
+                        Set.copyOf(in.stopped()),
+                        Set.copyOf(broken),
                         Set.copyOf(arrived),
                         Set.copyOf(hop.detached()),
                         loss.now(),
@@ -147,7 +163,7 @@ final class RecoveryPlanBuilder {
 
     private List<RollbackNote> saved() {
         boolean backsUpStopped = BatchLayout.backsUpStopped(in.recipe());
-        List<String> stopped = backsUpStopped ? List.of() : standing.stopped();
+        List<String> stopped = backsUpStopped ? List.of() : broken;
         List<RollbackNote> all = new ArrayList<>();
         if (loss.now()) {
             all.add(new RollbackNote(false, "the current data is not backed up first (--no-backup)", Optional.empty()));
@@ -156,7 +172,8 @@ final class RecoveryPlanBuilder {
                 all.add(new RollbackNote(
                         false,
                         "the current data of " + String.join(", ", stopped)
-                                + " is not backed up first, because the product is not running there",
+                                + " is not backed up first, because the product is not "
+                                + (standing.stopped().containsAll(stopped) ? "running" : "serving") + " there",
                         Optional.empty()));
             }
             if (stopped.size() < in.cluster().nodes().size()) {
@@ -183,7 +200,7 @@ final class RecoveryPlanBuilder {
                 in.notesDigest(),
                 hops.get(0).from(),
                 hops.get(hops.size() - 1).to());
-        basis.putAll(PlanBasis.stopped(standing.stopped()));
+        basis.putAll(PlanBasis.stopped(in.stopped()));
         List<Inventory.Node> stopped = in.cluster().nodes().stream()
                 .filter(n -> batches.stream()
                         .anyMatch(b -> b.has(Phase.STOP) && b.lane(n.name()).isPresent()))

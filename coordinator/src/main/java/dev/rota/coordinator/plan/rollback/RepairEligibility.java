@@ -4,8 +4,11 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner.Inputs;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,15 @@ final class RepairEligibility {
         NodeObservation o = in.observations().get(node);
         if (o == null) {
             return Optional.of("the agent of " + node + " does not answer: start it first");
+        }
+        Optional<String> unfit = o.version()
+                .or(() -> installed(in, node, o))
+                .flatMap(release -> new DataAdvice(
+                                in.cluster().name(), in.cluster().nodeNames(), in.recipe(), in.data())
+                        .of(node, release))
+                .map(Refused::sentence);
+        if (unfit.isPresent()) {
+            return unfit;
         }
         boolean left = out.stream().anyMatch(c -> c.phase() == Phase.LEAVE);
         if (o.version().isEmpty()) {
@@ -106,7 +118,8 @@ final class RepairEligibility {
         if (!in.recipe().phases().containsKey(Phase.START)) {
             return Optional.of(node + " is not running, and the recipe has no start phase" + byHand);
         } else if (in.recipe().phases().containsKey(Phase.MIGRATE)
-                && !in.untouched().containsKey(node)) {
+                && !in.untouched().containsKey(node)
+                && new DataFit(in.recipe()).migrated(in.data(), node).isEmpty()) {
             return Optional.of(node + " is not running, and its data may have been migrated: roll back with 'rota plan "
                     + in.cluster().name() + " --rollback-of " + out.get(0).rollout()
                     + "', or start the product with its own commands, then try again");

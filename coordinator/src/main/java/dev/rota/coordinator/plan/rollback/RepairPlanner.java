@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -66,7 +67,22 @@ public final class RepairPlanner {
             Map<String, Version> installed,
             Map<String, NodeObservation> observations,
             Instant now,
-            String by) {}
+            String by,
+            ClusterData data) {
+        /** For a cluster without a data record. */
+        public Inputs(
+                Inventory.Cluster cluster,
+                Recipe recipe,
+                Collection<Release> releases,
+                List<Compensation> leftOver,
+                Map<String, Version> untouched,
+                Map<String, Version> installed,
+                Map<String, NodeObservation> observations,
+                Instant now,
+                String by) {
+            this(cluster, recipe, releases, leftOver, untouched, installed, observations, now, by, ClusterData.UNKNOWN);
+        }
+    }
 
     /** What is not undone, and why. */
     public record Kept(Compensation compensation, String why) {}

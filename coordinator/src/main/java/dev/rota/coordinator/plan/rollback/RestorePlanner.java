@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -200,7 +201,12 @@ public final class RestorePlanner {
                 .toList());
         order.add(node);
         return putBack.layout(
-                Mode.FULL_STOP, order, hop.rollbackOf().orElseThrow(), List.of(), RollbackLayout.Source.INSTALLED);
+                Mode.FULL_STOP,
+                order,
+                hop.rollbackOf().orElseThrow(),
+                List.of(),
+                Set.of(),
+                RollbackLayout.Source.INSTALLED);
     }
 
     private boolean healthy(String other) {

@@ -34,7 +34,8 @@ final class RollbackLayout {
             Phase.JOIN,
             Phase.VERIFY,
             Phase.UNDRAIN);
-    private static final List<Phase> OUT = List.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.RESTORE);
+    private static final List<Phase> OUT =
+            List.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.MIGRATE, Phase.INSTALL, Phase.RESTORE);
     private static final List<Phase> LAST =
             List.of(Phase.MIGRATE, Phase.INSTALL, Phase.RESTORE, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
     private static final List<Phase> IN = List.of(Phase.START, Phase.JOIN, Phase.VERIFY, Phase.UNDRAIN);
@@ -42,6 +43,7 @@ final class RollbackLayout {
     private final Recipe recipe;
     private final List<String> nodes;
     private final Set<String> restored;
+    private final Set<String> reverted;
     private final Estimates estimates;
     private final LeftOut leftOut;
     private final List<Batch> batches = new ArrayList<>();
@@ -59,29 +61,37 @@ final class RollbackLayout {
     /**
      * What is not done.
      *
-     * @param stopped nodes whose product does not run: nothing to ask whether it is fit, or to drain, and often nothing that could back it
-     *     up. Their backup is read before it is put back
+     * @param stopped nodes that are proven to be stopped, so there is nothing to drain
+     * @param broken nodes whose product cannot be asked whether it is fit, and often cannot be backed up. Their backup is read before it is
+     *     restored
      * @param arrived nodes that have the release to go back to already, and would be checked for the other one
      * @param detached nodes that have left the cluster already
      * @param backup no node is backed up
      * @param source of the release
      */
-    record LeftOut(Set<String> stopped, Set<String> arrived, Set<String> detached, boolean backup, Source source) {
+    record LeftOut(
+            Set<String> stopped,
+            Set<String> broken,
+            Set<String> arrived,
+            Set<String> detached,
+            boolean backup,
+            Source source) {
         /** Copies the sets. */
         LeftOut {
             stopped = Set.copyOf(stopped);
+            broken = Set.copyOf(broken);
             arrived = Set.copyOf(arrived);
             detached = Set.copyOf(detached);
         }
 
         private boolean phase(String node, Phase phase, boolean backsUpStopped) {
             return switch (phase) {
-                case BACKUP -> backup || (stopped.contains(node) && !backsUpStopped);
-                case CHECK -> stopped.contains(node) || arrived.contains(node) || detached.contains(node);
+                case BACKUP -> backup || (broken.contains(node) && !backsUpStopped);
+                case CHECK -> broken.contains(node) || arrived.contains(node) || detached.contains(node);
                 case DRAIN -> stopped.contains(node);
                 case LEAVE -> detached.contains(node);
                 case STAGE -> source != Source.CATALOGUE;
-                case INSTALL, MIGRATE -> source == Source.INSTALLED;
+                case INSTALL -> source == Source.INSTALLED;
                 default -> false;
             };
         }
@@ -92,11 +102,19 @@ final class RollbackLayout {
      *
      * @param nodes in the order they are taken out; the last one is the first that comes up
      * @param restored those whose data is put back
+     * @param reverted those that revert a migration
      */
-    RollbackLayout(Recipe recipe, List<String> nodes, Set<String> restored, Estimates estimates, LeftOut leftOut) {
+    RollbackLayout(
+            Recipe recipe,
+            List<String> nodes,
+            Set<String> restored,
+            Set<String> reverted,
+            Estimates estimates,
+            LeftOut leftOut) {
         this.recipe = recipe;
         this.nodes = List.copyOf(nodes);
         this.restored = Set.copyOf(restored);
+        this.reverted = Set.copyOf(reverted);
         this.estimates = estimates;
         this.leftOut = leftOut;
     }
@@ -129,7 +147,7 @@ final class RollbackLayout {
         if (stopped) {
             all("back up", List.of(Phase.BACKUP), false);
         }
-        turn("migrate", firstUp, List.of(Phase.MIGRATE), false);
+        all("migrate", List.of(Phase.MIGRATE), false);
         all("install", List.of(Phase.INSTALL), false);
         all("restore", List.of(Phase.RESTORE), false);
         if (recipe.availability().quorum()) {
@@ -199,19 +217,12 @@ final class RollbackLayout {
         }
     }
 
-    /**
-     * What a migration did is undone once, by the node that goes back last, and only where the recipe says how. Data is put back only
-     * where a backup is planned for.
-     */
     private boolean wanted(String node, Phase phase) {
         return switch (phase) {
             case VERIFY -> true;
             case STAGE, CHECK, BACKUP, DRAIN, LEAVE, INSTALL -> has(phase) && !leftOut(node, phase);
             case RESTORE -> restored.contains(node);
-            case MIGRATE ->
-                !leftOut(node, phase)
-                        && recipe.rollback().containsKey(Phase.MIGRATE)
-                        && node.equals(nodes.get(nodes.size() - 1));
+            case MIGRATE -> reverted.contains(node);
             default -> has(phase);
         };
     }

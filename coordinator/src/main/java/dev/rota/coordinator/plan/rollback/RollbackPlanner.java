@@ -5,11 +5,12 @@ import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -18,7 +19,6 @@ import dev.rota.coordinator.domain.plan.Reason.Code;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RollbackSource;
-import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -29,7 +29,6 @@ import dev.rota.coordinator.plan.layout.AvailabilityBounds;
 import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.TurnsBuilder;
 import dev.rota.coordinator.plan.upgrade.ManualSteps;
-import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import java.util.ArrayList;
@@ -40,7 +39,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Plans the rollback of a whole rollout, last hop first. Hops that each restore a backup are merged, because only the
@@ -58,6 +56,7 @@ public final class RollbackPlanner {
     private final TurnsBuilder places = new TurnsBuilder();
     private final List<PlannedHop> planned = new ArrayList<>();
     private final List<Plan.Batch> batches = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final List<ManualStep> manual = new ArrayList<>();
 
     private RollbackPlanner(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
@@ -82,8 +81,8 @@ public final class RollbackPlanner {
                         .forEach(n -> installed.putIfAbsent(n, done.hop().to())));
         this.standing = new InstalledVersions(in, installed);
         this.putBack = new RecoveryPlanBuilder(in, request, standing, loss);
-        this.bounds =
-                AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
+        this.bounds = AvailabilityBounds.of(
+                request.options(), in.cluster().nodes().size() + in.absent().size());
     }
 
     /**
@@ -92,44 +91,21 @@ public final class RollbackPlanner {
      * @param loss where data is put back and nothing of it may be lost, only a dry run shows the plan
      */
     public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
-        return new RollbackPlanner(withoutAbsent(in, past), request, past, loss).plan();
+        PlanResult result = new RollbackPlanner(withoutAbsent(in, past), request, past, loss).plan();
+        return result instanceof Refused refused && BackupRollbackPlanner.wouldHelp(refused, in, request, past)
+                ? new Refused(
+                        refused.code(),
+                        refused.sentence()
+                                + ". To restore the backups instead, whatever state the nodes are in, run 'rota plan "
+                                + in.cluster().name() + " --rollback-of " + past.id()
+                                + " --from-backups --accept-loss'")
+                : result;
     }
 
     /** Nodes that the rollout left out need not be up for its rollback either. */
     private static PlanInputs withoutAbsent(PlanInputs in, RolloutSummary past) {
-        List<String> down = in.cluster().nodeNames().stream()
-                .filter(past.bypassed()::contains)
-                .filter(n -> Optional.ofNullable(in.observations().get(n))
-                        .map(NodeObservation::stopped)
-                        .orElse(true))
-                .toList();
-        if (down.isEmpty() || down.size() == in.cluster().nodes().size()) {
-            return in;
-        }
-        Map<String, NodeObservation> observations = new TreeMap<>(in.observations());
-        down.forEach(observations::remove);
-        return new PlanInputs(
-                new Inventory.Cluster(
-                        in.cluster().name(),
-                        in.cluster().recipe(),
-                        in.cluster().nodes().stream()
-                                .filter(n -> !down.contains(n.name()))
-                                .toList(),
-                        in.cluster().assume()),
-                in.recipe(),
-                in.releases(),
-                in.notes(),
-                in.notesDigest(),
-                observations,
-                in.measured(),
-                in.failed(),
-                in.now(),
-                in.by(),
-                in.monitoring(),
-                in.recorded(),
-                Stream.concat(in.absent().stream(), down.stream()).toList(),
-                in.reviews(),
-                in.data());
+        PlanInputs present = in.without(new NodeSelection(List.of(), List.copyOf(past.bypassed())));
+        return present.cluster().nodes().isEmpty() ? in : present;
     }
 
     /** Whether nodes that join each other were all stopped as members, and have not formed the cluster again. */
@@ -139,8 +115,7 @@ public final class RollbackPlanner {
                 && hop.strategy() == FullStop.STOP_ALL
                 && past.departed().isEmpty()
                 && in.observations().keySet().containsAll(in.cluster().nodeNames())
-                && (in.observations().values().stream()
-                                .anyMatch(o -> o.version().isEmpty())
+                && (!in.unanswering().isEmpty()
                         || (past.verdict().reversibility() == Reversibility.WITH_RESTORE
                                 && !MembershipCheck.disagreements(in.cluster(), in.observations())
                                         .isEmpty()));
@@ -184,7 +159,8 @@ public final class RollbackPlanner {
                 : putBack.refused(planned, "rolling back rollout " + past.id())
                         .<PlanResult>map(r -> r)
                         .orElseGet(() -> new Planned(putBack.whole(
-                                new Operation.Rollback(past.id()), planned, batches, manual, places.turns())));
+                                        new Operation.Rollback(past.id()), planned, batches, manual, places.turns())
+                                .withWarnings(warnings)));
     }
 
     /** A node that was not started after an installation had begun may have half of each release, whichever its files name. */
@@ -331,32 +307,13 @@ public final class RollbackPlanner {
                 .toList();
     }
 
-    /** A release that Rota did not install is taken from the nodes' disks, because an artifact of that version may differ from it. */
-    private boolean adopted(Version version) {
-        ClusterSurvey survey = in.survey();
-        return past.plan().members().stream()
-                        .anyMatch(m -> m.version().equals(version)
-                                && m.artifactSha256().isEmpty())
-                && in.cluster().nodeNames().stream().allMatch(n -> survey.keeps(n, version));
-    }
-
     private Optional<Refused> add(RolloutSummary.Done done, Reversibility way) {
         PlannedHop hop = done.hop();
-        Optional<Release> target = in.release(hop.from());
-        List<String> lacking = lacking(hop.from());
-        if (target.map(r -> r.withdrawn().isPresent()).orElse(!lacking.isEmpty())) {
-            return Optional.of(new Refused(
-                    RefusalCode.RELEASE_MISSING,
-                    "the rollback needs " + in.recipe().name() + " " + hop.from() + ", which "
-                            + (target.isEmpty()
-                                    ? "is neither in the catalogue nor on disk on " + String.join(", ", lacking)
-                                            + ": add it"
-                                    : "was withdrawn: remove it ('rota releases remove "
-                                            + in.recipe().name() + " " + hop.from() + "') and add it again")
-                            + " ('rota releases add " + in.recipe().name() + " " + hop.from()
-                            + " --file FILE'), then plan again"));
+        PreviousRelease target = new PreviousRelease(in, past.plan(), standing, hop.from());
+        Optional<Refused> missing = target.missing();
+        if (missing.isPresent()) {
+            return missing;
         }
-        target = target.filter(release -> !adopted(hop.from()));
         Decided decided = decide(hop, way);
         if (decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE) {
             Verdict ofAll = past.verdict(done, Scope.ALL_NODES);
@@ -390,13 +347,23 @@ public final class RollbackPlanner {
         order = order.stream()
                 .sorted(Comparator.comparing(n -> !detached.contains(n)))
                 .toList();
+        RollbackData data = new RollbackData(in, past.plan());
         SortedMap<String, RollbackSource.Backup> restored = new TreeMap<>();
         if (way == Reversibility.WITH_RESTORE) {
-            choose(done, order, restored);
+            restored.putAll(data.restored(done, order, putBack.canShrink()));
+            Optional<Refused> uncovered = data.uncovered(done, restored.keySet(), putBack.canShrink());
+            if (uncovered.isPresent()) {
+                return uncovered;
+            }
             if (putBack.canShrink()) {
                 order = lastOf(order, restored.firstKey());
             } else if (in.recipe().installation().sql().isPresent()) {
-                order = lastOf(order, past.plan().sharedBackupNode(hop).orElseThrow());
+                order = lastOf(
+                        order,
+                        past.plan()
+                                .sharedBackupNode(hop)
+                                .filter(restored::containsKey)
+                                .orElse(restored.firstKey()));
             }
         }
         if (detached.contains(order.get(order.size() - 1))) {
@@ -410,7 +377,7 @@ public final class RollbackPlanner {
             // No member serves that the others could leave through. Restoring a node's own backup also takes it out of
             // the cluster.
             outside = order.subList(0, order.size() - 1);
-            restored.putAll(done.backups());
+            restored.putAll(data.present(done));
         }
         Optional<Refused> tight = decided.mode() == Mode.SOFT ? tooTight() : Optional.empty();
         if (tight.isPresent()) {
@@ -418,13 +385,23 @@ public final class RollbackPlanner {
         }
         List<String> arrived =
                 first ? running(hop.from()).stream().map(Inventory.Node::name).toList() : List.of();
+        List<String> taking = order;
+        List<String> staying = running(hop.to()).stream()
+                .map(Inventory.Node::name)
+                .filter(n -> !taking.contains(n))
+                .toList();
+        if (!staying.isEmpty()) {
+            warnings.add("rollout " + past.id() + " did not install " + hop.to() + " on " + NameLists.text(staying)
+                    + ", so that release stays there");
+        }
         RollbackSource takenBack = new RollbackSource(past.id(), done.id(), restored, outside);
         List<Plan.Batch> own = putBack.layout(
                 decided.mode(),
                 order,
                 takenBack,
                 arrived,
-                target.isPresent() ? RollbackLayout.Source.CATALOGUE : RollbackLayout.Source.DISK);
+                data.reverted(done, order, restored.keySet(), !staying.isEmpty()),
+                target.source());
         int start = batches.size();
         byHand(done, start + ManualSteps.firstEffect(own));
         if (decided.mode() == Mode.SOFT) {
@@ -440,7 +417,7 @@ public final class RollbackPlanner {
                 decided.reasons(),
                 List.of(),
                 hop.from().compareTo(hop.to()) < 0,
-                target.map(Release::artifact).orElse(Release.ArtifactRef.NONE),
+                target.artifact(),
                 putBack.undo(restored),
                 new RollbackPath(
                         restored.isEmpty() ? List.of() : hop.rollbackPath().steps(),
@@ -455,15 +432,6 @@ public final class RollbackPlanner {
         return shrunk.filter(s -> planned.isEmpty())
                 .map(ShrunkCluster::detached)
                 .orElse(List.of());
-    }
-
-    /** Nodes that neither have a release installed nor can install it from their own disk. */
-    private List<String> lacking(Version version) {
-        ClusterSurvey survey = in.survey();
-        return in.cluster().nodes().stream()
-                .filter(n -> !standing.version(n).equals(version) && !survey.keeps(n.name(), version))
-                .map(Inventory.Node::name)
-                .toList();
     }
 
     private record Decided(Mode mode, List<Reason> reasons) {}
@@ -535,33 +503,6 @@ public final class RollbackPlanner {
                         "with one node out of service, only " + (total - 1) + " of " + total
                                 + " serve, fewer than --min-serving " + bounds.min()))
                 : Optional.empty();
-    }
-
-    /**
-     * The backups to put back. Where nodes join, one is enough: the one with the shared data. Failing that,
-     * of a full stop that of the node that comes up first, else the oldest,
-     * from before any node had changed. Otherwise each node whose data has changed needs its own.
-     */
-    private void choose(
-            RolloutSummary.Done done, List<String> order, SortedMap<String, RollbackSource.Backup> restored) {
-        SortedMap<String, RollbackSource.Backup> there = done.backups();
-        if (putBack.canShrink()) {
-            Optional<String> node = done.hop().mode() == Mode.FULL_STOP
-                    ? order.stream().filter(there::containsKey).reduce((a, b) -> b)
-                    : there.entrySet().stream()
-                            .min(Map.Entry.comparingByValue(Comparator.comparing(RollbackSource.Backup::at)))
-                            .map(Map.Entry::getKey);
-            past.plan()
-                    .sharedBackupNode(done.hop())
-                    .filter(there::containsKey)
-                    .or(() -> node)
-                    .flatMap(n -> Optional.ofNullable(there.get(n)).map(b -> Map.entry(n, b)))
-                    .ifPresent(e -> restored.put(e.getKey(), e.getValue()));
-        } else {
-            restored.putAll(there);
-            restored.keySet()
-                    .retainAll(RollbackFeasibility.of(past.plan(), done.hop()).restoredNodes(done.progress()));
-        }
     }
 
     private void byHand(RolloutSummary.Done done, int before) {

@@ -10,6 +10,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.FailedVersion;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -48,6 +49,7 @@ import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
@@ -60,6 +62,8 @@ final class HopPlanner {
     private final boolean partial;
     private final Rehearsals rehearsals;
     private final ProductNotes notes;
+    private final UpgradeData data;
+    private final List<String> omitted = new ArrayList<>();
     private final GateSettings gate;
     private final AvailabilityBounds bounds;
     private final TurnsBuilder places = new TurnsBuilder();
@@ -89,6 +93,7 @@ final class HopPlanner {
         this.request = request;
         this.upgrade = upgrade;
         this.todo = todo;
+        this.data = new UpgradeData(in);
         this.notes = new ProductNotes(in.recipe(), in.notes());
         this.gate = request.options().gate().applyTo(in.recipe().gate());
         this.bounds =
@@ -150,6 +155,7 @@ final class HopPlanner {
         List<String> warnings = new ArrayList<>(survey.conflicts(in.assumptions(upgrade)));
         List<Inventory.Node> nodes = allStop ? in.selected(request.options().selection()) : todo;
         warnings.addAll(survey.warnings(nodes));
+        warnings.addAll(omitted);
         warnings.addAll(AvailabilityWarnings.of(in, nodes, true));
         if (request.options().deferFinalize() && !in.recipe().phases().containsKey(Phase.FINALIZE)) {
             warnings.add(
@@ -229,12 +235,13 @@ final class HopPlanner {
         boolean finalizes = !partial
                 && hop.change() != Change.DOWNGRADE
                 && !(last && request.options().deferFinalize());
-        BatchLayout.Scope scope =
-                new BatchLayout.Scope(OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes);
+        Set<String> migrated = data.migrated(hop);
+        BatchLayout.Scope scope = new BatchLayout.Scope(
+                OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes, migrated);
         List<Plan.Batch> work = soft
                 ? BatchLayout.soft(in.recipe(), order, estimates, scope)
                 : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, estimates, scope);
-        Optional<Refused> unprotected = withoutBackup(work, soft);
+        Optional<Refused> unprotected = withoutBackup(hop, work, soft);
         if (unprotected.isPresent()) {
             return unprotected;
         }
@@ -259,6 +266,12 @@ final class HopPlanner {
         ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout).stream()
                 .filter(step -> !partial || step.beforeBatch() <= lastTurn)
                 .forEach(manual::add);
+        List<String> done = oneByOne.stream().filter(migrated::contains).toList();
+        if (!done.isEmpty() && in.recipe().phases().containsKey(Phase.MIGRATE)) {
+            omitted.add("the migration to " + hop.to() + " has already run"
+                    + (BatchLayout.migratesOnce(in.recipe()) ? "" : " on " + NameLists.text(done))
+                    + ", and is not repeated");
+        }
         findings.addAll(read.citations());
         review.list().ifPresent(reviewLists::add);
         sqlSteps.addAll(layout.steps(first));
@@ -280,11 +293,12 @@ final class HopPlanner {
     }
 
     /** A stopped node may go without a backup only while other nodes or their backups hold the data that it changes. */
-    private Optional<Refused> withoutBackup(List<Plan.Batch> work, boolean soft) {
+    private Optional<Refused> withoutBackup(Hop hop, List<Plan.Batch> work, boolean soft) {
         Recipe recipe = in.recipe();
         List<String> stopped = todo.stream()
                 .map(Inventory.Node::name)
                 .filter(in.stopped()::contains)
+                .filter(node -> !data.backedUp(node, hop.from()))
                 .toList();
         if (stopped.isEmpty()
                 || !planned.isEmpty()

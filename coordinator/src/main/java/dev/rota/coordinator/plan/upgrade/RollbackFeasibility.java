@@ -162,6 +162,11 @@ public record RollbackFeasibility(
                         "there is no verified backup of " + String.join(", ", missing) + " to restore");
     }
 
+    /** Whether the old release can no longer use the data of the nodes that have come this far. */
+    public boolean outgrown(HopProgress progress) {
+        return given(progress.changed()).clusterDataOutgrown(progress, false);
+    }
+
     /** The nodes that need their own backup restored, unless they get their data by joining. */
     public Collection<String> restoredNodes(HopProgress progress) {
         boolean ownData = mode == Mode.SOFT && !path.readsNewerData() && !contracted(progress);

@@ -13,6 +13,7 @@ import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.path.Hop;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Derives a hop's rollback path from the recipe and the catalogue. */
 public final class RollbackPaths {
@@ -35,7 +36,9 @@ public final class RollbackPaths {
         Optional<Release.ArtifactRef> artifact = before.isEmpty()
                 ? in.release(hop.from()).map(Release::artifact)
                 : Optional.of(before.get(before.size() - 1).artifact());
-        return of(recipe, hop, mode, artifact, estimates, obstacle, schemaBreaks);
+        RollbackPath path = of(recipe, hop, mode, artifact, estimates, obstacle, schemaBreaks);
+        return new RollbackPath(
+                withDrain(in, path.steps(), estimates), artifact, path.readsNewerData(), path.whileMixed(), obstacle);
     }
 
     static RollbackPath of(
@@ -64,6 +67,22 @@ public final class RollbackPaths {
                 .flatMap(MigrationChain::withinSeries)
                 .filter(script -> hop.scripts().equals(List.of(script)))
                 .isPresent();
+    }
+
+    /** The {@link #steps} for a plan whose stopped nodes may have to be drained after they were started. */
+    public static List<PlannedStep> steps(PlanInputs in, Recipe recipe, Estimates estimates) {
+        return withDrain(in, steps(recipe, estimates), estimates);
+    }
+
+    /** The lane of a stopped node has no drain that its rollback could reuse. */
+    private static List<PlannedStep> withDrain(PlanInputs in, List<PlannedStep> steps, Estimates estimates) {
+        Recipe.PhaseSpec drain = in.recipe().phases().get(Phase.DRAIN);
+        if (drain == null || in.stopped().isEmpty() || in.recipe().rollback().containsKey(Phase.DRAIN)) {
+            return steps;
+        }
+        PlannedStep step =
+                new PlannedStep(Phase.DRAIN, drain.on(), drain.within(), true, estimates.of(Phase.DRAIN), true);
+        return Stream.concat(Stream.of(step), steps.stream()).toList();
     }
 
     /** What the recipe does of its own when it goes back. */

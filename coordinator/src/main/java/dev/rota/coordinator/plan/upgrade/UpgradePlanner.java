@@ -56,8 +56,9 @@ public final class UpgradePlanner {
         if (mistyped.isPresent()) {
             return mistyped.get();
         }
+        UpgradeData data = new UpgradeData(in);
         List<Inventory.Node> behind = in.cluster().nodes().stream()
-                .filter(n -> !in.version(n).equals(to))
+                .filter(n -> !data.version(n).equals(to))
                 .toList();
         List<Inventory.Node> todo = behind.stream()
                 .filter(n -> request.options().selection().includes(n.name()))
@@ -68,14 +69,14 @@ public final class UpgradePlanner {
                     RefusalCode.ALREADY_THERE,
                     "every " + (partial ? "selected " : "") + "node of "
                             + in.cluster().name() + " already runs " + to
-                            + (in.stopped().isEmpty()
+                            + (in.unanswering().isEmpty()
                                     ? ""
                                     : "; to start the stopped ones, run 'rota restart "
-                                            + in.cluster().name() + " --nodes " + String.join(",", in.stopped())
+                                            + in.cluster().name() + " --nodes " + String.join(",", in.unanswering())
                                             + "'"));
         }
         TreeSet<Version> versions = new TreeSet<>();
-        behind.forEach(n -> versions.add(in.version(n)));
+        behind.forEach(n -> versions.add(data.version(n)));
         if (versions.size() > 1) {
             return new Refused(
                     RefusalCode.MIXED_VERSIONS,
@@ -83,6 +84,10 @@ public final class UpgradePlanner {
                             + "; a cluster may run at most two versions: bring the nodes to one version first");
         }
         Version from = versions.first();
+        Optional<String> third = data.thirdVersion(from, to);
+        if (third.isPresent()) {
+            return new Refused(RefusalCode.MIXED_VERSIONS, third.get());
+        }
         PathResult path = PathFinder.find(
                 in.recipe(), from, to, versions(in, false), versions(in, true), upgrade.allowDowngrade());
         if (path instanceof PathResult.Refused refused) {

@@ -2,6 +2,8 @@ package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
 import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -95,6 +97,10 @@ public final class SkipRules {
         if (s.changed(node)) {
             return Optional.of(ifChanged);
         }
+        if (migratesForOthers(s, node)) {
+            return Optional.of("the turn of " + node
+                    + " has the migration that the other nodes need; abort, and plan again with --exclude " + node);
+        }
         boolean lastHop = s.plan().endOf(s.hop()) == s.plan().batches().size();
         return lastHop
                 ? Optional.empty()
@@ -102,8 +108,39 @@ public final class SkipRules {
                         + " would be left behind on " + s.hop().from() + ": a cluster may run at most two versions");
     }
 
+    /** Whether it is the only node with a migration, and another one would start the new release. */
+    private static boolean migratesForOthers(RolloutState s, String node) {
+        List<Plan.Lane> turns = s
+                .plan()
+                .batches()
+                .subList(s.hop().firstBatch(), s.plan().endOf(s.hop()))
+                .stream()
+                .flatMap(b -> b.lanes().stream())
+                .toList();
+        List<String> migrating = turns.stream()
+                .filter(lane -> has(lane, Phase.MIGRATE))
+                .map(Plan.Lane::node)
+                .toList();
+        return s.plan().operation() instanceof Operation.Upgrade
+                && migrating.equals(List.of(node))
+                && turns.stream().anyMatch(lane -> !lane.node().equals(node) && has(lane, Phase.START));
+    }
+
+    private static boolean has(Plan.Lane lane, Phase phase) {
+        return lane.steps().stream().anyMatch(step -> step.phase() == phase);
+    }
+
+    /** A node that was broken before a rollback began may be unable to drain, which must not block its recovery. */
+    private static boolean drainsBrokenNode(RolloutState s, String node, Stuck stuck) {
+        return stuck.phase() == Phase.DRAIN
+                && stuck.gate().isEmpty()
+                && s.plan().operation().recovers()
+                && s.monitoring().known(node, HoldCode.NODE_UNHEALTHY);
+    }
+
     private static boolean stepOnly(RolloutState s, String node, Stuck stuck) {
         return WITHOUT_BEARING.contains(stuck.phase())
+                || drainsBrokenNode(s, node, stuck)
                 || MetricRules.holds(stuck)
                 || stuck.phase().runsSql()
                 || PendingEffects.undoes(s, node, stuck.step());
@@ -137,6 +174,13 @@ public final class SkipRules {
         if (!faulty.isEmpty()) {
             return "continue without " + String.join(", ", faulty)
                     + (faulty.size() == 1 ? ", which stays" : ", which stay") + " unchanged";
+        }
+        if (drainsBrokenNode(s, node, stuck)) {
+            return "stop " + node + " without draining it; any clients that it still has are cut off";
+        }
+        if (s.plan().operation() instanceof Operation.Finalize) {
+            return "record the upgrade as finalized; only after you have finalized "
+                    + s.hop().to() + " yourself";
         }
         if (stuck.phase() == Phase.FINALIZE) {
             return s.plan().endOf(s.hop()) == s.plan().batches().size()

@@ -2,16 +2,20 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Values;
-import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.RecordedBackup;
 import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.wire.agent.v1.RunStep;
 import java.util.EnumSet;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Adds the backups to restore and retain to the step requests of a rollback. */
+/** Adds the backups to restore and retain to step requests. */
 final class RollbackStepRequests {
     /** Phases that look at the backup: whether it is as it was before anything is stopped, and when it is put back. */
     private static final Set<Phase> WITH_BACKUP = EnumSet.of(Phase.CHECK, Phase.RESTORE);
@@ -19,24 +23,39 @@ final class RollbackStepRequests {
     private RollbackStepRequests() {}
 
     static void complete(RunStep.Builder order, RolloutState rollout, Effect.RunStep step) {
-        rollout.plan().hops().stream()
-                .map(PlannedHop::rollbackOf)
-                .flatMap(Optional::stream)
-                .map(RollbackSource::rollout)
-                .distinct()
-                .forEach(order::addKeepBackups);
-        rollout.hop().rollbackOf().ifPresent(t -> complete(order, t, step));
+        complete(order, CoordinatorState.empty(), rollout, step);
     }
 
-    /** Whoever turns back on the way back goes on again, with the actions that lead on. */
-    private static void complete(RunStep.Builder order, RollbackSource hop, Effect.RunStep step) {
+    static void complete(RunStep.Builder order, CoordinatorState state, RolloutState rollout, Effect.RunStep step) {
+        Phase phase = step.key().phase();
+        Supplier<ClusterData> data = () -> DataRecords.of(state, rollout.plan().cluster());
+        Stream<String> undone = rollout.plan().hops().stream()
+                .flatMap(hop -> hop.rollbackOf().stream())
+                .map(RollbackSource::rollout);
+        Stream<String> needed =
+                phase == Phase.CLEANUP ? DataRecords.neededAfter(state, rollout).stream() : Stream.empty();
+        Stream.concat(undone, needed).distinct().forEach(order::addKeepBackups);
+        rollout.hop().rollbackOf().ifPresent(source -> complete(order, source, step, data));
+    }
+
+    /** In a rollback plan the ordinary steps go back, and those that undo a failed turn go forward. */
+    private static void complete(
+            RunStep.Builder order, RollbackSource source, Effect.RunStep step, Supplier<ClusterData> data) {
         order.setBack(!step.back());
         if (order.getModules()) {
             // The files that a reload has replaced are kept under its own id.
-            order.putValues(Values.ROLLOUT_ID, hop.rollout());
+            order.putValues(Values.ROLLOUT_ID, source.rollout());
         }
-        Optional.ofNullable(hop.restored().get(step.key().node()))
-                .filter(b -> WITH_BACKUP.contains(step.key().phase()) && !step.back())
-                .ifPresent(b -> order.setBackupHop(hop.hopId()).setBackupSha256(b.sha256()));
+        String node = step.key().node();
+        RollbackSource.Backup backup = source.restored().get(node);
+        if (backup != null && WITH_BACKUP.contains(step.key().phase()) && !step.back()) {
+            // An upgrade that was split or repeated has its backups in several rollouts.
+            String hop = data.get().backups().stream()
+                    .filter(b -> b.node().equals(node) && b.file().equals(backup))
+                    .map(RecordedBackup::hop)
+                    .reduce((earlier, later) -> later)
+                    .orElse(source.hopId());
+            order.setBackupHop(hop).setBackupSha256(backup.sha256());
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -11,6 +12,8 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -27,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -107,6 +111,7 @@ public final class Doctor {
         active.flatMap(this::waits).ifPresent(all::add);
         if (active.isEmpty()) {
             all.addAll(modules(cluster));
+            all.addAll(data(cluster));
             cluster.nodeNames().stream()
                     .filter(n -> all.stream().noneMatch(f -> f.node().equals(n)))
                     .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
@@ -117,6 +122,37 @@ public final class Doctor {
             QuorumDoctor.finding(cluster, view(cluster)).ifPresent(all::add);
         }
         return List.copyOf(all);
+    }
+
+    /** Nodes whose release does not fit their data, unless a leftover already says so. */
+    private List<Finding> data(Inventory.Cluster cluster) {
+        Optional<Recipe> recipe = repairs.recipe(cluster);
+        if (recipe.isEmpty()) {
+            return List.of();
+        }
+        DataAdvice advice = new DataAdvice(
+                cluster.name(), cluster.nodeNames(), recipe.get(), DataRecords.of(state.get(), cluster.name()));
+        Map<String, NodeObservation> view = view(cluster);
+        Set<String> leftOut = state.get().clusterFacts().leftOver(cluster.name()).stream()
+                .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
+                .map(Compensation::node)
+                .collect(Collectors.toSet());
+        return cluster.nodeNames().stream()
+                .filter(node -> !leftOut.contains(node))
+                .flatMap(node -> advice
+                        .current(node, view)
+                        .map(unfit -> new Finding(
+                                "",
+                                cluster.name(),
+                                node,
+                                unfit.code(),
+                                "the release on " + node + " does not fit its data",
+                                Optional.empty(),
+                                "",
+                                false,
+                                unfit.sentence()))
+                        .stream())
+                .toList();
     }
 
     /** The problems of the nodes that a repair in progress does not bring back. */
@@ -242,7 +278,7 @@ public final class Doctor {
                                         .orElse("repair it manually; rota why " + node + " shows the details")
                                 + (live.connected()
                                                 && live.observation()
-                                                        .filter(NodeObservation::stopped)
+                                                        .filter(o -> !o.answers())
                                                         .isPresent()
                                         ? ". If it is only stopped, start it, or try: rota restart " + cluster
                                                 + " --nodes " + node

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.maintenance.PatchPlanner;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
@@ -131,12 +132,17 @@ public final class Repairs {
                 RolloutHistory.installed(state.get(), cluster.name()),
                 view,
                 clock.now(),
-                by));
+                by,
+                DataRecords.of(state.get(), cluster.name())));
     }
 
     boolean hasQuorum(Inventory.Cluster cluster) {
-        return config.recipes().find(cluster.recipe()).isPresent()
-                && revisions.product(cluster).availability().quorum();
+        return recipe(cluster).filter(recipe -> recipe.availability().quorum()).isPresent();
+    }
+
+    /** Empty if the coordinator has no recipe of that name. */
+    Optional<Recipe> recipe(Inventory.Cluster cluster) {
+        return config.recipes().find(cluster.recipe()).map(known -> revisions.product(cluster));
     }
 
     /** All compensations of a node go together: it is not put back while it is outside the cluster. */

@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Script;
@@ -32,8 +33,11 @@ final class ClusterUse {
                     Refusal.Kind.REFUSED,
                     RefusalCode.CLUSTER_BUSY,
                     "the nodes of cluster " + before.name() + " cannot change while rollout " + id + " is "
-                            + rollout.get().status().label() + "; wait for its end, or abort it: rota rollouts abort "
-                            + id));
+                            + rollout.get().status().label() + "; wait for its end, or"
+                            + (rollout.get().status() instanceof RolloutStatus.Stopping s && s.abort()
+                                    ? ", if a host has died, end it at once as an admin: rota rollouts abort " + id
+                                            + " --force --reason TEXT"
+                                    : " abort it: rota rollouts abort " + id)));
         }
         Set<String> leaving = new TreeSet<>(before.nodeNames());
         after.ifPresent(cluster -> cluster.nodeNames().forEach(leaving::remove));

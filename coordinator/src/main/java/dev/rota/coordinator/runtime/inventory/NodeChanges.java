@@ -7,6 +7,7 @@ import dev.rota.contract.yaml.Nearest;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.NameRule;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.inventory.Inventory.Node;
@@ -15,6 +16,7 @@ import dev.rota.coordinator.domain.inventory.InventoryChanges.Replacement;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
@@ -131,6 +133,7 @@ public final class NodeChanges {
                 changes = removing(changes, node, hints);
             }
             leftovers(cluster, node).ifPresent(hints::add);
+            neededBackup(cluster, node).ifPresent(hints::add);
             commit(requestId, cluster.name(), changes, node, by + " replaced node " + node + " by " + newName);
             return result(cluster.name(), hints);
         });
@@ -145,6 +148,7 @@ public final class NodeChanges {
                     + " was not touched: take it out of the product's cluster and the load balancer yourself");
             InventoryChanges changes = removing(config.changes(), node, hints);
             leftovers(cluster, node).ifPresent(hints::add);
+            neededBackup(cluster, node).ifPresent(hints::add);
             commit(requestId, cluster.name(), changes, node, by + " removed node " + node);
             return result(cluster.name(), hints);
         });
@@ -405,6 +409,15 @@ public final class NodeChanges {
                 .filter(left -> left.node().equals(node))
                 .findFirst()
                 .map(left -> "rollout " + left.rollout() + " has leftovers on " + node + "; see 'rota doctor'");
+    }
+
+    private Optional<String> neededBackup(Cluster cluster, String node) {
+        ClusterData data = DataRecords.of(state.get(), cluster.name());
+        return data.backups().stream()
+                .filter(b -> b.node().equals(node) && data.needs(b.rollout()))
+                .findFirst()
+                .map(b -> "backup " + b.hop() + " is on the machine of " + node + "; without it, rolling back "
+                        + b.rollout() + " may be impossible");
     }
 
     private static String joinHint(String node) {

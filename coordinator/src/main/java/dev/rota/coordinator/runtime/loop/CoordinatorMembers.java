@@ -155,12 +155,12 @@ public final class CoordinatorMembers implements Leadership {
         supportedLevels.remove(name);
     }
 
-    /** Whether every member, learners included, is connected and supports a level. */
-    boolean allSupport(int level) {
-        List<Journal.Member> all = all();
-        return !all.isEmpty()
-                && all.stream()
-                        .allMatch(m -> m.connected() && supportedLevel(m.name()).orElse(0) >= level);
+    /** The highest level that every member, learners included, supports; 0 while one is not connected. */
+    int commonLevel() {
+        return all().stream()
+                .mapToInt(m -> m.connected() ? supportedLevel(m.name()).orElse(0) : 0)
+                .min()
+                .orElse(0);
     }
 
     /** Refuses a feature that the journal formats before {@link FeatureLevel#OUTCOMES} cannot store. */

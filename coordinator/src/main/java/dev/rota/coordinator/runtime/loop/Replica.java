@@ -145,10 +145,9 @@ public final class Replica implements Journal.Listener {
 
     /** Raises the feature level if every coordinator supports a higher one. Nothing is decided until that append has ended. */
     public void raiseFeatureLevel(CoordinatorMembers members) {
-        if (featureLevel() < FeatureLevel.SUPPORTED
-                && tip().isPresent()
-                && members.allSupport(FeatureLevel.SUPPORTED)) {
-            CompletableFuture<?> appended = journal.append(JournalState.activation())
+        int level = featureLevel() < FeatureLevel.SUPPORTED ? members.commonLevel() : 0;
+        if (level >= FeatureLevel.OUTCOMES && level > featureLevel() && tip().isPresent()) {
+            CompletableFuture<?> appended = journal.append(JournalState.activation(level))
                     .toCompletableFuture()
                     .whenComplete((index, failure) -> {
                         if (failure == null) {

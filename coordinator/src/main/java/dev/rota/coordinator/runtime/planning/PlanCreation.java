@@ -5,11 +5,11 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
-import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.FailedVersions;
 import dev.rota.coordinator.notes.text.Note;
@@ -19,6 +19,7 @@ import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
@@ -151,7 +152,7 @@ public final class PlanCreation {
         cluster.nodeNames()
                 .forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n))
                         .ifPresent(r -> recorded.put(n, r.version())));
-        PlanResult result = new AvailabilityPlanner(kind.planner(s))
+        PlanResult result = DataRules.guarding(new AvailabilityPlanner(kind.planner(s)))
                 .plan(
                         new PlanInputs(
                                 cluster,
@@ -173,7 +174,7 @@ public final class PlanCreation {
                                 List.of(),
                                 Optional.of(s.registry().reviews())
                                         .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES),
-                                ClusterData.UNKNOWN),
+                                DataRecords.of(s, cluster.name())),
                         request);
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);
@@ -194,7 +195,9 @@ public final class PlanCreation {
 
     private Plan store(String requestId, PlanRequest request, Plan plan, ClusterObserver.Report seen) throws Refusal {
         WindowBindings.usable(state.get().calendar(), plan);
-        preconditions.noDrift(config.cluster(plan.cluster()), seen.nodes());
+        if (!plan.restoresBackups()) {
+            preconditions.noDrift(config.cluster(plan.cluster()), seen.nodes());
+        }
         if (!request.dryRun()) {
             forecasts.fits(plan);
             preconditions.notBusy(plan.cluster());

@@ -18,7 +18,6 @@ import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.Planner;
@@ -26,6 +25,7 @@ import dev.rota.coordinator.plan.maintenance.PatchPlanner;
 import dev.rota.coordinator.plan.maintenance.ReloadPlanner;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.maintenance.RestartPlanner;
+import dev.rota.coordinator.plan.rollback.BackupRollbackPlanner;
 import dev.rota.coordinator.plan.rollback.RestorePlanner;
 import dev.rota.coordinator.plan.rollback.RestorePlanner.Restoring;
 import dev.rota.coordinator.plan.rollback.RollbackPlanner;
@@ -115,14 +115,16 @@ public final class PlannerFactory {
     }
 
     /** Clients get "not found" when the release to return to was never added, and a plain refusal when it was withdrawn. */
-    private static Planner rollbackPlanner(CoordinatorState state, Recipe recipe, String id, DataLossPolicy loss)
-            throws Refusal {
+    private static Planner rollbackPlanner(
+            CoordinatorState state, Recipe recipe, String id, OperationRequest.Rollback rollback) throws Refusal {
         RolloutSummary past =
                 RolloutHistory.of(state, RolloutLookup.find(state, id), new MissedHazards(Optional.of(recipe)));
         boolean unknown =
                 state.release(past.plan().product(), past.plan().from()).isEmpty();
         return (in, request) -> {
-            PlanResult result = RollbackPlanner.plan(in, request, past, loss);
+            PlanResult result = rollback.fromBackups()
+                    ? BackupRollbackPlanner.plan(in, request, past, rollback.loss())
+                    : RollbackPlanner.plan(in, request, past, rollback.loss());
             return unknown && result instanceof PlanResult.Refused no && RefusalCode.RELEASE_MISSING.matches(no.code())
                     ? new PlanResult.Refused(RefusalCode.NO_RELEASE, no.sentence())
                     : result;
@@ -162,9 +164,9 @@ public final class PlannerFactory {
                         "rollout " + past.id() + " belongs to cluster "
                                 + past.plan().cluster() + ", not to " + cluster.name());
             }
-            return past.plan().operation() instanceof Reload reload
+            return past.plan().operation() instanceof Reload reload && !rollback.fromBackups()
                     ? reloadRollback(past.id(), reload)
-                    : ready(rollback, now -> rollbackPlanner(now, recipe, past.id(), rollback.loss()));
+                    : ready(rollback, now -> rollbackPlanner(now, recipe, past.id(), rollback));
         }
 
         private CompletableFuture<Prepared> reloadRollback(String id, Reload reload) throws Refusal {

@@ -101,6 +101,9 @@ public final class PlanRequests {
         if (q.getDeferFinalize() && !kinds.contains(OperationKind.UPGRADE)) {
             throw usage("--defer-finalize can only be used for an upgrade");
         }
+        if (q.getFromBackups() && !kinds.contains(OperationKind.ROLLBACK)) {
+            throw usage("--from-backups needs --rollback-of");
+        }
         SortedMap<String, String> assume = assumptions(q.getAssumeMap());
         String override = reason(q.getOverrideNotes(), "overriding the notes");
         String again = reason(q.getAgain(), "retrying a version that was rolled back");
@@ -108,7 +111,7 @@ public final class PlanRequests {
         return switch (kinds.get(0)) {
             case UPGRADE ->
                 new OperationRequest.Upgrade(version(q.getTo()), q.getAllowDowngrade(), assume, override, again);
-            case ROLLBACK -> new OperationRequest.Rollback(q.getRollbackOf(), loss);
+            case ROLLBACK -> new OperationRequest.Rollback(q.getRollbackOf(), loss, q.getFromBackups());
             case RESTORE -> new OperationRequest.Restore(q.getRestoreNode(), q.getRestoreBackup(), loss);
             case RESTART -> new OperationRequest.Restart();
             case RELOAD -> reload(q.getReload());

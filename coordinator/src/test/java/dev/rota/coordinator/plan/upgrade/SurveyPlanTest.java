@@ -115,7 +115,8 @@ class SurveyPlanTest {
     void onlyNodesThatAreStoppedWarn() {
         Survey rooms = new Survey(Map.of(), List.of("2 rooms"), "", "", List.of());
         assertThat(shop().runs("n1", "23.04").surveyed(rooms).plan().evidence().warnings())
-                .containsExactly("n2: 2 rooms", "n3: 2 rooms");
+                .containsExactly(
+                        "n2: 2 rooms", "n3: 2 rooms", "the migration to 23.04 has already run, and is not repeated");
         assertThat(restart(shop().surveyed("n1", rooms)).evidence().warnings()).containsExactly("n1: 2 rooms");
     }
 

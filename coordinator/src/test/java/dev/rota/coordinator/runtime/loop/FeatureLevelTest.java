@@ -44,6 +44,8 @@ class FeatureLevelTest {
         assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(5);
         members.supports("c2", 7);
         assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(7);
+        members.supports("c2", 8);
+        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(8);
     }
 
     @Test

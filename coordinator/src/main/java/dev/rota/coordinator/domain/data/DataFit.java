@@ -1,0 +1,118 @@
+package dev.rota.coordinator.domain.data;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Values;
+import dev.rota.contract.Version;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Decides whether a release of a recipe's product may run on recorded data. */
+public record DataFit(Recipe recipe) {
+    /**
+     * Why a release must not run on a store.
+     *
+     * @param sentence names the store and the cause
+     */
+    public record Misfit(Problem problem, DataState state, String sentence) {}
+
+    /** What is wrong with the data. */
+    public enum Problem {
+        /** A change was begun and not finished. */
+        UNFINISHED,
+        /** A newer release has changed it irreversibly. */
+        TOO_NEW,
+        /** The release's migration has not run. */
+        NOT_MIGRATED
+    }
+
+    /** Whether the nodes use one store. */
+    public boolean sharesData() {
+        return recipe.dataShared() || migratesOnce() || hasHolder();
+    }
+
+    /** Whether the recipe's migration runs on one node for all. */
+    public boolean migratesOnce() {
+        return migrates()
+                && Objects.requireNonNull(recipe.phases().get(Phase.MIGRATE)).once();
+    }
+
+    /** Whether restoring a backup also restores the shared store. */
+    public boolean coversShared(RecordedBackup backup) {
+        return sharesData() && (backup.holder() || !hasHolder());
+    }
+
+    /** Whether only one node backs up the shared store. The text of a record contains all its templates. */
+    public boolean hasHolder() {
+        return (recipe.phases().get(Phase.BACKUP) + " " + recipe.environment()).contains(Values.BACKUP_SHARED);
+    }
+
+    /** The state of the store that a node's migration changes. */
+    public Optional<DataState> migrated(ClusterData data, String node) {
+        return migratesOnce() ? data.shared() : data.node(node);
+    }
+
+    /** Why a node must not run a release; empty if nothing is known against it. */
+    public Optional<Misfit> misfit(ClusterData data, String node, Version release) {
+        return misfit(data.shared(), data.node(node), node, release);
+    }
+
+    /** The same for given states of the shared store and of the node's own data. */
+    public Optional<Misfit> misfit(Optional<DataState> shared, Optional<DataState> own, String node, Version release) {
+        return shared.filter(state -> sharesData())
+                .flatMap(state -> misfit("the shared data", state, release, migrates()))
+                .or(() -> own.flatMap(
+                        state -> misfit("the data of " + node, state, release, migrates() && !migratesOnce())));
+    }
+
+    private boolean migrates() {
+        return recipe.phases().containsKey(Phase.MIGRATE);
+    }
+
+    private Optional<Misfit> misfit(String store, DataState state, Version release, boolean migrates) {
+        return problem(state, release, migrates, sharesData())
+                .map(problem -> new Misfit(
+                        problem,
+                        state,
+                        switch (problem) {
+                            case UNFINISHED ->
+                                unfinished(store, state.unfinished().orElseThrow());
+                            case TOO_NEW ->
+                                state.floor().orElseThrow() + " has changed " + store + ", and " + release
+                                        + " cannot run on it";
+                            case NOT_MIGRATED ->
+                                store + " has not been migrated from " + state.version() + " to " + release;
+                        }));
+    }
+
+    /** An old release may run on half-migrated data only where a soft hop has had it do so anyway. */
+    static Optional<Problem> problem(DataState state, Version release, boolean migrates, boolean shared) {
+        boolean unfinished = state.unfinished()
+                .filter(u -> switch (u.change()) {
+                    case MIGRATION -> migrates && !(shared && u.soft() && release.compareTo(u.target()) < 0);
+                    case CATCH_UP -> release.compareTo(u.target()) >= 0;
+                    case REVERT -> migrates;
+                    case RESTORE -> true;
+                })
+                .isPresent();
+        if (unfinished) {
+            return Optional.of(Problem.UNFINISHED);
+        }
+        if (state.floor().filter(floor -> floor.compareTo(release) > 0).isPresent()) {
+            return Optional.of(Problem.TOO_NEW);
+        }
+        return migrates && release.compareTo(state.version()) > 0
+                ? Optional.of(Problem.NOT_MIGRATED)
+                : Optional.empty();
+    }
+
+    private static String unfinished(String store, DataState.Unfinished u) {
+        return "rollout " + u.rollout() + " did not finish "
+                + switch (u.change()) {
+                    case MIGRATION -> "migrating " + store + " to " + u.target();
+                    case CATCH_UP -> "adapting " + store + " to " + u.target();
+                    case REVERT -> "reverting " + store + " to " + u.target();
+                    case RESTORE -> "restoring " + store;
+                };
+    }
+}

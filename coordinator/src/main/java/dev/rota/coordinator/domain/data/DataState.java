@@ -1,0 +1,75 @@
+package dev.rota.coordinator.domain.data;
+
+import dev.rota.contract.Version;
+import java.util.Optional;
+
+/**
+ * What is proven about one store: the data of a node, or the data that all nodes share.
+ *
+ * @param version the release whose format the data has
+ * @param floor no older release can use the data; empty if no irreversible change is known
+ * @param unfinished a change that may have begun and is not known to have ended
+ */
+public record DataState(Version version, Optional<Version> floor, Optional<Unfinished> unfinished) {
+    /** A change of data. The names are stored in the journal. */
+    public enum Change {
+        /** The phase {@code migrate} of an upgrade. */
+        MIGRATION,
+        /** A change that only the new release needs: the phase {@code restore} of an upgrade, or a script that leaves the data as it is. */
+        CATCH_UP,
+        /** A migration towards an older release. */
+        REVERT,
+        /** The restore of a backup. */
+        RESTORE
+    }
+
+    /**
+     * A change from one release to another that a rollout did not finish.
+     *
+     * @param soft it was part of a soft hop, so other nodes went on using the shared store
+     */
+    public record Unfinished(Change change, Version source, Version target, String rollout, boolean soft) {}
+
+    /** Data that a release is using. */
+    public static DataState of(Version version) {
+        return new DataState(version, Optional.empty(), Optional.empty());
+    }
+
+    /** After a change has begun. */
+    public DataState begun(Unfinished change) {
+        return new DataState(version, floor, Optional.of(change));
+    }
+
+    /** After a completed migration, which does not lift the floor. */
+    public DataState migrated(Version release) {
+        return new DataState(release, floor, Optional.empty());
+    }
+
+    /** Once a release is known to use the data. */
+    public DataState at(Version release) {
+        return new DataState(release, floor.filter(f -> f.compareTo(release) <= 0), Optional.empty());
+    }
+
+    /** After a change that releases before this one cannot read. */
+    public DataState withFloor(Version release) {
+        return new DataState(
+                version, floor.filter(f -> f.compareTo(release) > 0).or(() -> Optional.of(release)), unfinished);
+    }
+
+    /** Whether the migration to a release has completed, and nothing has begun to repeat or undo it. */
+    public boolean migratedTo(Version release) {
+        return version.compareTo(release) >= 0
+                && unfinished
+                        .filter(u -> switch (u.change()) {
+                            case MIGRATION -> u.target().compareTo(release) <= 0;
+                            case CATCH_UP -> false;
+                            case REVERT, RESTORE -> true;
+                        })
+                        .isEmpty();
+    }
+
+    /** Whether a change of this kind is unfinished. */
+    public boolean awaits(Change change) {
+        return unfinished.filter(u -> u.change() == change).isPresent();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.rota.coordinator.plan.data;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataState;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.BatchLayout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Names the commands that lead out of data on which a release must not run. */
+public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, ClusterData data) {
+    /** The problem of the first node whose release does not fit its data. */
+    public Optional<Refused> current(Map<String, NodeObservation> view) {
+        return nodes.stream().flatMap(node -> current(node, view).stream()).findFirst();
+    }
+
+    /** Why the release that a node runs or has installed does not fit its data. */
+    public Optional<Refused> current(String node, Map<String, NodeObservation> view) {
+        return Optional.ofNullable(view.get(node))
+                .flatMap(NodeObservation::version)
+                .or(() -> Optional.ofNullable(data.installed().get(node)))
+                .flatMap(release -> of(node, release));
+    }
+
+    /** Why a node must not run a release. */
+    public Optional<Refused> of(String node, Version release) {
+        return new DataFit(recipe)
+                .misfit(data, node, release)
+                .map(misfit -> refusal(misfit, release))
+                .or(() -> leftBehind(node, release));
+    }
+
+    /** A node that missed a full stop must not start beside the nodes that took part in it. */
+    Optional<Refused> leftBehind(String node, Version release) {
+        return data.target()
+                .filter(t -> !t.soft() && recipe.clustered() && t.version().compareTo(release) > 0)
+                .flatMap(t -> nodes.stream()
+                        .filter(other -> !other.equals(node))
+                        .flatMap(other -> Optional.ofNullable(data.installed().get(other)).stream())
+                        .filter(v -> v.compareTo(release) > 0)
+                        .findFirst())
+                .map(newer -> new Refused(
+                        RefusalCode.MIXED_VERSIONS,
+                        node + " has " + release + ", which must not run beside " + newer
+                                + "; to finish the upgrade, run 'rota upgrade " + cluster + " --to " + newer
+                                + selection() + "'"
+                                + rollback().map(way -> "; " + way).orElse("")));
+    }
+
+    Refused refusal(DataFit.Misfit misfit, Version release) {
+        DataState state = misfit.state();
+        List<String> ways = new ArrayList<>();
+        boolean reverting = state.awaits(DataState.Change.RESTORE) || state.awaits(DataState.Change.REVERT);
+        if (!reverting) {
+            Version target = state.unfinished()
+                    .map(DataState.Unfinished::target)
+                    .orElse(misfit.problem() == DataFit.Problem.TOO_NEW ? state.version() : release);
+            boolean behind = misfit.problem() != DataFit.Problem.TOO_NEW
+                    || nodes.stream()
+                            .anyMatch(node -> release.equals(data.installed().get(node)));
+            if (behind && recipe.availability().stoppedNodes() && !BatchLayout.joins(recipe)) {
+                ways.add("to finish the upgrade, run 'rota upgrade " + cluster + " --to " + target + selection() + "'");
+            }
+        }
+        rollback().ifPresent(ways::add);
+        ways.add("if you repair the data yourself, start the product and run 'rota nodes accept " + cluster
+                + " --reason TEXT'");
+        return new Refused(
+                misfit.problem() == DataFit.Problem.UNFINISHED ? RefusalCode.DATA_HALF_CHANGED : RefusalCode.DATA_UNFIT,
+                misfit.sentence() + "; " + String.join("; ", ways));
+    }
+
+    /** When no node runs, a planner wants them named. */
+    private String selection() {
+        return nodes.size() > NameLists.SHOWN ? " --nodes NODES" : " --nodes " + String.join(",", nodes);
+    }
+
+    private Optional<String> rollback() {
+        return data.needed().stream().findFirst().map(rollout -> {
+            boolean restores = recipe.rollback().containsKey(Phase.RESTORE)
+                    && data.backups().stream().anyMatch(b -> b.rollout().equals(rollout));
+            return "to roll back, run 'rota plan " + cluster + " --rollback-of " + rollout
+                    + (restores ? " --from-backups --accept-loss'" : "'");
+        });
+    }
+}

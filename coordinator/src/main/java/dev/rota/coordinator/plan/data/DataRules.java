@@ -1,0 +1,124 @@
+package dev.rota.coordinator.plan.data;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataState;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Planned;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.Planner;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Refuses a plan that would start a release on data that it cannot use, repeat or skip a migration, or pass over a finalize phase. */
+public final class DataRules {
+    private final Plan plan;
+    private final DataFit fit;
+    private final DataAdvice advice;
+    private final DataEffects effects;
+
+    private DataRules(Plan plan, Recipe recipe, ClusterData data) {
+        this.plan = plan;
+        this.fit = new DataFit(recipe);
+        this.advice = new DataAdvice(
+                plan.cluster(),
+                Stream.concat(plan.members().stream().map(Plan.Member::node), plan.safeguards().absent().stream())
+                        .toList(),
+                recipe,
+                data);
+        this.effects = new DataEffects(data, plan, "planned");
+    }
+
+    /** Why the plan must not run on the recorded data. */
+    public static Optional<Refused> refusal(Plan plan, Recipe recipe, ClusterData data) {
+        return plan.operation().keepsNodesInService()
+                ? Optional.empty()
+                : pendingFinalize(plan, recipe, data).or(() -> new DataRules(plan, recipe, data).firstBadStep());
+    }
+
+    /** Applies the rules to a planner. Advice to start a node is replaced where its data is not fit for that. */
+    public static Planner guarding(Planner planner) {
+        return (in, request) -> {
+            PlanResult result = planner.plan(in, request);
+            if (result instanceof Planned planned) {
+                return refusal(planned.plan(), in.recipe(), in.data())
+                        .<PlanResult>map(refused -> refused)
+                        .orElse(result);
+            }
+            String code = ((Refused) result).code();
+            boolean advisesStart = Stream.of(RefusalCode.ALREADY_THERE, RefusalCode.VERSION_UNKNOWN, RefusalCode.OUTAGE)
+                    .anyMatch(c -> c.matches(code));
+            return advisesStart
+                    ? new DataAdvice(in.cluster().name(), in.cluster().nodeNames(), in.recipe(), in.data())
+                            .current(in.observations())
+                            .<PlanResult>map(refused -> refused)
+                            .orElse(result)
+                    : result;
+        };
+    }
+
+    private static Optional<Refused> pendingFinalize(Plan plan, Recipe recipe, ClusterData data) {
+        return data.pendingFinalize()
+                .filter(f -> plan.operation() instanceof Operation.Upgrade
+                        && recipe.phases().containsKey(Phase.FINALIZE)
+                        && plan.from().equals(f.version())
+                        && plan.to().compareTo(f.version()) > 0)
+                .map(f -> new Refused(
+                        RefusalCode.FINALIZE_PENDING,
+                        "the upgrade to " + f.version() + " has not been finalized; run 'rota rollouts finalize "
+                                + f.rollout() + "', then plan again"));
+    }
+
+    private Optional<Refused> firstBadStep() {
+        for (int batch = 0; batch < plan.batches().size(); batch++) {
+            for (Plan.Lane lane : plan.batches().get(batch).lanes()) {
+                for (Plan.PlannedStep step : lane.steps()) {
+                    Optional<Refused> refused = check(plan.hopOf(batch), lane.node(), step.phase());
+                    if (refused.isPresent()) {
+                        return refused;
+                    }
+                    if (!step.undo()) {
+                        effects.step(batch, lane.node(), step.phase(), false, true);
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Refused> check(PlannedHop hop, String node, Phase phase) {
+        boolean upgrades =
+                plan.operation() instanceof Operation.Upgrade && hop.to().compareTo(hop.from()) > 0;
+        if (phase == Phase.MIGRATE && upgrades) {
+            return migration(hop, node);
+        }
+        if (phase != Phase.START) {
+            return Optional.empty();
+        }
+
+        return fit.misfit(effects.shared(), effects.own(node), node, hop.to())
+                .map(misfit -> advice.refusal(misfit, hop.to()))
+                .or(() -> plan.operation().restartsInPlace() ? advice.leftBehind(node, hop.to()) : Optional.empty());
+    }
+
+    /** A migration starts from the data of the hop's first release, or continues one that failed on the way to its target. */
+    private Optional<Refused> migration(PlannedHop hop, String node) {
+        Optional<DataState> store = fit.migratesOnce() ? effects.shared() : effects.own(node);
+        if (store.filter(s -> s.migratedTo(hop.to())).isPresent()) {
+            return Optional.of(new Refused(
+                    RefusalCode.STALE_PLAN, "the migration to " + hop.to() + " has already run; make a new plan"));
+        }
+        UnaryOperator<Optional<DataState>> resumed = state -> state.map(s -> s.awaits(DataState.Change.RESTORE)
+                ? s
+                : new DataState(s.version(), s.floor().filter(f -> f.compareTo(hop.to()) > 0), Optional.empty()));
+        return fit.misfit(resumed.apply(effects.shared()), resumed.apply(effects.own(node)), node, hop.from())
+                .map(misfit -> advice.refusal(misfit, hop.from()));
+    }
+}

@@ -1,0 +1,137 @@
+package dev.rota.coordinator.plan.rollback;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataState;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.plan.FactValues;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Decides what a rollback must do to the data of the cluster's present nodes: which backups to restore and which migrations to revert. */
+record RollbackData(PlanInputs in, Plan undone) {
+    /**
+     * The backups to restore. Where nodes join, one is enough: the one with the shared data. Failing that, of a full stop that of the node
+     * that comes up first, else the oldest, from before any node had changed. Otherwise each node whose data has changed needs its own.
+     */
+    SortedMap<String, RollbackSource.Backup> restored(RolloutSummary.Done done, List<String> order, boolean joins) {
+        SortedMap<String, RollbackSource.Backup> there = present(done);
+        if (!joins) {
+            there.keySet().retainAll(RollbackFeasibility.of(undone, done.hop()).restoredNodes(done.progress()));
+            return there;
+        }
+        Optional<String> node = undone.sharedBackupNode(done.hop())
+                .filter(there::containsKey)
+                .or(() -> done.hop().mode() == Mode.FULL_STOP
+                        ? order.stream().filter(there::containsKey).reduce((a, b) -> b)
+                        : there.entrySet().stream()
+                                .min(Map.Entry.comparingByValue(Comparator.comparing(RollbackSource.Backup::at)))
+                                .map(Map.Entry::getKey));
+        there.keySet().retainAll(node.stream().toList());
+        return there;
+    }
+
+    /** The hop's backups on nodes that are still in the cluster. */
+    SortedMap<String, RollbackSource.Backup> present(RolloutSummary.Done done) {
+        SortedMap<String, RollbackSource.Backup> there = new TreeMap<>(done.backups());
+        there.keySet().retainAll(Set.copyOf(in.cluster().nodeNames()));
+        return there;
+    }
+
+    /** Why these backups do not return all data of the present nodes to the old release. */
+    Optional<Refused> uncovered(RolloutSummary.Done done, Set<String> restored, boolean joins) {
+        Optional<String> holder = undone.sharedBackupNode(done.hop()).filter(node -> !restored.contains(node));
+        if (restored.isEmpty() || (holder.isPresent() && needsHolder())) {
+            return Optional.of(new Refused(
+                    RefusalCode.NO_BACKUP,
+                    "the backup of " + (restored.isEmpty() ? "the data" : "the shared data") + " is gone"
+                            + holder.map(node -> " with " + node).orElse("")
+                            + ". If its machine and backups still exist, run 'rota nodes add "
+                            + in.cluster().name()
+                            + " " + holder.orElse("NODE") + "', then plan again"));
+        }
+        Set<String> known = undone.members().stream().map(Plan.Member::node).collect(Collectors.toSet());
+        List<String> added = in.cluster().nodes().stream()
+                .map(Inventory.Node::name)
+                .filter(node -> !joins
+                        && !known.contains(node)
+                        && !hasOldData(node, done.hop().from()))
+                .toList();
+        return added.isEmpty()
+                ? Optional.empty()
+                : Optional.of(withoutBackup(added, done.hop().from()));
+    }
+
+    private boolean hasOldData(String node, Version release) {
+        return Optional.ofNullable(in.observations().get(node))
+                .flatMap(NodeObservation::version)
+                .or(() -> Optional.ofNullable(in.data().installed().get(node)))
+                .or(() -> Optional.ofNullable(in.recorded().get(node)))
+                .filter(release::equals)
+                .isPresent();
+    }
+
+    static Refused withoutBackup(List<String> nodes, Version release) {
+        return new Refused(
+                RefusalCode.NO_BACKUP,
+                "there is no backup of " + NameLists.text(nodes) + " that " + release
+                        + " can use; stop the product there, run 'rota nodes remove " + nodes.get(0)
+                        + "', and plan again. Afterwards set the node up with " + release + " and add it");
+    }
+
+    /** Whether the shared data is in one node's backup only. A recipe that can run SQL has shared data only with an SQL database. */
+    boolean needsHolder() {
+        String storage = undone.evidence()
+                .detected()
+                .getOrDefault(FactValues.STORAGE, undone.evidence().assumed().getOrDefault(FactValues.STORAGE, ""));
+        boolean withoutSql = in.recipe().installation().sql().isPresent()
+                && !storage.isEmpty()
+                && !FactValues.matches(FactValues.STORAGE, "sql", storage);
+        return new DataFit(in.recipe()).hasHolder() && !withoutSql;
+    }
+
+    /**
+     * The nodes that run the recipe's {@code rollback.migrate}: each whose own data was migrated, or the last one for a migration that ran once.
+     *
+     * @param staying some node keeps the new release, and needs the shared data as it is
+     */
+    Set<String> reverted(RolloutSummary.Done done, List<String> order, Set<String> restored, boolean staying) {
+        DataFit fit = new DataFit(in.recipe());
+        PlannedHop hop = done.hop();
+        if (!in.recipe().rollback().containsKey(Phase.MIGRATE) || hop.to().compareTo(hop.from()) < 0) {
+            return Set.of();
+        }
+        List<String> candidates = !fit.migratesOnce()
+                ? order
+                : staying || !restored.isEmpty() ? List.of() : order.subList(order.size() - 1, order.size());
+        return candidates.stream()
+                .filter(node -> !restored.contains(node))
+                .filter(node -> fit.migrated(in.data(), node)
+                        .map(s -> s.version().compareTo(hop.to()) >= 0
+                                || s.unfinished()
+                                        .filter(u -> u.change() != DataState.Change.CATCH_UP
+                                                && (u.target().equals(hop.to())
+                                                        || u.source().equals(hop.to())))
+                                        .isPresent())
+                        .orElseGet(() -> done.phases().contains(Phase.MIGRATE)
+                                && (fit.migratesOnce() || done.changed().contains(node))))
+                .collect(Collectors.toSet());
+    }
+}

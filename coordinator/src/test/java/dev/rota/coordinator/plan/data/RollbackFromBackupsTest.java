@@ -1,0 +1,88 @@
+package dev.rota.coordinator.plan.data;
+
+import static dev.rota.coordinator.plan.data.RecordedCluster.BACKUPS;
+import static dev.rota.coordinator.plan.data.RecordedCluster.NEW;
+import static dev.rota.coordinator.plan.data.RecordedCluster.NEWEST;
+import static dev.rota.coordinator.plan.data.RecordedCluster.OLD;
+import static dev.rota.coordinator.plan.data.RecordedCluster.nodesWith;
+import static dev.rota.coordinator.plan.data.RecordedCluster.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.data.DataState;
+import dev.rota.coordinator.domain.plan.Plan;
+import org.junit.jupiter.api.Test;
+
+/** {@code --from-backups} in the states that an ordinary rollback cannot handle. */
+class RollbackFromBackupsTest {
+    private static RecordedCluster desk() {
+        return new RecordedCluster("desk", t -> t + BACKUPS, "n1", "n2", "n3");
+    }
+
+    private static void assertRestored(RecordedCluster c) {
+        assertThat(c.data().installed().values()).containsOnly(Version.parse(OLD));
+        assertThat(c.data().nodes().values()).containsOnly(DataState.of(Version.parse(OLD)));
+    }
+
+    @Test
+    void nodesThatJoinAreRebuiltFromOneBackupWhileAllAreDown() {
+        RecordedCluster c = new RecordedCluster(
+                "shop",
+                t -> t.replace("\"23.01\", \"23.04\"", "\"1.0\", \"2.10\"")
+                        + BACKUPS.substring(BACKUPS.indexOf("rollback:")),
+                "n1",
+                "n2",
+                "n3");
+        c.abortIn(c.soft(NEW), "n1", Phase.JOIN);
+        c.crash("n1", "n2", "n3");
+        assertThat(refused(c.rollback("r1", false), RefusalCode.VERSION_UNKNOWN))
+                .contains("'rota plan chat --rollback-of r1 --from-backups --accept-loss'");
+
+        Plan plan = c.run(c.rollback("r1", true));
+        assertThat(nodesWith(plan, Phase.RESTORE)).containsExactly("n1");
+        assertThat(nodesWith(plan, Phase.START)).containsExactly("n1", "n2", "n3");
+        assertThat(nodesWith(plan, Phase.JOIN)).containsExactly("n2", "n3");
+        assertThat(nodesWith(plan, Phase.LEAVE)).isEmpty();
+        assertThat(c.drive.state().clusterFacts().leftOver("chat")).isEmpty();
+        assertRestored(c);
+    }
+
+    @Test
+    void aSplitUpgradeIsRestoredFromTheBackupsOfAllItsParts() {
+        RecordedCluster c = desk();
+        c.run(c.soft(NEW, "n1"));
+        c.run(c.soft(NEW));
+        assertThat(refused(c.rollback("r2", false), RefusalCode.NO_BACKUP)).contains("--from-backups");
+        assertThat(nodesWith(c.run(c.rollback("r2", true)), Phase.RESTORE)).hasSize(3);
+        assertRestored(c);
+    }
+
+    @Test
+    void aNodeThatTheUpgradeNeverReachedKeepsItsData() {
+        RecordedCluster c = desk();
+        c.abortIn(c.soft(NEW), "n2", Phase.MIGRATE);
+        assertThat(nodesWith(c.run(c.rollback("r1", true)), Phase.RESTORE)).containsExactlyInAnyOrder("n1", "n2");
+        assertRestored(c);
+    }
+
+    @Test
+    void laterUpgradesAndAFailedRestoreAreNoObstacle() {
+        RecordedCluster c = desk();
+        c.run(c.fullStop(NEW));
+        c.run(c.fullStop(NEWEST));
+        c.abortIn(c.rollback("r1", true), "n1", Phase.RESTORE);
+        refused(c.restart("n1", "n2", "n3"), RefusalCode.DATA_HALF_CHANGED);
+        c.run(c.rollback("r1", true));
+        assertRestored(c);
+    }
+
+    @Test
+    void aSilentAgentIsNotTakenForAStoppedNode() {
+        RecordedCluster c = desk();
+        c.run(c.fullStop(NEW));
+        c.silence("n2");
+        refused(c.rollback("r1", true), RefusalCode.NODE_SILENT);
+    }
+}
