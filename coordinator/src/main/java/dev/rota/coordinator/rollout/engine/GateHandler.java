@@ -126,6 +126,9 @@ public final class GateHandler {
             case TAKE_OUT -> {
                 boolean serves = r.plan().operation().keepsNodesInService();
                 RolloutState out = serves ? r : r.with(r.facts().takenOut(node));
+                if (NodeRollbackSteps.skipsDrain(r, node, step, view)) {
+                    yield out.with(node, g.done());
+                }
                 yield g.phase() == Phase.LEAVE
                         ? out.with(node, g.thenGate(GatePurpose.LEAVE, now))
                         : StepScheduler.work(out, node, g.step(), step, now);
@@ -136,7 +139,10 @@ public final class GateHandler {
                         : r.with(r.facts().takenOut(node));
                 yield StepScheduler.work(out, node, g.step(), step, now);
             }
-            case JOIN, STOP, FINALIZE -> StepScheduler.work(r, node, g.step(), step, now);
+            case JOIN, STOP, FINALIZE ->
+                NodeRollbackSteps.skipsDrain(r, node, step, view)
+                        ? r.with(node, g.done())
+                        : StepScheduler.work(r, node, g.step(), step, now);
             case VERIFY -> verified(r, node, g, now);
             case METRICS -> throw new IllegalArgumentException("a metric gate guards no step");
         };

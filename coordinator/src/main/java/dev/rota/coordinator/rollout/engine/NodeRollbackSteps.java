@@ -3,6 +3,8 @@ package dev.rota.coordinator.rollout.engine;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
@@ -22,6 +24,7 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -65,8 +68,7 @@ public final class NodeRollbackSteps {
         }
         List<String> upgraded = new ArrayList<>();
         for (StepRecord r : state.history()) {
-            if (r.gate().equals(Optional.of(GatePurpose.VERIFY))
-                    && r.outcome() == StepReport.Outcome.DONE
+            if (passedHealthGate(r)
                     && state.facts().upgraded().contains(r.node())) {
                 upgraded.remove(r.node());
                 upgraded.add(0, r.node());
@@ -97,6 +99,15 @@ public final class NodeRollbackSteps {
         if (hop.mode() != Mode.SOFT) {
             return Optional.of("a single node cannot be rolled back in a full stop");
         }
+        if (state.plan().operation() instanceof Operation.Upgrade
+                && state.versionBefore(node).equals(hop.to())
+                && state.changed(node)) {
+            return Optional.of(node + " had " + hop.to()
+                    + " installed before this rollout; abort, and roll back the rollout that installed it");
+        }
+        if (hop.rollbackOf().isPresent() && begun(Phase.MIGRATE)) {
+            return Optional.of(node + " has reverted its migration; retry, or abort and upgrade again");
+        }
         if (state.plan().operation().keepsNodesInService() && hop.rollbackOf().isPresent()) {
             return Optional.of("this rollout is already the rollback of rollout "
                     + hop.rollbackOf().get().rollout());
@@ -118,10 +129,32 @@ public final class NodeRollbackSteps {
         if (!verdict.possible()) {
             return Optional.of(verdict.why());
         }
+        if (verdict.reversibility() == Reversibility.REVERSIBLE && keepsHalfMigratedData()) {
+            return Optional.of("the migration of " + node + " broke off, and " + hop.from()
+                    + " may not run on half-migrated data; retry, or abort and plan a rollback");
+        }
         return inService && verdict.reversibility() == Reversibility.WITH_RESTORE
                 ? Optional.of("restoring the backup of " + node + " would lose the data written since its upgrade, and "
                         + hop.from() + " cannot run on its current data")
                 : Optional.empty();
+    }
+
+    /** The node has its own data, whose migration has not succeeded, and neither a revert nor a join would replace it. */
+    private boolean keepsHalfMigratedData() {
+        boolean brokeOff = state.historyOf(node).stream()
+                .filter(r -> r.batch() >= hop.firstBatch() && r.phase() == Phase.MIGRATE && !r.back())
+                .filter(r -> r.outcome() != StepReport.Outcome.REFUSED)
+                .reduce((a, b) -> b)
+                .filter(r -> r.outcome() != StepReport.Outcome.DONE)
+                .isPresent();
+        return brokeOff
+                && own(Phase.MIGRATE).isEmpty()
+                && !begun(Phase.LEAVE)
+                && hop.migrations().isEmpty()
+                && state.plan().batches().subList(hop.firstBatch(), state.plan().endOf(hop)).stream()
+                        .flatMap(b -> b.lanes().stream())
+                        .map(lane -> lane.steps().stream().map(PlannedStep::phase).toList())
+                        .allMatch(phases -> !phases.contains(Phase.INSTALL) || phases.contains(Phase.MIGRATE));
     }
 
     private Verdict verdict() {
@@ -170,7 +203,7 @@ public final class NodeRollbackSteps {
             return way;
         }
         boolean restarts = begun(RESTARTS);
-        add(way, begun(Phase.UNDRAIN), step(Phase.DRAIN));
+        add(way, mayServeAgain(), step(Phase.DRAIN).or(this::drainOfOthers));
         add(way, leavesAgain(), step(Phase.LEAVE));
         add(way, restarts && (begun(Phase.START) || !facts.down().contains(node)), step(Phase.STOP));
         add(way, begun(Phase.MIGRATE), own(Phase.MIGRATE));
@@ -182,6 +215,47 @@ public final class NodeRollbackSteps {
         add(way, true, step(Phase.VERIFY));
         add(way, facts.outOfService().contains(node) || begun(Phase.UNDRAIN), step(Phase.UNDRAIN));
         return way;
+    }
+
+    /**
+     * A start can end a drain, and does if the recipe has no undrain. The drain of a node that leaves must outlast its start, or it would
+     * serve outside the cluster.
+     */
+    private boolean mayServeAgain() {
+        boolean staysDrained = (facts.down().contains(node) || begun(Phase.LEAVE))
+                && begun(Phase.DRAIN)
+                && step(Phase.UNDRAIN).isPresent();
+        return begun(Phase.UNDRAIN) || (begun(Phase.START) && !staysDrained);
+    }
+
+    /** The turn of a node that was stopped at planning has no drain. */
+    private Optional<PlannedStep> drainOfOthers() {
+        return state.plan().batches().stream()
+                .flatMap(b -> b.lanes().stream())
+                .flatMap(lane -> lane.steps().stream())
+                .filter(s -> s.phase() == Phase.DRAIN)
+                .map(PlannedStep::forRollback)
+                .findFirst();
+    }
+
+    /**
+     * Whether a rollback's drain is left out. It usually needs a working product, so it would block the rollback of a release that did not come
+     * up. A master, a healthy node and a node that cannot be observed are always drained.
+     */
+    static boolean skipsDrain(RolloutState s, String node, PlannedStep step, Map<String, NodeObservation> view) {
+        NodeObservation own = view.get(node);
+        boolean optional = step.phase() == Phase.DRAIN && s.rollbacks().containsKey(node) && !s.begun(node, Phase.UNDRAIN);
+        if (!optional || own == null || own.healthy() || NodeStatus.isMaster(node, view)) {
+            return false;
+        }
+        boolean cameUp = s.historyOf(node).stream()
+                .anyMatch(r -> r.batch() >= s.hop().firstBatch() && passedHealthGate(r));
+        boolean staysDrained = s.begun(node, Phase.DRAIN) && s.hasAhead(node, Phase.UNDRAIN);
+        return NodeStatus.of(node, view) == NodeStatus.STOPPED || (!cameUp && (!own.answers() || staysDrained));
+    }
+
+    private static boolean passedHealthGate(StepRecord r) {
+        return r.gate().equals(Optional.of(GatePurpose.VERIFY)) && r.outcome() == StepReport.Outcome.DONE;
     }
 
     /** A node that has joined, or half joined, is a member of the release it goes back from; a survivor removes it. */

@@ -17,6 +17,7 @@ import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -38,9 +39,12 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.runtime.agents.RecordedStops;
+import dev.rota.wire.agent.v1.Observation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -94,6 +98,118 @@ class ImperfectClusterTest {
                 .filter(r -> r.phase() == phase && r.gate().isEmpty())
                 .map(StepRecord::node)
                 .toList();
+    }
+
+    private static Situation withoutUndrain() {
+        return Vault.of(3).recipeText(t -> t.substring(0, t.indexOf("  undrain:")));
+    }
+
+    private static UnaryOperator<SortedMap<String, NodeObservation>> editing(
+            String node, UnaryOperator<NodeObservation> edit) {
+        return view -> {
+            view.computeIfPresent(node, (n, o) -> edit.apply(o));
+            return view;
+        };
+    }
+
+    private static NodeObservation busy(NodeObservation o) {
+        return Observations.unanswering(o, Optional.of("the port is open"));
+    }
+
+    /** Node and phase of the drains and stops that a rollback has run. */
+    private static List<String> takenOutAgain(Drive d) {
+        return d.rollout().history().stream()
+                .filter(r -> r.back() && r.gate().isEmpty() && (r.phase() == Phase.DRAIN || r.phase() == Phase.STOP))
+                .map(r -> r.node() + " " + r.phase().label())
+                .toList();
+    }
+
+    private static Drive failsToStart(Situation s, String node) {
+        return Drive.of(s).untilWorking(node, Phase.START).answer(node, Outcome.FAILED);
+    }
+
+    @Test
+    void aRollbackDrainsTheNodesThatServeAlthoughTheRecipeHasNoUndrain() {
+        Drive d = finish(failsToStart(withoutUndrain(), "n3").control(Control.ROLLBACK_ALL), view -> view);
+
+        assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.RolledBack.class);
+        assertThat(takenOutAgain(d)).containsExactly("n3 stop", "n2 drain", "n2 stop", "n1 drain", "n1 stop");
+    }
+
+    @Test
+    void aRollbackDrainsANodeThatDidNotComeUpIfItsPeersNameItAsTheMaster() {
+        Drive d = failsToStart(withoutUndrain(), "n1").control(Control.ROLLBACK);
+
+        d.look("n1", view -> editing("n1", o -> busy(o)).apply(saying("n1", "").apply(view)));
+
+        assertThat(takenOutAgain(finish(d, view -> view))).containsExactly("n1 drain", "n1 stop");
+    }
+
+    @Test
+    void retryingAFailedDrainDoesNotSkipItForAnUnknownNode() {
+        Drive d = failsToStart(withoutUndrain(), "n2").control(Control.ROLLBACK_ALL);
+        d.untilWorking("n1", Phase.DRAIN).answer("n1", Outcome.FAILED).control(Control.RETRY);
+
+        d.look("n1", editing("n1", o -> busy(o)));
+
+        assertThat(d.key("n1").phase()).isEqualTo(Phase.DRAIN);
+    }
+
+    @Test
+    void aNodeIsNotRolledBackOntoItsHalfMigratedData() {
+        Situation s = Vault.of(3).recipeText(t -> t + "  migrate: {do: [{run: [migrate]}]}\n");
+        Drive d = Drive.of(s).untilWorking("n1", Phase.MIGRATE).answer("n1", Outcome.FAILED);
+
+        assertThat(d.control(Control.ROLLBACK).rejection()).isEqualTo("NO_WAY_BACK");
+        d.control(Control.RETRY).untilWorking("n1", Phase.START).answer("n1", Outcome.FAILED);
+        assertThat(answers(d)).contains("rollback");
+    }
+
+    private static Situation n3Stopped() {
+        return Vault.of(3)
+                .stopped("n3")
+                .surveyed("n3", new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0")));
+    }
+
+    @Test
+    void aNodeThatWasStoppedAtPlanningIsDrainedInItsRollback() {
+        Drive d = Drive.of(n3Stopped()).look("n3", dead("n3"));
+
+        d.untilWorking("n1", Phase.START).answer("n1", Outcome.FAILED).control(Control.ROLLBACK_ALL);
+
+        assertThat(takenOutAgain(finish(d, view -> view))).containsExactly("n1 stop", "n3 drain", "n3 stop");
+    }
+
+    @Test
+    void aNodeThatWasStoppedAtPlanningAndRunsAtItsTurnIsNotStoppedWithoutADrain() {
+        Drive d = fails(Drive.of(n3Stopped()), "n3", view -> view);
+
+        assertThat(d.held().code()).isEqualTo("NOT_OK_TO_STOP");
+        assertThat(nodesOf(d, Phase.STOP)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatBecomesTheMasterAndFailsItsHealthCheckIsDeferred() {
+        Drive d = Drive.of(Vault.of(5)).untilGating("n1", Phase.DRAIN);
+
+        d.look("n1", view -> editing("n1", Observations::unhealthy).apply(saying("n1", "").apply(view)));
+
+        assertThat(d.rollout().amendments())
+                .extracting(Amendment::sentence)
+                .containsExactly("n1 is now the leader, so it trades turns with n5");
+    }
+
+    @Test
+    void theStopOfAnAbortedRolloutProvesWhatAnOldAgentCannot() {
+        Observation unanswering = Observation.getDefaultInstance();
+        Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.INSTALL).answer("n1", Outcome.FAILED);
+        d.control(Control.ABORT);
+
+        assertThat(RecordedStops.complete(d.state(), "n1", unanswering))
+                .isEqualTo(Observation.newBuilder().setNotStopped("").build());
+        assertThat(RecordedStops.complete(d.state(), "n2", unanswering)).isEqualTo(unanswering);
+        Observation running = Observation.newBuilder().setNotStopped("open").build();
+        assertThat(RecordedStops.complete(d.state(), "n1", running)).isEqualTo(running);
     }
 
     @Test
