@@ -27,7 +27,8 @@ class RedisIT {
 
                 Outcome refused = scene.rota("upgrade", scene.cluster(), "--to", RedisProduct.NEW, "--yes");
 
-                assertThat(scene.expect(Scene.REFUSED, refused).output()).contains("n1 is the master", "[NODE_UNKNOWN]");
+                assertThat(scene.expect(Scene.REFUSED, refused).output())
+                        .contains("n1 is the master", "[NODE_UNKNOWN]");
                 assertThat(scene.rota().nodes())
                         .extracting(node -> Json.text(node, "status"))
                         .containsExactly("unknown", "serving", "serving");

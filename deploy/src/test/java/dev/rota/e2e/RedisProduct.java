@@ -99,7 +99,8 @@ final class RedisProduct implements Product {
                     : node.equals("n1") ? "" : "replicaof " + address("n1") + " " + port;
             Files.writeString(
                     data(node).resolve("redis.conf"),
-                    common + "port " + port + "\nsave \"\"\nrepl-diskless-sync-delay 0\nrepl-diskless-load swapdb\n" + role + "\n");
+                    common + "port " + port + "\nsave \"\"\nrepl-diskless-sync-delay 0\nrepl-diskless-load swapdb\n"
+                            + role + "\n");
             Files.writeString(
                     data(node).resolve("sentinel.conf"),
                     common + "port " + controlPort + "\nsentinel monitor mymaster " + address("n1") + " " + port
@@ -295,8 +296,10 @@ final class RedisProduct implements Product {
     }
 
     private void await(String node, int at, String expected, String command) throws IOException, InterruptedException {
-        Until.holds(node + " answers '" + command + "' with " + expected, WITHIN, () -> ask(node, at, command)
-                .contains(expected));
+        Until.holds(
+                node + " answers '" + command + "' with " + expected,
+                WITHIN,
+                () -> ask(node, at, command).contains(expected));
     }
 
     private String ask(String node, int at, String command) throws InterruptedException {

@@ -119,11 +119,6 @@ public record NodeObservation(
         return version.isPresent() || healthy;
     }
 
-    /** Whether the product shows no sign of life: it reports no version and fails its health check. */
-    public boolean stopped() {
-        return version.isEmpty() && !healthy;
-    }
-
     /** The same, found out with so much of the product's time. */
     public NodeObservation withProductMs(long ms) {
         return new NodeObservation(

@@ -68,8 +68,7 @@ public final class NodeRollbackSteps {
         }
         List<String> upgraded = new ArrayList<>();
         for (StepRecord r : state.history()) {
-            if (passedHealthGate(r)
-                    && state.facts().upgraded().contains(r.node())) {
+            if (passedHealthGate(r) && state.facts().upgraded().contains(r.node())) {
                 upgraded.remove(r.node());
                 upgraded.add(0, r.node());
             }
@@ -153,7 +152,8 @@ public final class NodeRollbackSteps {
                 && hop.migrations().isEmpty()
                 && state.plan().batches().subList(hop.firstBatch(), state.plan().endOf(hop)).stream()
                         .flatMap(b -> b.lanes().stream())
-                        .map(lane -> lane.steps().stream().map(PlannedStep::phase).toList())
+                        .map(lane ->
+                                lane.steps().stream().map(PlannedStep::phase).toList())
                         .allMatch(phases -> !phases.contains(Phase.INSTALL) || phases.contains(Phase.MIGRATE));
     }
 
@@ -244,12 +244,13 @@ public final class NodeRollbackSteps {
      */
     static boolean skipsDrain(RolloutState s, String node, PlannedStep step, Map<String, NodeObservation> view) {
         NodeObservation own = view.get(node);
-        boolean optional = step.phase() == Phase.DRAIN && s.rollbacks().containsKey(node) && !s.begun(node, Phase.UNDRAIN);
+        boolean optional =
+                step.phase() == Phase.DRAIN && s.rollbacks().containsKey(node) && !s.begun(node, Phase.UNDRAIN);
         if (!optional || own == null || own.healthy() || NodeStatus.isMaster(node, view)) {
             return false;
         }
-        boolean cameUp = s.historyOf(node).stream()
-                .anyMatch(r -> r.batch() >= s.hop().firstBatch() && passedHealthGate(r));
+        boolean cameUp =
+                s.historyOf(node).stream().anyMatch(r -> r.batch() >= s.hop().firstBatch() && passedHealthGate(r));
         boolean staysDrained = s.begun(node, Phase.DRAIN) && s.hasAhead(node, Phase.UNDRAIN);
         return NodeStatus.of(node, view) == NodeStatus.STOPPED || (!cameUp && (!own.answers() || staysDrained));
     }

@@ -55,6 +55,7 @@ final class PeerSelector {
     /** Gates do not require these nodes to serve. */
     private static boolean mayBeDown(RolloutState state, String node) {
         return state.leftOut(node)
-                || (!state.facts().upgraded().contains(node) && state.monitoring().known(node, HoldCode.NODE_UNHEALTHY));
+                || (!state.facts().upgraded().contains(node)
+                        && state.monitoring().known(node, HoldCode.NODE_UNHEALTHY));
     }
 }

@@ -192,7 +192,10 @@ class ImperfectClusterTest {
     void aNodeThatBecomesTheMasterAndFailsItsHealthCheckIsDeferred() {
         Drive d = Drive.of(Vault.of(5)).untilGating("n1", Phase.DRAIN);
 
-        d.look("n1", view -> editing("n1", Observations::unhealthy).apply(saying("n1", "").apply(view)));
+        d.look(
+                "n1",
+                view -> editing("n1", Observations::unhealthy)
+                        .apply(saying("n1", "").apply(view)));
 
         assertThat(d.rollout().amendments())
                 .extracting(Amendment::sentence)
