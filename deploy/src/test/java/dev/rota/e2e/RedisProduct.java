@@ -1,6 +1,7 @@
 package dev.rota.e2e;
 
 import dev.rota.demo.LoadFigures;
+import dev.rota.demo.Processes;
 import dev.rota.demo.Product;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
@@ -289,10 +290,15 @@ final class RedisProduct implements Product {
         return Map.of();
     }
 
-    /** The stage ends the servers, because they carry its mark. */
+    /** Redis overwrites its command line and environment, so the stage cannot find the servers that agents have started. */
     @Override
     public void close() {
         writing = false;
+        for (String node : nodes()) {
+            for (String file : List.of("sentinel.pid", "redis.pid")) {
+                Processes.handleIn(data(node).resolve(file)).ifPresent(ProcessHandle::destroyForcibly);
+            }
+        }
     }
 
     private void await(String node, int at, String expected, String command) throws IOException, InterruptedException {
