@@ -22,9 +22,12 @@
   <div id="next" data-live>
     <section class="card edge ${why.getState().equals("applied") ? "idle" : why.getCode().isEmpty() ? "good" : "warn"}">
       <h2>${sentence(why.getWaitingFor().substring(why.getWaitingFor().indexOf(':') + 1).strip())}</h2>
-      @for(var line : why.getEvidenceList())
-        <p>${sentence(line)}</p>
-      @endfor
+      @if(why.getCode().isEmpty())
+        @for(var line : why.getEvidenceList())
+          <p>${sentence(line)}</p>
+        @endfor
+      @endif
+      @template.part.requirements(all = plan.getRequirementsList())
       @template.part.actions(frame = frame, actions = next.all())
     </section>
   </div>

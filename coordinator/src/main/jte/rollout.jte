@@ -43,6 +43,7 @@
           <h2>${sentence(why.getWaitingFor().replaceFirst("^nothing: ", "").replaceFirst("^the ", rollout.hasEndedAt() ? "the " : "waiting for the "))}</h2>
           @template.part.evidence(lines = why.getEvidenceList().stream().map(line -> readable(line)).toList())
         @endif
+        @template.part.requirements(all = why.getRequirementsList())
         @template.part.actions(frame = frame, actions = actions)
       </section>
     @elseif(!waits && tall)

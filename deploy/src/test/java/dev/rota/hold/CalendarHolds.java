@@ -67,7 +67,8 @@ final class CalendarHolds {
                         CLOSED,
                         CalendarAdmission.closed(
                                 CalendarAdmission.STALE_PLAN,
-                                "plan 9f86d081884c is stale: node n2 ran 23.01 and now runs 23.04; make a new plan",
+                                "plan 9f86d081884c is stale: node n2 ran 23.01 and now runs 23.04; make a new plan"
+                                        + "; end this rollout first: 'rota rollouts abort r1'",
                                 Optional.empty())));
         Drive closing = drive(AtClose.HOLD, says(OPEN)).untilWorking("n2", Phase.STOP);
         all.put("window-closed", Holds.why(closing.admit(says(CLOSED)).answer("n2", Outcome.DONE), CLOSED));

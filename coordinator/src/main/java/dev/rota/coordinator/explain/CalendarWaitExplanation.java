@@ -30,7 +30,7 @@ final class CalendarWaitExplanation {
         return new WaitExplanation(
                 b.code(),
                 b.label(),
-                (NEEDS_A_PERSON.contains(b.code()) ? "an operator: " : "the calendar: ") + b.sentence() + remedy(s, b),
+                awaited(b) + b.sentence() + remedy(b),
                 Optional.of(b.since()),
                 Optional.empty(),
                 Optional.empty(),
@@ -49,30 +49,22 @@ final class CalendarWaitExplanation {
                             + " to roll back");
         }
         s.admission().until().ifPresent(end -> lines.add("turns may start until " + end));
-        lines.add(b.next().map(t -> "the rollout resumes automatically at " + t).orElse(without(b)));
+        lines.add(b.next().map(t -> "the rollout resumes automatically at " + t).orElse("the rollout resumes automatically when this clears"));
         return lines;
     }
 
-    private static String without(WaitingForCalendar b) {
-        return b.code().equals(CalendarAdmission.STALE_PLAN) && !awaitsRehearsal(b)
-                ? "the rollout resumes automatically only if the change is undone"
-                : "the rollout resumes automatically when this clears";
+    private static String awaited(WaitingForCalendar b) {
+        if (b.code().equals(CalendarAdmission.NOT_CHECKED)) {
+            return "the agents: ";
+        }
+        return NEEDS_A_PERSON.contains(b.code()) ? "an operator: " : "the calendar: ";
     }
 
-    /** No answer resolves these waits, so the cause itself names the command. */
-    private static String remedy(RolloutState s, WaitingForCalendar b) {
-        return switch (b.code()) {
-            case CalendarAdmission.NO_WINDOW ->
-                b.sentence().contains("rota windows add") ? "" : "; add or replace the window with 'rota windows add'";
-            case CalendarAdmission.STALE_PLAN ->
-                awaitsRehearsal(b) ? "" : "; end this rollout first: 'rota rollouts abort " + s.id() + "'";
-            default -> "";
-        };
-    }
-
-    /** A rehearsal that runs or has failed names its own remedies, and the plan remains valid. */
-    private static boolean awaitsRehearsal(WaitingForCalendar b) {
-        return b.sentence().startsWith("rehearsal ");
+    /** No answer resolves this wait, so the cause itself names the command. */
+    private static String remedy(WaitingForCalendar b) {
+        return b.code().equals(CalendarAdmission.NO_WINDOW) && !b.sentence().contains("rota windows add")
+                ? "; add or replace the window with 'rota windows add'"
+                : "";
     }
 
     private static List<Answer> lifting(RolloutState s, WaitingForCalendar b, Calendar calendar, Instant now) {

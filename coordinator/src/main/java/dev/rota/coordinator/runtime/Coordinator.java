@@ -1,5 +1,10 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.runtime.planning.PlanRequirements;
+import dev.rota.coordinator.runtime.planning.PlanSurveys;
+import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -68,12 +73,10 @@ import dev.rota.coordinator.runtime.notification.Notifier;
 import dev.rota.coordinator.runtime.planning.Finalizations;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
-import dev.rota.coordinator.runtime.planning.PlanStaleness;
 import dev.rota.coordinator.runtime.planning.PlannerFactory;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
-import dev.rota.coordinator.runtime.planning.WaitingPlans;
 import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import dev.rota.coordinator.runtime.quorum.ReadBarrier;
 import dev.rota.coordinator.runtime.quorum.RotaObserver;
@@ -119,6 +122,7 @@ public final class Coordinator implements AutoCloseable {
     private final SilentAgentMonitor silentAgents;
     private final Forecasts forecasts;
     private final PlanPreconditions preconditions;
+    private final AdmissionCheck admission;
     private final RolloutCommands rollouts;
     private final CalendarChanges calendar;
     private final Repairs repairs;
@@ -208,10 +212,10 @@ public final class Coordinator implements AutoCloseable {
         this.announcements = new Announcements(proposer, clock);
 
         LoopChecks checks = new LoopChecks(outside.checks(), loop);
-        RolloutProposer probeResults = new RolloutProposer(replica, proposer, id -> false);
+        RolloutProposer probeResults = new RolloutProposer(proposer, id -> false);
         Prober prober = new Prober(checks, config::checks, loop, clock, probeResults::propose, probeResults::holds);
         BlockerPoller blockers = new BlockerPoller(checks, config::checks, clock);
-        RolloutProposer changes = new RolloutProposer(replica, proposer, prober::flush);
+        RolloutProposer changes = new RolloutProposer(proposer, prober::flush);
         this.questions = new ScriptChecks(config, checks);
 
         this.clocks = new ClockSkewMonitor(addresses.own(), clock);
@@ -263,18 +267,17 @@ public final class Coordinator implements AutoCloseable {
 
         this.calendar = new CalendarChanges(state, proposer, clock);
         this.forecasts = new Forecasts(state, clock);
-        this.preconditions =
-                new PlanPreconditions(state, config, revisions, agents, new PlanStaleness(state, config), forecasts);
-        this.admissions = new AdmissionScheduler(
-                state,
-                proposer,
-                clock,
-                clocks,
-                loop,
-                changes::propose,
-                new WaitingPlans(agents, preconditions)::admission);
+        this.preconditions = new PlanPreconditions(state, config, revisions, agents);
+        Trigger surveyed = new Trigger();
+        PlanSurveys surveys = new PlanSurveys(
+                agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));
+        this.admission = new AdmissionCheck(
+                state, new PlanRequirements(state, config, agents, preconditions, forecasts), surveys, this::calendarFor);
+        this.admissions = new AdmissionScheduler(state, proposer, clock, clocks, loop, changes::propose, admission);
+        proposer.guard(admission);
+        surveyed.subscribe(admissions::read);
         this.rollouts = new RolloutCommands(
-                state, config, agents, proposer, observer, agentQueries, prober, preconditions, admissions, clock);
+                state, config, agents, proposer, observer, surveys, admission, prober, preconditions, admissions, clock);
         this.repairs = new Repairs(state, config, revisions, proposer, observer, preconditions, rollouts, clock);
 
         DriftMonitor drift = new DriftMonitor(config, agents::node);
@@ -309,6 +312,10 @@ public final class Coordinator implements AutoCloseable {
         elected.subscribe(() -> EventLoops.execute(loop, duties::leadershipChanged));
         ticks.subscribe(moduleWatch::poll);
         ticks.subscribe(rehearsals::tick);
+    }
+
+    private CalendarAdmission calendarFor(Plan plan) {
+        return admissions.of(plan);
     }
 
     /** Replays the journal and starts the timers. */
@@ -543,9 +550,9 @@ public final class Coordinator implements AutoCloseable {
         return forecasts;
     }
 
-    /** The preconditions of plans. */
-    public PlanPreconditions preconditions() {
-        return preconditions;
+    /** The requirements of plans. */
+    public AdmissionCheck admission() {
+        return admission;
     }
 
     /** Starts and controls rollouts. */

@@ -59,7 +59,7 @@ public final class OperatorWiring {
                 c.members().own(),
                 version);
         ExplanationViews explanations = new ExplanationViews(
-                state, config, c.agents(), c.moduleWatch(), c.preconditions(), status, rollouts, runs, c.forecasts());
+                state, config, c.agents(), c.moduleWatch(), c.admission(), status, rollouts, runs, c.forecasts());
         ModuleService modules =
                 new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
@@ -67,7 +67,7 @@ public final class OperatorWiring {
                 new StatusService(gate, config, status, explanations),
                 new CatalogueService(gate, catalogue, artifacts, config::recipes, clock),
                 new PlanService(
-                        gate, state, config, c.revisions(), operations, c.newSelfUpgrades(), c.forecasts(), heartbeat),
+                        gate, state, config, c.revisions(), operations, c.newSelfUpgrades(), c.forecasts(), c.admission(), heartbeat),
                 new RolloutService(
                         gate,
                         state,

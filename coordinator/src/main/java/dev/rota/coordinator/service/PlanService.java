@@ -2,6 +2,8 @@ package dev.rota.coordinator.service;
 
 import static dev.rota.coordinator.service.request.Requests.requestId;
 
+import dev.rota.coordinator.service.view.RequirementViews;
+import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -50,6 +52,7 @@ public final class PlanService {
     private final PlanCreation operations;
     private final SelfUpgradePlans selfUpgrades;
     private final Forecasts forecasts;
+    private final AdmissionCheck admission;
     private final Duration heartbeat;
 
     PlanService(
@@ -60,6 +63,7 @@ public final class PlanService {
             PlanCreation operations,
             SelfUpgradePlans selfUpgrades,
             Forecasts forecasts,
+            AdmissionCheck admission,
             Duration heartbeat) {
         this.gate = gate;
         this.state = state;
@@ -68,6 +72,7 @@ public final class PlanService {
         this.operations = operations;
         this.selfUpgrades = selfUpgrades;
         this.forecasts = forecasts;
+        this.admission = admission;
         this.heartbeat = heartbeat;
     }
 
@@ -129,6 +134,7 @@ public final class PlanService {
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
+        b.addAllRequirements(RequirementViews.of(admission.of(plan)));
         ReviewViews.add(
                 plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         RehearsalViews.add(state.get().registry().rehearsals(), plan, b);

@@ -96,6 +96,10 @@ final class RehearsalSite implements AgentLinks, AutoCloseable {
         coordinator = create();
         agents = new FakeAgents(ARTIFACT, recipes.find("shop").orElseThrow().digest(), coordinator, "1.0", NODES);
         start();
+        addReleases();
+    }
+
+    void addReleases() {
         for (String version : List.of("1.0", "2.0")) {
             catalogue()
                     .add(

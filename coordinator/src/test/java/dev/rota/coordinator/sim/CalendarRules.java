@@ -61,7 +61,8 @@ final class CalendarRules {
     /** Whatever the state asks for now and did not before begins now. */
     void committed(RolloutState before, RolloutState after, Event event) {
         if (calm && event instanceof Event.Admitted a) {
-            Instant earliest = a.at().minusMillis(DECIDED_MS);
+            // The first change also waits for one survey of the nodes.
+            Instant earliest = a.at().minusMillis(before.untouched() ? BEGUN_MS : DECIDED_MS);
             if (night.nextEdge(calendar(), earliest)
                     .filter(edge -> !edge.isAfter(a.at()))
                     .isEmpty()) {

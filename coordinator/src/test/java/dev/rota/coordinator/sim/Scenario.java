@@ -1,5 +1,9 @@
 package dev.rota.coordinator.sim;
 
+import dev.rota.coordinator.domain.catalogue.Release;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.SortedMap;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -13,6 +17,7 @@ import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.maintenance.RestartPlanner;
 import java.time.Duration;
@@ -142,10 +147,21 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
     }
 
     /** A cluster and a plan that was made for it otherwise. */
-    static Scenario of(String name, Plan plan, Situation situation) {
+    static Scenario of(String name, Plan planned, Situation situation) {
+        Plan plan = withoutCatalogueDigests(planned);
         Inventory inventory = situation.inventory();
         Recipes recipes = RECIPES_BY_DIGEST.computeIfAbsent(plan.recipeDigest(), digest -> situation.recipes());
         return new Scenario(name + "-" + plan.members().size(), plan, inventory, recipes, history(plan, inventory));
+    }
+
+    /** The simulated journal has neither a fixture's notes nor its releases other than the plan's targets. */
+    private static Plan withoutCatalogueDigests(Plan plan) {
+        if (plan.basis().containsValue(PlanBasis.notes(List.of()))) {
+            return plan;
+        }
+        SortedMap<String, String> basis = new TreeMap<>(plan.basis());
+        basis.keySet().removeIf(key -> key.startsWith("the catalogue's") || key.startsWith("the release notes"));
+        return Plans.on(plan, plan.recipeDigest(), basis);
     }
 
     private static Scenario of(String name, Situation situation) {
@@ -196,9 +212,14 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
     }
 
     static List<Entry> entries(Plan plan, Inventory inventory) {
-        return List.of(
-                new Entry.InventoryDeclared(inventory),
-                new Entry.PlanMade("q1", plan),
-                new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0));
+        List<Entry> entries = new ArrayList<>(List.of(new Entry.InventoryDeclared(inventory)));
+        plan.hops().stream()
+                .filter(hop -> !plan.operation().keepsReleaseAndData() && !hop.usesLocalRelease())
+                .map(hop -> new Release(
+                        plan.product(), hop.to(), hop.artifact(), Optional.empty(), "", Optional.empty(), Situation.T0, "ann"))
+                .forEach(release -> entries.add(new Entry.ReleaseAdded("", release)));
+        entries.add(new Entry.PlanMade("q1", plan));
+        entries.add(new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0));
+        return entries;
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.wire.operator.v1.Requirement;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -10,8 +11,6 @@ import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
-import dev.rota.cli.view.plan.ApprovalView;
-import dev.rota.cli.view.plan.ReviewView;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Status;
@@ -109,12 +108,8 @@ public final class UpgradeCommand extends RemoteCommand {
         if (!context().json()) {
             context().show(client, plan, explain::preview);
         }
-        // There is nothing to confirm about a plan that will be refused for a rehearsal, a review or an approval.
-        boolean blocked = !plan.getRehearsal().getObstacle().isEmpty();
-        ExitCode answer = yes
-                        || blocked
-                        || ApprovalView.pending(plan)
-                        || !ReviewView.pending(plan).isEmpty()
+        // There is nothing to confirm about a plan that will be refused.
+        ExitCode answer = yes || plan.getRequirementsList().stream().anyMatch(Requirement::getRefusesApply)
                 ? ExitCode.DONE
                 : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE

@@ -74,6 +74,10 @@ public final class PlanView {
         PlanRehearsalView.add(plan, text);
         ReviewView.addVerdicts(plan, text);
         ApprovalView.add(plan, text);
+        RequirementsView.addOpen(plan.getRequirementsList(), plan.getRehearsal().getObstacle(), text);
+        if (complete) {
+            RequirementsView.addMet(plan.getRequirementsList(), text);
+        }
         ScheduleView.add(plan, text);
         PackagesView.add(plan, text, complete);
         HostsView.add(plan, text, complete);

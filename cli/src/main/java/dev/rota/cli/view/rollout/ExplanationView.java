@@ -1,5 +1,6 @@
 package dev.rota.cli.view.rollout;
 
+import dev.rota.cli.view.plan.RequirementsView;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
@@ -60,13 +61,15 @@ public final class ExplanationView {
                         isCause(explanation) ? "cause" : "waits for",
                         waitsFor(explanation, ahead, page),
                         explanation.getCode(),
-                        explanation.getEvidenceList(),
+                        evidence(explanation),
                         next),
                 head);
         head.field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")
                 .field("node", explanation.getNode())
                 .field("phase", explanation.getPhase());
         ScheduleView.explain(rollout, head);
+        RequirementsView.addOpen(explanation.getRequirementsList(), explanation.getWaitingFor(), head);
+        RequirementsView.addMet(explanation.getRequirementsList(), head);
         Text answers = new Text(page);
         HoldView.addOptions(allowed, next.isPresent(), answers);
         Text whole = new Text(page);
@@ -78,6 +81,14 @@ public final class ExplanationView {
         int room = SCREEN - head.lines().size() - answers.lines().size();
         List<String> evidence = all ? whole.lines() : cut(whole.lines(), Math.max(FEWEST, room));
         return head.indented(0, evidence).indented(0, answers.lines()).toString();
+    }
+
+    /** Without the lines in which the coordinator repeats the requirements for older clients. */
+    private static List<String> evidence(Explanation explanation) {
+        return explanation.getEvidenceList().stream()
+                .filter(line -> explanation.getRequirementsList().stream()
+                        .noneMatch(r -> r.getRefusesApply() && line.endsWith(r.getSentence())))
+                .toList();
     }
 
     /** Whether an answer is the next thing to do, rather than a way to interrupt work that continues by itself. */

@@ -24,8 +24,11 @@ public record CalendarAdmission(Optional<Instant> until, String code, String sen
     public static final String NO_WINDOW = "NO_WINDOW";
     /** Nobody knows what time it is. */
     public static final String CLOCK_SKEW = "CLOCK_SKEW";
-    /** What the plan was made from has changed while it waited. */
+    /** A requirement of the plan is not met, and no node has been changed. */
     public static final String STALE_PLAN = "STALE_PLAN";
+
+    /** A requirement of the plan cannot be evaluated until the agents answer. */
+    public static final String NOT_CHECKED = "NOT_CHECKED";
     /** The end that was known has come, and the leader has not read the calendar since. */
     public static final String WINDOW_CLOSED = "WINDOW_CLOSED";
 
@@ -40,6 +43,11 @@ public record CalendarAdmission(Optional<Instant> until, String code, String sen
     /** No new turn may begin. */
     public static CalendarAdmission closed(String code, String sentence, Optional<Instant> next) {
         return new CalendarAdmission(Optional.empty(), code, sentence, next);
+    }
+
+    /** Whether the cause is one of the plan's other requirements, not the calendar. */
+    public boolean awaitsRequirement() {
+        return code.equals(STALE_PLAN) || code.equals(NOT_CHECKED);
     }
 
     /** Whether a turn may begin then. */

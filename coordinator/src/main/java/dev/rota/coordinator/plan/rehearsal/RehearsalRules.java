@@ -46,6 +46,20 @@ public final class RehearsalRules {
                 + (all.size() > CITED_CHANGES ? "; and more" : "");
     }
 
+    /** Whether a plan is an upgrade, or a rollback that returns to a newer release, as that of a rollback does. */
+    public static boolean upgrades(Plan plan) {
+        return plan.operation() instanceof Operation.Upgrade
+                || (plan.operation() instanceof Operation.Rollback && plan.to().compareTo(plan.from()) > 0);
+    }
+
+    /** The refusal of a soft rollback to a newer release. Its planner takes the mode from the rollout that it rolls back. */
+    public static Refused softForbidden(Plan plan, String why) {
+        return new Refused(
+                RefusalCode.SOFT_FORBIDDEN,
+                "plan " + shortId(plan) + " upgrades to " + plan.to() + " again in soft mode, but " + why
+                        + "; make a new plan with --mode full-stop");
+    }
+
     /** Why a rehearsal keeps a plan from starting; empty if none does. */
     public static Optional<Refused> obstacle(Rehearsals rehearsals, Plan plan) {
         if (!applies(rehearsals, plan)) {
@@ -56,7 +70,7 @@ public final class RehearsalRules {
                 .map(RehearsalRules::inProgress)
                 .or(() -> failure(rehearsals, plan).map(RehearsalRules::failed))
                 .or(() -> staleness(rehearsals, plan)
-                        .map(why -> new Refused(
+                        .map(why -> plan.rollbackOf().isPresent() ? softForbidden(plan, why) : new Refused(
                                 RefusalCode.STALE_PLAN,
                                 "plan " + shortId(plan) + " is stale: " + why + "; make a new plan")));
     }
@@ -101,11 +115,11 @@ public final class RehearsalRules {
     /** A hazard contradicts a soft hop, and one that promises a rollback on the new data. */
     private static Optional<String> staleness(Rehearsals rehearsals, Plan plan) {
         return plan.hops().stream()
-                .filter(hop -> hop.mode() == Mode.SOFT || hop.rollbackPath().readsNewerData())
+                .filter(hop -> hop.mode() == Mode.SOFT || (plan.rollbackOf().isEmpty() && hop.rollbackPath().readsNewerData()))
                 .flatMap(hop -> hazard(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact()).stream())
                 .map(Reason::sentence)
                 .findFirst()
-                .or(() -> RehearsedDurations.shortAllowance(rehearsals, plan));
+                .or(() -> RehearsedDurations.shortAllowance(rehearsals, plan).filter(why -> plan.rollbackOf().isEmpty()));
     }
 
     /** The rehearsal to show with a plan: the one that blocks it, else the newest with a verdict, else the newest. */
@@ -170,8 +184,7 @@ public final class RehearsalRules {
     }
 
     private static boolean applies(Rehearsals rehearsals, Plan plan) {
-        return plan.operation() instanceof Operation.Upgrade
-                && !rehearsals.all().isEmpty();
+        return upgrades(plan) && !rehearsals.all().isEmpty();
     }
 
     private static String shortId(Plan plan) {

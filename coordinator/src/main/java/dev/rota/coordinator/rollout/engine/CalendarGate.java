@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.DurationText;
 import dev.rota.coordinator.domain.Mode;
@@ -96,6 +97,9 @@ final class CalendarGate {
      * began; but a backup may have taken long, or a gate.
      */
     static Optional<WaitingForCalendar> takeOutObstacle(RolloutState s, String node, int step, Instant now) {
+        if (unadmitted(s, node, step)) {
+            return Optional.of(closed(s.admission(), now));
+        }
         List<PlannedStep> lane = s.lane(node);
         boolean goesOut = !s.admission().equals(CalendarAdmission.FREE)
                 && !s.rollbacks().containsKey(node)
@@ -116,6 +120,14 @@ final class CalendarGate {
                 : Optional.of(closed(s.admission(), now));
     }
 
+    /** Until its first change, a rollout that is not admitted stops before any step that leads there, also away from a safe point. */
+    private static boolean unadmitted(RolloutState s, String node, int step) {
+        return !s.admission().code().isEmpty()
+                && step < s.lane(node).size()
+                && FirstChange.needsAdmission(s.lane(node).get(step))
+                && FirstChange.ahead(s);
+    }
+
     /** Nodes that were about to go out stay in service when they may not any more. */
     static RolloutState keepInService(RolloutState state, Instant now) {
         if (state.admission().equals(CalendarAdmission.FREE)) {
@@ -124,7 +136,7 @@ final class CalendarGate {
         RolloutState s = state;
         for (String node : state.nodes().keySet()) {
             if (s.node(node) instanceof Gating g
-                    && g.purpose() == GatePurpose.TAKE_OUT
+                    && (g.purpose() == GatePurpose.TAKE_OUT || unadmitted(s, node, g.step()))
                     && takeOutObstacle(s, node, g.step(), now).isPresent()) {
                 s = s.with(node, g.stay());
             }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.approval;
 
+import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
@@ -9,7 +10,6 @@ import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -58,11 +58,10 @@ public final class ApprovalCommands {
         });
     }
 
-    /** A rollout that still waits for its window may need a new approval. */
+    /** A rollout that has changed nothing yet may need a new approval. */
     private void requireNotStarted(Plan plan) throws Refusal {
         for (RolloutState r : state.get().rollouts().values()) {
-            boolean waits = r.status() instanceof RolloutStatus.WaitingForCalendar && r.untouched();
-            if (r.plan().id().equals(plan.id()) && !waits) {
+            if (r.plan().id().equals(plan.id()) && !FirstChange.ahead(r)) {
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
                         RefusalCode.PLAN_APPLIED,

@@ -51,23 +51,15 @@ public final class ApprovalPolicy {
     }
 
     /** Refuses a plan that needs an approval and has none that counts. */
-    public void check(Plan plan) throws Refusal {
-        Optional<String> missing = missing(plan);
-        if (missing.isPresent()) {
-            throw refusal(missing.get() + "; then run 'rota apply " + shortId(plan) + " --wait'");
-        }
-    }
-
-    /** Why a plan is not approved, with the command that approves it; empty if it is, or need not be. */
-    public Optional<String> missing(Plan plan) {
+    public void check(Plan plan, boolean applied) throws Refusal {
         if (!required(plan) || approvals(plan).stream().anyMatch(this::counts)) {
-            return Optional.empty();
+            return;
         }
         String revoked = approvals(plan).stream().map(Approval::by).collect(Collectors.joining(", "));
-        return Optional.of((plan.upgradesRota() ? "a self-upgrade" : "cluster " + plan.cluster()) + " requires approval"
+        throw refusal((plan.upgradesRota() ? "a self-upgrade" : "cluster " + plan.cluster()) + " requires approval"
                 + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked")
                 + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + shortId(plan)
-                + "'");
+                + (applied ? "'" : "'; then run 'rota apply " + shortId(plan) + " --wait'"));
     }
 
     /** Refuses a script's operation, whose plan would be made and applied with no one to review it. */

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.loop;
 
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
@@ -52,6 +55,7 @@ public final class Proposer {
 
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
     private volatile @Nullable Transaction current;
+    private volatile AdmissionGuard guard = (before, after) -> Optional.empty();
 
     private final Replica replica;
     private final Supplier<CompletionStage<Void>> barrier;
@@ -120,6 +124,11 @@ public final class Proposer {
 
     public void intercept(Interceptor interceptor) {
         interceptors.add(interceptor);
+    }
+
+    /** Sets the guard that every transition of a rollout must pass. */
+    public void guard(AdmissionGuard admission) {
+        guard = admission;
     }
 
     /** Whether the running transaction was started on the loop with {@link #runNow}, which no request does. */
@@ -199,13 +208,93 @@ public final class Proposer {
         for (Interceptor interceptor : interceptors) {
             entry = interceptor.before(entry);
         }
-        Replica.SpeculativeResult speculative = replica.speculate(t.state, entry);
+        Replica.SpeculativeResult speculative = speculate(t.state, entry)
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.NOT_NOW,
+                        "a requirement of the rollout's plan is not met; see 'rota why' for the rollout"));
         if (speculative.outcome() instanceof Outcome.Rejected r) {
             t.rejected = true;
             throw new Refusal(Refusal.Kind.REFUSED, r.code(), r.reason());
         }
-        var unused = offer(entry, speculative);
+        var unused = offer(speculative);
         return ((Outcome.Accepted) speculative.outcome()).subject();
+    }
+
+    /**
+     * Decides an entry on the {@link #tip}. Every entry passes here. If the guard blocks the result, the reason is appended first and the
+     * entry is decided again, so that the rollout records the event and waits.
+     *
+     * @return empty if the entry must be dropped: it will be proposed again, or the engine would not wait
+     */
+    Optional<Replica.SpeculativeResult> speculate(CoordinatorState tip, Entry entry) {
+        Replica.SpeculativeResult result = replica.speculate(tip, entry);
+        Optional<AdmissionGuard.Block> block = block(tip, result);
+        if (block.isEmpty()) {
+            return Optional.of(result);
+        }
+        CalendarAdmission closed = block.get().admission();
+        if (entry instanceof Entry.RolloutStarted s) {
+            return unlessBlocked(
+                    tip,
+                    new Entry.RolloutStarted(
+                            s.requestId(), s.rolloutId(), s.planId(), s.by(), s.at(), s.known(), closed));
+        }
+        Entry.RolloutChanged c = (Entry.RolloutChanged) entry;
+        boolean recurs = c.event() instanceof Event.Admitted || c.event() instanceof Event.GateObserved;
+        if (recurs && block.get().brief()) {
+            return Optional.empty();
+        }
+        CoordinatorState waiting = admitted(tip, c, closed);
+        long revision = waiting.rollout(c.rolloutId()).orElseThrow().revision();
+        return recurs
+                ? Optional.empty()
+                : unlessBlocked(waiting, new Entry.RolloutChanged(c.requestId(), c.rolloutId(), revision, c.event()));
+    }
+
+    /** Appends an admission for the rollout, unless it has it already, and returns the new tip. */
+    private CoordinatorState admitted(CoordinatorState tip, Entry.RolloutChanged c, CalendarAdmission admission) {
+        if (tip.rollout(c.rolloutId()).orElseThrow().admission().equals(admission)) {
+            return tip;
+        }
+        Event event = new Event.Admitted(admission, c.event().at());
+        Replica.SpeculativeResult result =
+                replica.speculate(tip, new Entry.RolloutChanged("", c.rolloutId(), c.expectedRevision(), event));
+        if (!(result.outcome() instanceof Outcome.Accepted accepted)) {
+            return tip;
+        }
+        var unused = offer(result);
+        return accepted.state();
+    }
+
+    /** The frozen engine waits only at safe points. What a closed calendar still permits is the engine's decision. */
+    private Optional<Replica.SpeculativeResult> unlessBlocked(CoordinatorState tip, Entry entry) {
+        return Optional.of(replica.speculate(tip, entry))
+                .filter(result -> block(tip, result)
+                        .filter(b -> b.admission().awaitsRequirement())
+                        .isEmpty());
+    }
+
+    /** The guard reads the tip also outside a transaction, because a withdrawal counts while it is still pending. */
+    private Optional<AdmissionGuard.Block> block(CoordinatorState tip, Replica.SpeculativeResult result) {
+        if (!(result.outcome() instanceof Outcome.Accepted accepted)
+                || !(result.entry() instanceof Entry.RolloutStarted
+                        || result.entry() instanceof Entry.RolloutChanged)) {
+            return Optional.empty();
+        }
+        Transaction running = current;
+        current = new Transaction(tip, newest);
+        try {
+            return accepted.state()
+                    .rollout(accepted.subject())
+                    .flatMap(after -> guard.check(
+                            tip.rollout(after.id())
+                                    .orElseGet(() -> RolloutState.start(
+                                            after.id(), after.plan(), after.startedBy(), after.startedAt())),
+                            after));
+        } finally {
+            current = running;
+        }
     }
 
     /** Defers an effect until what the running transaction read and wrote is committed, even if its reply has timed out by then. */
@@ -218,7 +307,8 @@ public final class Proposer {
     }
 
     /** Appends an entry accepted on the {@link #tip}. Completes on the loop; fails unless it is committed with the predicted outcome. */
-    CompletableFuture<Void> offer(Entry entry, Replica.SpeculativeResult speculative) {
+    CompletableFuture<Void> offer(Replica.SpeculativeResult speculative) {
+        Entry entry = speculative.entry();
         Outcome.Accepted predicted = (Outcome.Accepted) speculative.outcome();
         Optional<String> rollout = Optional.of(predicted.subject())
                 .filter(id -> entry instanceof Entry.RolloutStarted || entry instanceof Entry.RolloutChanged);

@@ -17,12 +17,10 @@ import org.slf4j.LoggerFactory;
 public final class RolloutProposer {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutProposer.class);
 
-    private final Replica replica;
     private final Proposer proposer;
     private final Predicate<String> flush;
 
-    public RolloutProposer(Replica replica, Proposer proposer, Predicate<String> flush) {
-        this.replica = replica;
+    public RolloutProposer(Proposer proposer, Predicate<String> flush) {
         this.proposer = proposer;
         this.flush = flush;
     }
@@ -35,7 +33,7 @@ public final class RolloutProposer {
     /**
      * Has an event of a rollout committed if it changes anything; {@code then} follows once it is, and what it asks for is begun.
      *
-     * @return whether it was looked at, and not put off because nobody knows what it would meet
+     * @return whether it was looked at, and not put off because the state is not known yet or the admission guard dropped it
      */
     public boolean propose(String rolloutId, Event event, Runnable then) {
         Optional<CoordinatorState> tip = proposer.tip();
@@ -44,7 +42,11 @@ public final class RolloutProposer {
             return false;
         }
         Entry entry = new Entry.RolloutChanged("", rolloutId, s.get().revision(), event);
-        Replica.SpeculativeResult speculative = replica.speculate(tip.get(), entry);
+        Optional<Replica.SpeculativeResult> admitted = proposer.speculate(tip.get(), entry);
+        if (admitted.isEmpty()) {
+            return false;
+        }
+        Replica.SpeculativeResult speculative = admitted.get();
         if (speculative.outcome() instanceof Outcome.Rejected r) {
             LOG.warn(
                     "event {} of rollout {} was rejected: {}", event.getClass().getSimpleName(), rolloutId, r.reason());
@@ -62,7 +64,7 @@ public final class RolloutProposer {
             return propose(rolloutId, event, then);
         }
         proposer.after(
-                proposer.offer(entry, speculative),
+                proposer.offer(speculative),
                 then,
                 failure -> LOG.error("rollout {}: {}", rolloutId, Futures.reason(failure)));
         return true;

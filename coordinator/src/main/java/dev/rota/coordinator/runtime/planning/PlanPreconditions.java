@@ -6,155 +6,34 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.explain.RecipeStatus;
-import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.PendingCompensations;
-import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
-import dev.rota.coordinator.runtime.agents.LiveNode;
-import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
-import dev.rota.coordinator.runtime.calendar.Forecasts;
-import dev.rota.coordinator.runtime.calendar.WindowBindings;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.coordinator.runtime.review.ReviewPolicy;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/** Checks the preconditions for creating and applying plans. */
+/** The checks that plan creation, {@link PlanRequirements} and other commands on a cluster share. */
 public final class PlanPreconditions {
 
     private final StateReader state;
     private final ClusterConfig config;
     private final ClusterRecipes revisions;
     private final AgentRegistry agents;
-    private final PlanStaleness staleness;
-    private final Forecasts forecasts;
-    private final ApprovalPolicy approvals;
-    private final ReviewPolicy reviews;
 
-    public PlanPreconditions(
-            StateReader state,
-            ClusterConfig config,
-            ClusterRecipes revisions,
-            AgentRegistry agents,
-            PlanStaleness staleness,
-            Forecasts forecasts) {
+    public PlanPreconditions(StateReader state, ClusterConfig config, ClusterRecipes revisions, AgentRegistry agents) {
         this.state = state;
         this.config = config;
         this.revisions = revisions;
         this.agents = agents;
-        this.staleness = staleness;
-        this.forecasts = forecasts;
-        this.approvals = new ApprovalPolicy(state, config);
-        this.reviews = new ReviewPolicy(state, config);
-    }
-
-    /** What would keep a plan from being applied now, as far as the nodes were seen last; empty when nothing would. */
-    public List<Refusal> of(Plan plan) {
-        SortedMap<String, NodeObservation> view = new TreeMap<>();
-        for (Plan.Member m : plan.members()) {
-            LiveNode live = agents.node(m.node());
-            live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(m.node(), o));
-        }
-        List<Refusal> preconditions = new ArrayList<>();
-        for (Check check : checks(plan, view, unasked(plan))) {
-            try {
-                check.run();
-            } catch (Refusal e) {
-                preconditions.add(e);
-            }
-        }
-        return List.copyOf(preconditions);
-    }
-
-    /** What the agents would be asked for; it counts as it was until they are. */
-    private static SortedMap<String, String> unasked(Plan plan) {
-        return plan.reload().isPresent() ? plan.basis() : new TreeMap<>();
-    }
-
-    /**
-     * The plan may be applied to what was just seen.
-     *
-     * @param modules what the agents say now of modules it has loaded again, as its basis has it
-     */
-    void none(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) throws Refusal {
-        for (Check check : checks(plan, view, modules)) {
-            check.run();
-        }
-    }
-
-    private interface Check {
-        void run() throws Refusal;
-    }
-
-    private List<Check> checks(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) {
-        return List.of(
-                () -> notApplied(plan),
-                () -> SelfUpgradePlans.requireNoConflict(state.get(), plan),
-                () -> available(plan),
-                () -> nothingLeftOver(plan),
-                () -> WindowBindings.usable(state.get().calendar(), plan),
-                () -> fresh(plan, view, modules),
-                () -> noDrift(cluster(plan), view),
-                () -> stillToFinalize(plan),
-                () -> forecasts.fits(plan),
-                () -> rehearsed(plan),
-                () -> reviewed(plan),
-                () -> approved(plan));
-    }
-
-    private void rehearsed(Plan plan) throws Refusal {
-        Optional<PlanResult.Refused> obstacle = rehearsalObstacle(plan);
-        if (obstacle.isPresent()) {
-            throw Refusal.of(obstacle.get());
-        }
-    }
-
-    /** A rehearsal that runs, has failed, or has made the plan stale. */
-    Optional<PlanResult.Refused> rehearsalObstacle(Plan plan) {
-        return RehearsalRules.obstacle(state.get().registry().rehearsals(), plan);
-    }
-
-    /** No review contradicts the plan, and none that it needs is missing. */
-    void reviewed(Plan plan) throws Refusal {
-        Optional<String> changed = reviews.staleness(plan);
-        if (changed.isPresent()) {
-            throw stale(plan, changed.get());
-        }
-        reviews.check(plan);
-    }
-
-    /** The plan has a second operator's approval, if it needs one. */
-    void approved(Plan plan) throws Refusal {
-        approvals.check(plan);
-    }
-
-    Optional<String> missingApproval(Plan plan) {
-        return approvals.missing(plan);
-    }
-
-    /** A plan to finalize waits for its approval, during which another one may finalize the upgrade. */
-    private void stillToFinalize(Plan plan) throws Refusal {
-        if (plan.operation() instanceof Operation.Finalize
-                && Finalization.pending(state.get(), plan.cluster())
-                        .filter(upgrade -> upgrade.hop().to().equals(plan.to()))
-                        .isEmpty()) {
-            throw stale(plan, "the upgrade to " + plan.to() + " no longer awaits finalization");
-        }
     }
 
     /** The cluster of a plan. That of a self-upgrade has no nodes, because no product is observed for it. */
@@ -214,26 +93,7 @@ public final class PlanPreconditions {
         }
     }
 
-    /** What the plan was made from is as it was. */
-    private void fresh(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) throws Refusal {
-        recipesMatch(cluster(plan), plan.recipeDigest());
-        Optional<String> changed = plan.upgradesRota()
-                ? SelfUpgradePlans.staleness(plan, agents)
-                : staleness
-                        .basis(plan, view, modules)
-                        .or(() -> staleness.configured(plan))
-                        .or(() -> staleness.nodes(plan, view));
-        if (changed.isEmpty()
-                && !plan.safeguards().quorum()
-                && config.checks(plan.cluster()).quorum()) {
-            changed = Optional.of("cluster " + plan.cluster() + " now has a quorum");
-        }
-        if (changed.isPresent()) {
-            throw stale(plan, changed.get());
-        }
-    }
-
-    private static Refusal stale(Plan plan, String what) {
+    static Refusal stale(Plan plan, String what) {
         return new Refusal(
                 Kind.REFUSED,
                 RefusalCode.STALE_PLAN,
@@ -277,21 +137,6 @@ public final class PlanPreconditions {
                     Kind.REFUSED,
                     RefusalCode.RELEASE_WITHDRAWN,
                     release.product() + " " + release.version() + " was withdrawn by " + w.by() + ": " + w.reason());
-        }
-    }
-
-    /** The releases a plan leads to are in the catalogue as they were. */
-    private void available(Plan plan) throws Refusal {
-        Optional<String> changed = staleness.releases(plan, plan.hops());
-        if (changed.isPresent()) {
-            throw stale(plan, changed.get());
-        }
-        if (!plan.operation().keepsReleaseAndData()) {
-            for (PlannedHop hop : plan.hops()) {
-                if (!hop.usesLocalRelease()) {
-                    notWithdrawn(state.get().release(plan.product(), hop.to()).orElseThrow());
-                }
-            }
         }
     }
 }

@@ -1,11 +1,14 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.plan.AvailabilityPlanner;
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.plan.ClusterSurvey;
@@ -19,29 +22,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /** Detects changes to a plan's inputs since it was created. */
-public final class PlanStaleness {
+final class PlanStaleness {
 
     private final StateReader state;
     private final ClusterConfig config;
 
-    public PlanStaleness(StateReader state, ClusterConfig config) {
+    PlanStaleness(StateReader state, ClusterConfig config) {
         this.state = state;
         this.config = config;
     }
 
-    /**
-     * What has changed since the plan was made, of what it rests on; the nodes are not looked at.
-     *
-     * @param modules what the agents say now of modules it has loaded again, as its basis has it
-     * @param view of the nodes
-     */
-    Optional<String> basis(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) {
+    /** What has changed in the catalogue, the notes or the assumptions. A recovery depends only on the releases that it installs. */
+    Optional<String> basis(Plan plan) {
         Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         if (cluster.isEmpty()) {
             return Optional.of("cluster " + plan.cluster() + " no longer exists");
+        }
+        if (plan.operation().recovers() && !RehearsalRules.upgrades(plan)) {
+            return missedHazard(plan);
         }
         SortedMap<String, String> now = PlanBasis.of(
                 cluster.get(),
@@ -49,16 +49,26 @@ public final class PlanStaleness {
                 PlanBasis.notes(state.get().notes(plan.product())),
                 plan.from(),
                 plan.to());
-        now.putAll(modules);
-        view.values().stream()
-                .filter(o -> o.version().isEmpty())
-                .forEach(o -> now.putAll(PlanBasis.stopped(List.of(o.node()))));
-        return taken(plan)
-                .or(() -> missedHazard(plan))
-                .or(() -> plan.basis().entrySet().stream()
-                        .filter(e -> !e.getValue().equals(now.get(e.getKey())))
-                        .map(e -> e.getKey() + " changed since planning")
-                        .findFirst());
+        return missedHazard(plan)
+                .or(() -> changed(plan, now).map(change -> withdrawal(plan).orElse(change)));
+    }
+
+    private static Optional<String> changed(Plan plan, Map<String, String> now) {
+        return plan.basis().entrySet().stream()
+                .filter(e -> now.containsKey(e.getKey()) && !e.getValue().equals(now.get(e.getKey())))
+                .map(e -> e.getKey() + " changed since planning")
+                .findFirst();
+    }
+
+    /** A release on the plan's way that was withdrawn after planning, with the reason. */
+    private Optional<String> withdrawal(Plan plan) {
+        return state.get().releasesOf(plan.product()).stream()
+                .filter(r -> r.version().compareTo(plan.from()) * r.version().compareTo(plan.to()) <= 0)
+                .flatMap(r -> r.withdrawn()
+                        .filter(w -> !w.at().isBefore(plan.createdAt()))
+                        .map(w -> r.product() + " " + r.version() + " was withdrawn by " + w.by() + ": " + w.reason())
+                        .stream())
+                .findFirst();
     }
 
     /** A hazard that was not known when a soft upgrade was planned, or a rollback of one that keeps the data. */
@@ -79,8 +89,8 @@ public final class PlanStaleness {
                 .findFirst();
     }
 
-    /** The rollout it takes back is still the last thing that was done. */
-    private Optional<String> taken(Plan plan) {
+    /** Why the rollout that the plan rolls back is no longer the last one. Only for a plan that is not applied. */
+    Optional<String> history(Plan plan) {
         if (plan.rollbackOf().isEmpty()) {
             return Optional.empty();
         }
@@ -135,29 +145,44 @@ public final class PlanStaleness {
                         : Optional.of("the metric gates of cluster " + plan.cluster() + " changed since planning"));
     }
 
-    /** A node that is not what the plan was made for; one that was not seen is one, too. */
-    Optional<String> nodes(Plan plan, Map<String, NodeObservation> view) {
-        return plan.members().stream()
-                .flatMap(m -> {
-                    NodeObservation o = view.get(m.node());
-                    return o == null
-                            ? Stream.of("the agent of node " + m.node() + " does not respond")
-                            : node(plan, m, o).stream();
-                })
+    /** A node in the view that is not what the plan was made for. {@code awaited} are the members that count. */
+    Optional<String> nodes(Plan plan, List<String> awaited, Map<String, NodeObservation> view, boolean applied) {
+        Map<String, String> statuses = PlanBasis.statuses(plan, view);
+        return awaited.stream()
+                .flatMap(n -> Optional.ofNullable(view.get(n))
+                        .flatMap(o -> node(plan, plan.member(n), o, statuses, applied))
+                        .stream())
                 .findFirst()
                 .or(() -> plan.safeguards().absent().stream()
                         .filter(n -> Optional.ofNullable(view.get(n))
                                 .flatMap(NodeObservation::version)
                                 .isPresent())
-                        .map(n -> "excluded node " + n + " was down and is running again")
+                        .map(n -> "excluded node " + n + " did not report a version and is running now")
                         .findFirst())
-                .or(() -> new ClusterSurvey(
-                                plan.members().stream().map(Plan.Member::node).toList(), view)
-                        .changeSince(plan));
+                .or(() -> config.recipes()
+                        .find(plan.product())
+                        .flatMap(recipe -> AvailabilityPlanner.absentMayServe(plan, recipe, view)));
     }
 
-    private static Optional<String> node(Plan plan, Plan.Member m, NodeObservation o) {
-        boolean stopped = plan.basis().containsKey(PlanBasis.stopped(m.node()));
+    /** The same for a survey, which also has the nodes' facts and modules, and names the master. */
+    Optional<String> surveyed(Plan plan, List<String> awaited, PlanSurvey survey, boolean applied) {
+        Map<String, String> modules = new TreeMap<>(survey.modules());
+        modules.keySet().retainAll(awaited.stream().map(n -> "the modules of " + n).collect(Collectors.toSet()));
+        return nodes(plan, awaited, survey.report().nodes(), applied)
+                .or(() -> changed(plan, modules))
+                .or(() -> new ClusterSurvey(awaited, survey.report().nodes()).changeSince(plan));
+    }
+
+    private static Optional<String> node(
+            Plan plan, Plan.Member m, NodeObservation o, Map<String, String> statuses, boolean applied) {
+        String key = PlanBasis.stopped(m.node());
+        String planned = plan.basis().get(key);
+        if (planned != null && !planned.equals(statuses.get(key))) {
+            return Optional.of(key + " changed since planning");
+        }
+        // The failure that a recovery is to cure may stop further nodes, and its steps and gates deal with those.
+        boolean stopped = planned != null
+                || (applied && plan.operation().recovers() && o.version().isEmpty());
         boolean same = stopped
                 ? o.artifactSha256().equals(m.artifactSha256())
                 : o.version().equals(Optional.of(m.version()));
@@ -171,10 +196,10 @@ public final class PlanStaleness {
     }
 
     /** A release that hops of the plan lead to, and that is not in the catalogue as it was. */
-    Optional<String> releases(Plan plan, List<PlannedHop> hops) {
+    Optional<String> releases(Plan plan) {
         return plan.operation().keepsReleaseAndData()
                 ? Optional.empty()
-                : hops.stream()
+                : plan.hops().stream()
                         .filter(h -> !h.usesLocalRelease())
                         .filter(h -> state.get()
                                 .release(plan.product(), h.to())

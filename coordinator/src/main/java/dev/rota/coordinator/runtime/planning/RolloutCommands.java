@@ -1,21 +1,18 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.rollout.state.FirstChange;
+import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.domain.ReloadCodec;
-import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
@@ -28,19 +25,20 @@ import dev.rota.coordinator.runtime.monitoring.Prober;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Starts and controls rollouts. A request id that was granted before gets its rollout again. Thread-safe. */
 public final class RolloutCommands {
+    private static final Set<Event.Control> RESUMING =
+            Set.of(Event.Control.RESUME, Event.Control.RETRY, Event.Control.SKIP);
     private final StateReader state;
     private final ClusterConfig config;
     private final AgentRegistry agents;
     private final Proposer proposer;
     private final ClusterObserver observer;
-    private final AgentQueries agentQueries;
+    private final PlanSurveys surveys;
+    private final AdmissionCheck admission;
     private final Prober prober;
     private final PlanPreconditions preconditions;
     private final AdmissionScheduler admissions;
@@ -52,7 +50,8 @@ public final class RolloutCommands {
             AgentRegistry agents,
             Proposer proposer,
             ClusterObserver observer,
-            AgentQueries agentQueries,
+            PlanSurveys surveys,
+            AdmissionCheck admission,
             Prober prober,
             PlanPreconditions preconditions,
             AdmissionScheduler admissions,
@@ -62,7 +61,8 @@ public final class RolloutCommands {
         this.agents = agents;
         this.proposer = proposer;
         this.observer = observer;
-        this.agentQueries = agentQueries;
+        this.surveys = surveys;
+        this.admission = admission;
         this.prober = prober;
         this.preconditions = preconditions;
         this.admissions = admissions;
@@ -82,44 +82,33 @@ public final class RolloutCommands {
             Inventory.Cluster cluster =
                     plan.upgradesRota() ? preconditions.cluster(plan) : config.cluster(plan.cluster());
             return () -> observer.tryMetricGates(plan)
-                    .thenCompose(warnings -> observer.survey(cluster))
-                    .thenCompose(seen -> modules(plan)
-                            .thenCompose(modules -> proposer.submit(() -> repeated(requestId), () -> {
-                                preconditions.none(plan, seen.nodes(), modules);
-                                if (!mayWait) {
-                                    WindowBindings.atOnce(plan, admissions.of(plan), clock.now());
-                                }
-                                return start(
-                                        requestId,
-                                        plan,
-                                        BaselineProblem.of(cluster.nodeNames(), seen.nodes(), seen.probeFailure()),
-                                        by);
-                            })));
+                    .thenCompose(warnings -> surveys.take(plan))
+                    .thenCompose(survey -> proposer.submit(() -> repeated(requestId), () -> {
+                        admission.require(plan, Optional.of(survey));
+                        if (!mayWait) {
+                            WindowBindings.atOnce(plan, admissions.of(plan), clock.now());
+                        }
+                        ClusterObserver.Report seen = survey.report();
+                        return propose(
+                                requestId,
+                                plan,
+                                BaselineProblem.of(cluster.nodeNames(), seen.nodes(), seen.probeFailure()),
+                                by);
+                    }));
         });
     }
 
-    /** Starts the rollout of a stored plan, inside the transaction that checked it. Refuses one that lacks its review or approval. */
+    /** Starts the rollout of a plan, inside the transaction that made it. Refuses one whose requirements are not met. */
     public RolloutState start(String requestId, Plan plan, List<BaselineProblem> known, String by) throws Refusal {
-        preconditions.reviewed(plan);
-        preconditions.approved(plan);
+        admission.require(plan, Optional.empty());
+        return propose(requestId, plan, known, by);
+    }
+
+    private RolloutState propose(String requestId, Plan plan, List<BaselineProblem> known, String by) throws Refusal {
         String id = RolloutIds.next(state.get(), plan.cluster(), agents::node);
         proposer.propose(
                 new Entry.RolloutStarted(requestId, id, plan.id(), by, clock.now(), known, admissions.of(plan)));
         return state.rollout(id);
-    }
-
-    /** What the agents report now about the modules that a plan reloads. */
-    private CompletableFuture<SortedMap<String, String>> modules(Plan plan) {
-        if (plan.reload().isEmpty()) {
-            return CompletableFuture.completedFuture(new TreeMap<>());
-        }
-        Reload reload = plan.reload().get();
-        return agentQueries
-                .modules(
-                        reload.changes().keySet(),
-                        reload.names(),
-                        reload.artifact().map(StepCodec::artifact))
-                .thenApply(lists -> PlanBasis.modules(reload, ReloadCodec.fromWire(lists)));
     }
 
     /** Pauses, resumes, aborts or retries. */
@@ -128,10 +117,16 @@ public final class RolloutCommands {
         return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, now));
     }
 
+    /** A control with the reason that {@link Event.Controlled} describes. */
+    public CompletableFuture<RolloutState> control(
+            String requestId, String rolloutRef, Event.Control control, String reason, String by) {
+        return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, reason, now));
+    }
+
     /** Records that the failed migration was repaired by hand, and continues after it. */
     public CompletableFuture<RolloutState> acceptMigration(
             String requestId, String rolloutRef, String reason, String by) {
-        return change(requestId, rolloutRef, now -> new Event.Controlled(Event.Control.RETRY, by, reason, now));
+        return control(requestId, rolloutRef, Event.Control.RETRY, reason, by);
     }
 
     /** Confirms manual steps; none: all the rollout waits for. */
@@ -140,6 +135,27 @@ public final class RolloutCommands {
     }
 
     private CompletableFuture<RolloutState> change(
+            String requestId, String rolloutRef, Function<Instant, Event> event) {
+        // Without this survey the rollout would first wait for one, and the reply would not show what the command leads to.
+        return resumed(rolloutRef, event.apply(clock.now()))
+                .map(r -> surveys.renew(r).thenCompose(survey -> submit(requestId, rolloutRef, event)))
+                .orElseGet(() -> submit(requestId, rolloutRef, event));
+    }
+
+    /** The rollout, if the event may end a wait before its first change. */
+    private Optional<RolloutState> resumed(String rolloutRef, Event event) {
+        boolean resumes = event instanceof Event.Confirmed
+                || (event instanceof Event.Controlled c && RESUMING.contains(c.control()));
+        try {
+            return Optional.of(state.rollout(rolloutRef))
+                    .filter(r -> resumes && r.status().waitsSince().isPresent() && FirstChange.ahead(r));
+        } catch (Refusal unknown) {
+            // The transaction reports it, on the leader's state.
+            return Optional.empty();
+        }
+    }
+
+    private CompletableFuture<RolloutState> submit(
             String requestId, String rolloutRef, Function<Instant, Event> event) {
         return proposer.submit(() -> repeated(requestId), () -> {
             String id = state.rollout(rolloutRef).id();

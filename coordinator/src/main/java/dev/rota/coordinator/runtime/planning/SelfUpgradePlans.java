@@ -9,7 +9,6 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
@@ -122,20 +121,17 @@ public final class SelfUpgradePlans {
         }
     }
 
-    /** What has changed since a self-upgrade was planned, on the hosts that have a turn. */
-    static Optional<String> staleness(Plan plan, AgentRegistry agents) {
-        for (Turns.Place place : plan.turns().order()) {
-            LiveNode agent = agents.node(place.node());
-            if (!agent.connected()) {
-                return Optional.of("the agent of node " + place.node() + " does not respond");
-            }
+    /** What has changed since a self-upgrade was planned, on these connected hosts. */
+    static Optional<String> staleness(Plan plan, List<String> nodes, AgentRegistry agents) {
+        for (String node : nodes) {
+            LiveNode agent = agents.node(node);
             // A coordinator's host also has a turn if only its coordinator is outdated.
             boolean asPlanned = Version.tryParse(agent.agentVersion())
-                    .filter(runs -> runs.equals(plan.member(place.node()).version())
-                            || (SelfUpgradeRules.runsCoordinator(plan, place.node()) && runs.compareTo(plan.to()) <= 0))
+                    .filter(runs -> runs.equals(plan.member(node).version())
+                            || (SelfUpgradeRules.runsCoordinator(plan, node) && runs.compareTo(plan.to()) <= 0))
                     .isPresent();
             if (!asPlanned) {
-                return Optional.of("the agent of node " + place.node() + " now runs " + agent.agentVersion());
+                return Optional.of("the agent of node " + node + " now runs " + agent.agentVersion());
             }
         }
         return Optional.empty();

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.review;
 
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
@@ -21,6 +24,8 @@ import java.util.stream.Stream;
 
 /** Decides whether the reviews of release notes allow a plan to be applied. Thread-safe. */
 public final class ReviewPolicy {
+    private static final String UNREAD = "no upgrade in the history has read the current release notes";
+
     private final StateReader state;
     private final ClusterConfig config;
 
@@ -30,8 +35,7 @@ public final class ReviewPolicy {
     }
 
     public boolean required(Plan plan) {
-        return plan.operation() instanceof Operation.Upgrade
-                && config.checks(plan.cluster()).review();
+        return RehearsalRules.upgrades(plan) && config.checks(plan.cluster()).review();
     }
 
     /** The review of a hop's notes as the plan has them. */
@@ -41,9 +45,46 @@ public final class ReviewPolicy {
 
     /** The hops with passages that nobody has reviewed. */
     public List<PlannedReview> unreviewed(Plan plan) {
-        return plan.evidence().review().stream()
+        return upgrade(plan).stream()
+                .flatMap(upgrade -> upgrade.evidence().review().stream())
                 .filter(list -> list.count() > 0 && review(plan, list).isEmpty())
                 .toList();
+    }
+
+    /**
+     * The plan that has read the notes for this one. A rollback reads none, so for one that upgrades again it is the upgrade at the
+     * start of the chain. Empty if that has left the history or has read other notes.
+     */
+    private Optional<Plan> upgrade(Plan plan) {
+        if (plan.rollbackOf().isEmpty()) {
+            return Optional.of(plan);
+        }
+        Optional<Plan> first = Optional.of(plan).filter(RehearsalRules::upgrades);
+        while (first.flatMap(Plan::rollbackOf).isPresent()) {
+            first = first.flatMap(Plan::rollbackOf).flatMap(state.get()::rollout).map(RolloutState::plan);
+        }
+        return first.filter(p -> p.basis().containsValue(PlanBasis.notes(state.get().notes(plan.product()))));
+    }
+
+    /** What forbids the soft mode that a rollback has taken over from the upgrade that it repeats. */
+    private Optional<String> softBan(Plan plan, PlannedHop hop) {
+        NotesReviews reviews = state.get().registry().reviews();
+        Optional<Plan> upgrade = upgrade(plan);
+        return reviews.ban(plan.product(), hop.from(), hop.to())
+                .map(ban -> "the review by " + ban.by() + " forbids that: " + ban.reason())
+                .or(() -> state.get().releasesOf(plan.product()).stream()
+                        .filter(r -> r.version().compareTo(hop.from()) > 0
+                                && r.version().compareTo(hop.to()) <= 0
+                                && r.soft().equals(Optional.of(false)))
+                        .map(r -> "release " + r.version() + " forbids that: " + r.reason())
+                        .findFirst())
+                .or(() -> upgrade.isEmpty() ? Optional.of(UNREAD) : Optional.empty())
+                .or(() -> upgrade.stream()
+                        .flatMap(p -> p.evidence().review().stream())
+                        .filter(list -> list.effect() == PlannedReview.Effect.CLEARED
+                                && reviews.effect(plan.product(), list) != list.effect())
+                        .map(list -> "the review that allowed that for " + list.to() + " was replaced")
+                        .findFirst());
     }
 
     /** A verdict that was recorded after planning and would change the choice of the mode. */
@@ -61,12 +102,26 @@ public final class ReviewPolicy {
                 .map(to -> "a review of the notes for " + to + " has changed what they allow");
     }
 
-    /** Refuses a plan of a cluster with {@code review: required} that has unreviewed passages. */
+    /** Refuses unreviewed passages in a cluster with {@code review: required}, and a soft repetition of an upgrade against a ban. */
     public void check(Plan plan) throws Refusal {
-        if (!required(plan)) {
-            return;
+        if (required(plan)) {
+            requireReviews(plan);
         }
-        if (plan.evidence().review().isEmpty()) {
+        Optional<String> ban = plan.hops().stream()
+                .filter(hop -> plan.rollbackOf().isPresent() && RehearsalRules.upgrades(plan) && hop.mode() == Mode.SOFT)
+                .flatMap(hop -> softBan(plan, hop).stream())
+                .findFirst();
+        if (ban.isPresent()) {
+            throw Refusal.of(RehearsalRules.softForbidden(plan, ban.get()));
+        }
+    }
+
+    private void requireReviews(Plan plan) throws Refusal {
+        if (plan.rollbackOf().isPresent()
+                && upgrade(plan).filter(p -> !p.evidence().review().isEmpty()).isEmpty()) {
+            throw refusal(plan, UNREAD + "; plan it as an upgrade: 'rota plan " + plan.cluster() + " --to " + plan.to() + " --again REASON'");
+        }
+        if (plan.rollbackOf().isEmpty() && plan.evidence().review().isEmpty()) {
             throw refusal(
                     plan,
                     "this plan was made before every coordinator supported reviews; make a new plan once"

@@ -327,16 +327,17 @@ public final class ScriptRunner {
                 + (r.status() instanceof RolloutStatus.Aborted a ? " was aborted by " + a.by() : " failed");
     }
 
-    /** One that is held stays so: what becomes of the node it is held by is for a person to decide. */
+    /** A held rollout stays held for an operator. The pause keeps the answer from starting another turn before the abort is sent. */
     private void abort(Run run, RunStatus.Aborting a, RolloutState r) {
-        String request = id(run) + "/abort";
-        boolean decided = r.status() instanceof RolloutStatus.Held
-                || (r.status() instanceof RolloutStatus.Stopping s && s.abort())
-                || state.get().requests().containsKey(request);
+        boolean held = r.status() instanceof RolloutStatus.Held;
+        boolean decided = r.status() instanceof RolloutStatus.Held h
+                ? h.asked().isPresent()
+                : r.status() instanceof RolloutStatus.Stopping s && s.abort();
         if (decided) {
             return;
         }
-        var unused = rollouts.control(request, r.id(), Event.Control.ABORT, a.by())
+        // No request id: the state says whether it is done.
+        var unused = rollouts.control("", r.id(), held ? Event.Control.PAUSE : Event.Control.ABORT, a.by())
                 .whenComplete((done, failure) -> loop.execute(() -> {
                     busy.remove(run.id());
                     if (failure != null) {

@@ -1,12 +1,16 @@
 package dev.rota.coordinator.service.view;
 
+import java.util.stream.Stream;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.planning.PlanRequirement;
+import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.calendar.Forecast;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
-import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Finalization;
@@ -18,7 +22,6 @@ import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.script.Run;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
@@ -34,7 +37,7 @@ public final class ExplanationViews {
     private final ClusterConfig config;
     private final AgentRegistry agents;
     private final ModuleMonitor moduleWatch;
-    private final PlanPreconditions preconditions;
+    private final AdmissionCheck admission;
     private final StatusViews views;
     private final LiveRolloutViews rollouts;
     private final RunViews runs;
@@ -45,7 +48,7 @@ public final class ExplanationViews {
             ClusterConfig config,
             AgentRegistry agents,
             ModuleMonitor moduleWatch,
-            PlanPreconditions preconditions,
+            AdmissionCheck admission,
             StatusViews views,
             LiveRolloutViews rollouts,
             RunViews runs,
@@ -54,7 +57,7 @@ public final class ExplanationViews {
         this.config = config;
         this.agents = agents;
         this.moduleWatch = moduleWatch;
-        this.preconditions = preconditions;
+        this.admission = admission;
         this.views = views;
         this.rollouts = rollouts;
         this.runs = runs;
@@ -83,6 +86,13 @@ public final class ExplanationViews {
         Explanation.Builder b = RolloutViews.explanation(s.id(), rollouts.why(s)).toBuilder();
         TransferViews.of(s, agents).forEach((node, t) -> b.addEvidence(node + ": " + TransferViews.text(t)));
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
+        b.addAllRequirements(RequirementViews.of(admission.of(s.plan())));
+        if (s.status() instanceof RolloutStatus.WaitingForCalendar) {
+            Map<String, Answer> answers = new LinkedHashMap<>();
+            Stream.concat(b.getRequirementsList().stream().flatMap(r -> r.getAnswersList().stream()), b.getAnswersList().stream())
+                    .forEach(answer -> answers.putIfAbsent(answer.getCommand(), answer));
+            b.clearAnswers().addAllAnswers(answers.values());
+        }
         return s.status().ended() ? left(s, b.build()) : b.build();
     }
 
@@ -228,7 +238,9 @@ public final class ExplanationViews {
                     .addAnswers(answer("why", "show what the rollout is waiting for", "rota why " + id))
                     .build();
         }
-        List<Refusal> found = preconditions.of(p);
+        List<PlanRequirement> all = admission.of(p);
+        b.addAllRequirements(RequirementViews.of(all));
+        List<PlanRequirement> found = all.stream().filter(PlanRequirement::refusesApply).toList();
         if (found.isEmpty()) {
             begins(p).ifPresent(b::addEvidence);
             ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);
@@ -237,54 +249,15 @@ public final class ExplanationViews {
                     .addAnswers(answer("apply", "start the rollout", "rota apply " + shortId(p) + " --wait"))
                     .build();
         }
-        found.forEach(h -> b.addEvidence("[" + h.code() + "] " + h.getMessage()));
-        Refusal first = found.get(0);
-        b.setState("planned").setCode(first.code()).setWaitingFor("an operator: the plan cannot start now");
-        state.get()
-                .active(p.cluster())
-                .ifPresent(r -> b.addAnswers(answer("why", "show why the cluster is busy", "rota why " + r.id())));
-        if (RefusalCode.REVIEW_REQUIRED.matches(first.code())) {
-            p.evidence().review().stream()
-                    .filter(list -> list.count() > 0
-                            && state.get()
-                                    .registry()
-                                    .reviews()
-                                    .current(p.product(), list)
-                                    .isEmpty())
-                    .forEach(list -> b.addAnswers(
-                            answer("review", "review the release notes for " + list.to(), list.command(p.product()))));
-        }
-        if (RefusalCode.APPROVAL_REQUIRED.matches(first.code())) {
-            b.addAnswers(answer(
-                    "approve",
-                    "approve the plan, as an operator other than " + p.createdBy(),
-                    "rota plan approve " + shortId(p)));
-        }
-        if (found.stream().anyMatch(h -> h.code().equals(CalendarAdmission.STALE_PLAN))) {
-            b.addAnswers(answer("plan", "make a new plan from the current state", planAgain(p)));
-        }
-        return b.build();
-    }
-
-    /** The command for the same operation, without the plan's options. */
-    private static String planAgain(Plan p) {
-        String cluster = p.cluster();
-        if (p.operation().rollbackOf().isPresent()) {
-            return "rota plan " + cluster + " --rollback-of "
-                    + p.operation().rollbackOf().get();
-        }
-        if (p.operation() instanceof Operation.Restore restore) {
-            return "rota nodes restore " + restore.node();
-        }
-        return switch (p.operation().kind()) {
-            case UPGRADE, ROLLBACK, RESTORE -> "rota plan " + cluster + " --to " + p.to();
-            case SELF_UPGRADE -> "rota self-upgrade --to " + p.to();
-            case RESTART -> "rota restart " + cluster;
-            case PATCH -> "rota patch " + cluster;
-            case RELOAD -> "rota reload " + cluster + " --modules MODULES";
-            case REPAIR -> "rota doctor " + cluster + " --fix";
-            case FINALIZE -> "rota rollouts finalize " + cluster;
-        };
+        found.forEach(r -> b.addEvidence("[" + AdmissionCheck.refusalCode(r) + "] " + r.sentence()));
+        return b.setState("planned")
+                .setCode(AdmissionCheck.refusalCode(found.get(0)))
+                .setWaitingFor("an operator: the plan cannot start now")
+                .addAllAnswers(RolloutViews.answers(found.stream()
+                        .flatMap(r -> r.answers().stream())
+                        .distinct()
+                        .toList()))
+                .build();
     }
 
     /** When a plan that is bound to a window would take out its first node. */

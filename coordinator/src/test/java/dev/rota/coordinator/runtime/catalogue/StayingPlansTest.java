@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -157,7 +158,7 @@ class StayingPlansTest {
         agents.file("n2", "newer");
 
         refused(coordinator.rollouts().apply("apply", plan.id(), "ann"), "the modules of n2 changed since planning");
-        assertThat(coordinator.preconditions().of(plan)).isEmpty();
+        assertThat(coordinator.admission().of(plan)).isNotEmpty().noneMatch(PlanRequirement::refusesApply);
     }
 
     @Test

@@ -1,0 +1,154 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.rollout.state.FirstChange;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
+import dev.rota.coordinator.runtime.loop.AdmissionGuard;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanRequirement.Kind;
+import dev.rota.coordinator.runtime.planning.PlanRequirement.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Enforces a plan's requirements until its rollout has changed a node. {@link #check} alone decides whether that change may begin;
+ * {@link #admission} only reports early. {@link #of} is thread-safe, and the rest belongs to the event loop.
+ */
+public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.Restriction {
+    /** How often the requirements of a rollout that waits for a closed calendar are evaluated if the journal does not change. */
+    private static final Duration EVERY = Duration.ofSeconds(10);
+
+    private final Map<String, Report> reports = new HashMap<>();
+    private final StateReader state;
+    private final PlanRequirements requirements;
+    private final PlanSurveys surveys;
+    private final Function<Plan, CalendarAdmission> calendar;
+
+    public AdmissionCheck(
+            StateReader state,
+            PlanRequirements requirements,
+            PlanSurveys surveys,
+            Function<Plan, CalendarAdmission> calendar) {
+        this.state = state;
+        this.requirements = requirements;
+        this.surveys = surveys;
+        this.calendar = calendar;
+    }
+
+    private record Report(CoordinatorState of, Instant at, Optional<CalendarAdmission> unmet) {}
+
+    /** The requirements of a plan as operators see them; none once its rollout has changed a node or ended. */
+    public List<PlanRequirement> of(Plan plan) {
+        Optional<RolloutState> rollout = state.get().rollouts().values().stream()
+                .filter(r -> r.plan().id().equals(plan.id()))
+                .findFirst();
+        return rollout.isPresent() && !FirstChange.ahead(rollout.get())
+                ? List.of()
+                : requirements.of(plan, rollout, rollout.flatMap(surveys::latest), calendar.apply(plan));
+    }
+
+    /** Refuses to apply a plan whose requirements do not hold. */
+    void require(Plan plan, Optional<PlanSurvey> survey) throws Refusal {
+        if (plan.operation().onlyCompensates()) {
+            return;
+        }
+        for (PlanRequirement r : requirements.of(plan, Optional.empty(), survey, CalendarAdmission.FREE)) {
+            if (r.refusesApply()) {
+                throw Refusal.of(new PlanResult.Refused(refusalCode(r), r.sentence()));
+            }
+        }
+        survey.ifPresent(s -> surveys.applied(plan, s));
+    }
+
+    /** The code with which {@code rota apply} is refused. Released clients know a silent agent as a cause of a stale plan. */
+    public static String refusalCode(PlanRequirement r) {
+        return r.state() == State.NOT_CHECKED ? RefusalCode.STALE_PLAN.name() : r.code();
+    }
+
+    @Override
+    public Optional<Block> check(RolloutState before, RolloutState after) {
+        boolean decisive = FirstChange.begins(before, after)
+                || (before.status() instanceof RolloutStatus.WaitingForCalendar
+                        && after.status() instanceof RolloutStatus.Running);
+        if (!(decisive || FirstChange.approaches(before, after))
+                || !after.rollbacks().isEmpty()
+                || !FirstChange.ahead(before)) {
+            return Optional.empty();
+        }
+        Optional<PlanSurvey> survey = surveys.current(before);
+        boolean calendarJustRead = !before.admission().equals(after.admission());
+        CalendarAdmission now = calendarJustRead ? CalendarAdmission.FREE : calendar.apply(after.plan());
+        // The state after the transition knows of a skipped node and an adopted recipe.
+        List<PlanRequirement> list = requirements.of(after.plan(), Optional.of(after), survey, now);
+        Optional<CalendarAdmission> unmet = unmet(list, r -> decisive || r.kind() != Kind.NODES)
+                .or(() -> Optional.of(now).filter(c -> !c.code().isEmpty()));
+        if (unmet.isPresent() || !decisive) {
+            return unmet.map(admission -> new Block(admission, false));
+        }
+        Optional<String> unchecked = list.stream()
+                .filter(r -> r.state() == State.NOT_CHECKED)
+                .map(PlanRequirement::sentence)
+                .findFirst();
+        if (unchecked.isEmpty() && survey.isPresent()) {
+            return Optional.empty();
+        }
+        boolean asked = surveys.request(before);
+        return Optional.of(new Block(
+                CalendarAdmission.closed(
+                        CalendarAdmission.NOT_CHECKED,
+                        unchecked.orElse("the nodes are being surveyed before the first change"),
+                        Optional.empty()),
+                asked && survey.isEmpty()));
+    }
+
+    @Override
+    public CalendarAdmission admission(RolloutState r, CalendarAdmission calendar, Instant now) {
+        String cluster = r.plan().cluster();
+        if (!FirstChange.ahead(r)) {
+            reports.remove(cluster);
+            surveys.forget(r);
+            return calendar;
+        }
+        if (r.status() instanceof RolloutStatus.Running
+                && surveys.current(r).isEmpty()) {
+            // Asking during the preparation spares the rollout a wait at its end.
+            surveys.request(r);
+        }
+        boolean waits = r.status() instanceof RolloutStatus.WaitingForCalendar
+                || r.admission().code().equals(CalendarAdmission.STALE_PLAN);
+        if (!waits || calendar.code().equals(CalendarAdmission.ALL_HELD)) {
+            return calendar;
+        }
+        Report last = reports.get(cluster);
+        if (last == null
+                || calendar.open(now)
+                || !last.of().equals(state.get())
+                || Duration.between(last.at(), now).abs().compareTo(EVERY) >= 0) {
+            var list = requirements.of(r.plan(), Optional.of(r), Optional.empty(), calendar);
+            last = new Report(state.get(), now, unmet(list, any -> true));
+            reports.put(cluster, last);
+        }
+        return last.unmet().orElse(calendar);
+    }
+
+    /** Released engines and clients know one code for a wait that is not the calendar's. The list has the specific one. */
+    private static Optional<CalendarAdmission> unmet(List<PlanRequirement> list, Predicate<PlanRequirement> counts) {
+        return list.stream()
+                .filter(r -> r.state() == State.UNMET && r.kind() != Kind.CALENDAR && counts.test(r))
+                .findFirst()
+                .map(r -> CalendarAdmission.closed(CalendarAdmission.STALE_PLAN, r.sentence(), Optional.empty()));
+    }
+}

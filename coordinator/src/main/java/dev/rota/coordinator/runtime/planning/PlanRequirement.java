@@ -1,0 +1,48 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import java.util.List;
+
+/**
+ * One condition that must hold before a plan changes its cluster.
+ *
+ * @param code why it is not met; empty if it is
+ * @param sentence the cause and what to do; empty if it is met
+ * @param answers the commands to run next
+ */
+public record PlanRequirement(Kind kind, State state, String code, String sentence, List<Answer> answers) {
+    /** Copies the answers. */
+    public PlanRequirement {
+        answers = List.copyOf(answers);
+    }
+
+    /** What a requirement is about, in the order of evaluation. */
+    public enum Kind {
+        /** No other rollout, and no leftover of one, is in the way. */
+        CLUSTER,
+        /** The releases, notes, recipe and configuration are as they were planned with. */
+        INPUTS,
+        /** The nodes are as they were planned with. */
+        NODES,
+        /** The plan fits into its window. */
+        WINDOW,
+        REHEARSAL,
+        REVIEW,
+        APPROVAL,
+        /** No freeze, hold or closed window forbids a start now. */
+        CALENDAR
+    }
+
+    /** The result of the evaluation. */
+    public enum State {
+        MET,
+        UNMET,
+        /** The agents have not supplied what the evaluation needs. This blocks as {@link #UNMET} does. */
+        NOT_CHECKED
+    }
+
+    /** Whether {@code rota apply} is refused because of it. A plan may be applied while the calendar is closed, and then waits. */
+    public boolean refusesApply() {
+        return state != State.MET && kind != Kind.CALENDAR;
+    }
+}

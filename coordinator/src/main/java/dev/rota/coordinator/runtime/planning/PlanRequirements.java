@@ -1,0 +1,317 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Turns;
+import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.calendar.WindowBindings;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanRequirement.Kind;
+import dev.rota.coordinator.runtime.planning.PlanRequirement.State;
+import dev.rota.coordinator.runtime.review.ReviewPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Evaluates the list of a plan's requirements. Remembers nothing. Thread-safe. */
+public final class PlanRequirements {
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final PlanPreconditions preconditions;
+    private final Forecasts forecasts;
+    private final PlanStaleness staleness;
+    private final ApprovalPolicy approvals;
+    private final ReviewPolicy reviews;
+
+    public PlanRequirements(
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            PlanPreconditions preconditions,
+            Forecasts forecasts) {
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.preconditions = preconditions;
+        this.forecasts = forecasts;
+        this.staleness = new PlanStaleness(state, config);
+        this.approvals = new ApprovalPolicy(state, config);
+        this.reviews = new ReviewPolicy(state, config);
+    }
+
+    /**
+     * The list, for the latest reports of the connected agents.
+     *
+     * @param rollout of the plan, once it is applied. It occupies the cluster, so what only other rollouts can change is left out.
+     * @param survey without one, the nodes' facts and modules are not compared
+     */
+    List<PlanRequirement> of(
+            Plan plan, Optional<RolloutState> rollout, Optional<PlanSurvey> survey, CalendarAdmission calendar) {
+        return new Evaluation(plan, rollout, survey).all(calendar);
+    }
+
+    /** The nodes whose agents must answer. Once a rollout passes over a node, its gates decide whether the node may be down. */
+    static List<String> awaited(Plan plan, Optional<RolloutState> rollout) {
+        Stream<String> nodes = plan.upgradesRota()
+                ? plan.turns().order().stream().map(Turns.Place::node)
+                : plan.members().stream().map(Plan.Member::node);
+        return nodes.filter(node -> rollout.filter(r -> r.leftOut(node)
+                                || (r.passedOver(node) && plan.mode() == Mode.SOFT))
+                        .isEmpty())
+                .toList();
+    }
+
+    private interface Check {
+        void run() throws Refusal;
+    }
+
+    private final class Evaluation {
+        private final Plan plan;
+        private final Optional<RolloutState> rollout;
+        private final Optional<PlanSurvey> survey;
+
+        Evaluation(Plan plan, Optional<RolloutState> rollout, Optional<PlanSurvey> survey) {
+            this.plan = plan;
+            this.rollout = rollout;
+            this.survey = survey;
+        }
+
+        List<PlanRequirement> all(CalendarAdmission calendar) {
+            List<PlanRequirement> all = new ArrayList<>();
+            if (rollout.isEmpty()) {
+                all.add(evaluate(Kind.CLUSTER, this::cluster));
+            }
+            all.add(evaluate(Kind.INPUTS, this::inputs));
+            all.add(evaluate(Kind.NODES, this::nodes));
+            if (rollout.isEmpty() && plan.options().binding().isPresent()) {
+                all.add(evaluate(Kind.WINDOW, this::window));
+            }
+            if (RehearsalRules.upgrades(plan)) {
+                all.add(evaluate(Kind.REHEARSAL, this::rehearsal));
+                all.add(evaluate(Kind.REVIEW, this::review));
+            }
+            if (approvals.required(plan)) {
+                all.add(evaluate(Kind.APPROVAL, () -> approvals.check(plan, rollout.isPresent())));
+            }
+            State open = calendar.code().isEmpty() ? State.MET : State.UNMET;
+            all.add(new PlanRequirement(
+                    Kind.CALENDAR, open, calendar.code(), calendar.sentence(), answers(calendar.code())));
+            return List.copyOf(all);
+        }
+
+        private PlanRequirement evaluate(Kind kind, Check check) {
+            try {
+                check.run();
+                return new PlanRequirement(kind, State.MET, "", "", List.of());
+            } catch (Refusal no) {
+                String abort = rollout.filter(r -> needsNewPlan(no.code()))
+                        .map(r -> "; end this rollout first: 'rota rollouts abort " + r.id() + "'")
+                        .orElse("");
+                return new PlanRequirement(
+                        kind,
+                        RefusalCode.NOT_CHECKED.matches(no.code()) ? State.NOT_CHECKED : State.UNMET,
+                        no.code(),
+                        no.getMessage() + abort,
+                        answers(no.code()));
+            }
+        }
+
+        private void cluster() throws Refusal {
+            preconditions.notApplied(plan);
+            SelfUpgradePlans.requireNoConflict(state.get(), plan);
+            preconditions.nothingLeftOver(plan);
+            requireFresh(staleness.history(plan));
+            if (plan.operation() instanceof Operation.Finalize
+                    && Finalization.pending(state.get(), plan.cluster())
+                            .filter(upgrade -> upgrade.hop().to().equals(plan.to()))
+                            .isEmpty()) {
+                throw PlanPreconditions.stale(plan, "the upgrade to " + plan.to() + " no longer awaits finalization");
+            }
+        }
+
+        private void inputs() throws Refusal {
+            requireFresh(staleness.releases(plan));
+            if (!plan.operation().keepsReleaseAndData()) {
+                for (PlannedHop hop : plan.hops()) {
+                    var release = state.get().release(plan.product(), hop.to());
+                    if (release.isPresent() && (!hop.usesLocalRelease() || RehearsalRules.upgrades(plan))) {
+                        PlanPreconditions.notWithdrawn(release.get());
+                    }
+                }
+            }
+            preconditions.recipesMatch(preconditions.cluster(plan), plan.recipeDigest());
+            if (!plan.upgradesRota()) {
+                requireFresh(staleness.basis(plan).or(() -> staleness.configured(plan)));
+            }
+            if (!plan.safeguards().quorum() && config.checks(plan.cluster()).quorum()) {
+                throw PlanPreconditions.stale(plan, "cluster " + plan.cluster() + " now has a quorum");
+            }
+        }
+
+        private void nodes() throws Refusal {
+            List<String> awaited = awaited(plan, rollout);
+            if (plan.upgradesRota()) {
+                List<String> connected =
+                        awaited.stream().filter(n -> agents.node(n).connected()).toList();
+                requireFresh(SelfUpgradePlans.staleness(plan, connected, agents));
+                requireAnswers(awaited.stream().filter(n -> !connected.contains(n)));
+                return;
+            }
+            Map<String, NodeObservation> view = view();
+            // Whether a node has stopped also depends on what its peers say, so a partial view proves no change.
+            requireAnswers(awaited.stream().filter(n -> !view.containsKey(n)));
+            requireFresh(staleness.nodes(plan, awaited, view, rollout.isPresent()));
+            requireFresh(survey.flatMap(s -> staleness.surveyed(plan, awaited, s, rollout.isPresent())));
+            if (rollout.isEmpty()) {
+                preconditions.noDrift(preconditions.cluster(plan), view);
+            }
+        }
+
+        /** The latest reports, without the nodes that have left the survey unanswered. */
+        private Map<String, NodeObservation> view() {
+            if (rollout.isEmpty() && survey.isPresent()) {
+                return survey.get().report().nodes();
+            }
+            Map<String, NodeObservation> view = new TreeMap<>();
+            Stream.concat(plan.members().stream().map(Plan.Member::node), plan.safeguards().absent().stream())
+                    .filter(n -> survey.map(s -> s.report().nodes().containsKey(n))
+                                    .orElse(true)
+                            || plan.safeguards().absent().contains(n))
+                    .forEach(n -> {
+                        LiveNode live = agents.node(n);
+                        live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(n, o));
+                    });
+            return view;
+        }
+
+        private void requireAnswers(Stream<String> silent) throws Refusal {
+            Optional<String> node = silent.findFirst();
+            if (node.isPresent()) {
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.NOT_CHECKED,
+                        "the agent of node " + node.get() + " does not respond, so plan " + shortId()
+                                + " cannot be checked; make sure that rota-agent runs there");
+            }
+        }
+
+        private void window() throws Refusal {
+            WindowBindings.usable(state.get().calendar(), plan);
+            forecasts.fits(plan);
+        }
+
+        private void rehearsal() throws Refusal {
+            Optional<PlanResult.Refused> obstacle =
+                    RehearsalRules.obstacle(state.get().registry().rehearsals(), plan);
+            if (obstacle.isPresent()) {
+                throw Refusal.of(obstacle.get());
+            }
+        }
+
+        private void review() throws Refusal {
+            requireFresh(reviews.staleness(plan));
+            reviews.check(plan);
+        }
+
+        private void requireFresh(Optional<String> change) throws Refusal {
+            if (change.isPresent()) {
+                throw PlanPreconditions.stale(plan, change.get());
+            }
+        }
+
+        private List<Answer> answers(String code) {
+            Optional<RefusalCode> known = RefusalCode.of(code);
+            if (known.isEmpty()) {
+                return List.of();
+            }
+            return switch (known.get()) {
+                case CLUSTER_BUSY ->
+                    state.get().active(plan.cluster()).stream()
+                            .map(r -> new Answer("why", "show why the cluster is busy", "rota why " + r.id()))
+                            .toList();
+                case STALE_PLAN -> replan("");
+                case SOFT_FORBIDDEN -> replan(" --mode full-stop");
+                case REVIEW_REQUIRED ->
+                    reviews.unreviewed(plan).stream()
+                            .map(list -> new Answer(
+                                    "review",
+                                    "review the release notes for " + list.to(),
+                                    list.command(plan.product())))
+                            .toList();
+                case APPROVAL_REQUIRED ->
+                    List.of(new Answer(
+                            "approve",
+                            "approve the plan, as an operator other than " + plan.createdBy(),
+                            "rota plan approve " + shortId()));
+                case REHEARSAL_RUNNING, REHEARSAL_FAILED ->
+                    RehearsalRules.deciding(state.get().registry().rehearsals(), plan).stream()
+                            .map(r -> new Answer("rehearsal", "show the rehearsal", "rota rehearse show " + r.id()))
+                            .toList();
+                case NOT_CHECKED, DRIFT, LEFT_OVER ->
+                    List.of(new Answer(
+                            "doctor",
+                            "list the problems of the nodes",
+                            plan.upgradesRota() ? "rota doctor" : "rota doctor " + plan.cluster()));
+                default -> List.of();
+            };
+        }
+
+        /** A cluster cannot be planned for while its rollout exists. */
+        private List<Answer> replan(String options) {
+            return List.of(rollout.map(r -> new Answer(
+                            "abort", "end the rollout, so that a new plan can be made", "rota rollouts abort " + r.id()))
+                    .orElseGet(() ->
+                            new Answer("plan", "make a new plan from the current state", planAgain(plan) + options)));
+        }
+
+        private String shortId() {
+            return plan.id().substring(0, 12);
+        }
+    }
+
+    private static boolean needsNewPlan(String code) {
+        return RefusalCode.STALE_PLAN.matches(code)
+                || RefusalCode.SOFT_FORBIDDEN.matches(code)
+                || RefusalCode.RELEASE_WITHDRAWN.matches(code);
+    }
+
+    /** The command for the same operation, without the plan's options. */
+    private static String planAgain(Plan p) {
+        String cluster = p.cluster();
+        if (p.operation().rollbackOf().isPresent()) {
+            return "rota plan " + cluster + " --rollback-of "
+                    + p.operation().rollbackOf().get();
+        }
+        if (p.operation() instanceof Operation.Restore restore) {
+            return "rota nodes restore " + restore.node();
+        }
+        return switch (p.operation().kind()) {
+            case UPGRADE, ROLLBACK, RESTORE -> "rota plan " + cluster + " --to " + p.to();
+            case SELF_UPGRADE -> "rota self-upgrade --to " + p.to();
+            case RESTART -> "rota restart " + cluster;
+            case PATCH -> "rota patch " + cluster;
+            case RELOAD -> "rota reload " + cluster + " --modules MODULES";
+            case REPAIR -> "rota doctor " + cluster + " --fix";
+            case FINALIZE -> "rota rollouts finalize " + cluster;
+        };
+    }
+}
