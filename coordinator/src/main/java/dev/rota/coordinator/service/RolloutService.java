@@ -92,7 +92,7 @@ public final class RolloutService {
         return gate.read(caller, () -> view(state.rollout(q.getRollout())));
     }
 
-    /** Pauses, resumes, aborts, retries, rolls back, skips, confirms or accepts a migration. */
+    /** Pauses, resumes, aborts, retries, rolls back, skips, confirms or accepts a migration. Only an admin may force an abort. */
     public CompletableFuture<Rollout> control(Identity caller, ControlRolloutRequest q) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
@@ -104,6 +104,12 @@ public final class RolloutService {
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION) {
                 String reason = reason(q.getReason(), "accepting a migration");
                 return gate.respond(rollouts.acceptMigration(q.getRequestId(), q.getRollout(), reason, by), this::view);
+            }
+            if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT) {
+                RequestGate.authorize(caller, Role.ADMIN);
+                String reason = reason(q.getReason(), "a forced abort");
+                return gate.respond(
+                        rollouts.control(q.getRequestId(), q.getRollout(), Event.Control.ABORT, reason, by), this::view);
             }
             Event.Control control = switch (q.getControl()) {
                 case ROLLOUT_CONTROL_PAUSE -> Event.Control.PAUSE;
