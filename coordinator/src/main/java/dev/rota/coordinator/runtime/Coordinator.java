@@ -243,6 +243,7 @@ public final class Coordinator implements AutoCloseable {
         this.rota = new RotaObserver(members, memberChanges, journal::term, agents, post, clock);
         Trigger reconcile = new Trigger();
         this.dispatcher = new Dispatcher(
+                replica::state,
                 nodes,
                 links,
                 new LeadershipBarrier(journal::barrier, post::execute),

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import java.util.function.Supplier;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -83,6 +85,7 @@ public final class Dispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
+    private final Supplier<CoordinatorState> state;
     private final LiveNodes liveNodes;
     private final AgentLinks links;
     private final LeadershipBarrier leadershipBarrier;
@@ -111,12 +114,14 @@ public final class Dispatcher {
     /**
      * Creates it.
      *
+     * @param state the committed state
      * @param propose has an event of a rollout committed if it changes the rollout
      * @param goOn has all rollouts reconciled: agents may be ordered to do something that were not before
      * @param systemDigest gives the digest of the system recipe to use on a node, for plans that do not name one
      * @param rotaGates observes for the gates of a self-upgrade
      */
     public Dispatcher(
+            Supplier<CoordinatorState> state,
             LiveNodes liveNodes,
             AgentLinks links,
             LeadershipBarrier leadershipBarrier,
@@ -130,6 +135,7 @@ public final class Dispatcher {
             Runnable goOn,
             UnaryOperator<String> systemDigest,
             RotaGates rotaGates) {
+        this.state = state;
         this.rotaGates = rotaGates;
         this.systemDigest = systemDigest;
         this.liveNodes = liveNodes;
@@ -408,7 +414,7 @@ public final class Dispatcher {
         if (step.back()) {
             b.setBackupHop(hopId(rollout));
         }
-        RollbackStepRequests.complete(b, rollout, step);
+        RollbackStepRequests.complete(b, state.get(), rollout, step);
         return b.build();
     }
 

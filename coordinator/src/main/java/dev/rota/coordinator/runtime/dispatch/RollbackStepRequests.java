@@ -22,10 +22,6 @@ final class RollbackStepRequests {
 
     private RollbackStepRequests() {}
 
-    static void complete(RunStep.Builder order, RolloutState rollout, Effect.RunStep step) {
-        complete(order, CoordinatorState.empty(), rollout, step);
-    }
-
     static void complete(RunStep.Builder order, CoordinatorState state, RolloutState rollout, Effect.RunStep step) {
         Phase phase = step.key().phase();
         Supplier<ClusterData> data = () -> DataRecords.of(state, rollout.plan().cluster());

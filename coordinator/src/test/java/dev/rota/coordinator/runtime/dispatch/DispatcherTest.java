@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -72,6 +73,7 @@ class DispatcherTest {
         LoopChecks checks = new LoopChecks(ExternalMonitoring.none().checks(), loop);
         Clock clock = drive::now;
         return new Dispatcher(
+ CoordinatorState::empty,
                 nodes,
                 links,
                 new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -92,6 +93,7 @@ class GateObservationTest {
         Clock clock = () -> now;
         LoopChecks checks = new LoopChecks((check, timeout, answer) -> alerts.add(answer), loop);
         return new Dispatcher(
+ CoordinatorState::empty,
                 new LiveNodes(new Inventory(List.of()), clock, new ClockSkewMonitor("c1", clock)),
                 links(),
                 new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),

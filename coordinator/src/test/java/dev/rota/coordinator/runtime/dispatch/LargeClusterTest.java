@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
@@ -148,6 +149,7 @@ class LargeClusterTest {
             nodes = new LiveNodes(drive.state().inventory(), drive::now, new ClockSkewMonitor("c1", drive::now));
             LoopChecks checks = new LoopChecks(ExternalMonitoring.none().checks(), loop);
             dispatcher = new Dispatcher(
+ CoordinatorState::empty,
                     nodes,
                     this,
                     new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),
