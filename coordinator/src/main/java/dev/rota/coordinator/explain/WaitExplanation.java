@@ -1,5 +1,7 @@
 package dev.rota.coordinator.explain;
 
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
@@ -133,7 +135,7 @@ public record WaitExplanation(
                     Optional.of(u.since()),
                     Optional.empty(),
                     Optional.empty(),
-                    toDo(s),
+                    Stream.concat(toDo(s).stream(), u.asked().map(HoldAnswers::asked).stream()).toList(),
                     answers(s));
         } else if (s.status() instanceof RolloutStatus.Paused p) {
             return CanaryPause.of(s)
@@ -168,8 +170,10 @@ public record WaitExplanation(
     /** An abort of a rollout that is held does not wait for what other nodes are doing. */
     private static String inProgress(RolloutState s) {
         String steps = s.nodes().entrySet().stream()
-                .filter(e -> e.getValue() instanceof NodeState.Working)
-                .map(e -> ((NodeState.Working) e.getValue()).phase().label() + " of " + e.getKey())
+                .flatMap(e -> (e.getValue() instanceof NodeState.Working w
+                                ? Stream.of(w.phase())
+                                : UnknownSteps.open(s, e.getKey()).stream().limit(1).map(StepRecord::phase))
+                        .map(phase -> phase.label() + " of " + e.getKey()))
                 .collect(Collectors.joining(", "));
         return steps.isEmpty()
                 ? ""
@@ -224,8 +228,10 @@ public record WaitExplanation(
                     abort(s, "end the rollout here; every node is in service"));
         } else if (s.status() instanceof RolloutStatus.Running) {
             return List.of(pause, abort(s, "end the rollout at the next safe point"));
-        } else if (s.status() instanceof RolloutStatus.Stopping st && !st.abort()) {
-            return List.of(resume);
+        } else if (s.status() instanceof RolloutStatus.Stopping st) {
+            return st.abort()
+                    ? List.of(HoldAnswers.forceAbort(s))
+                    : List.of(resume, abort(s, "end the rollout at the next safe point"));
         }
         return List.of();
     }
@@ -353,7 +359,11 @@ public record WaitExplanation(
                     Optional.of(node),
                     Optional.of(w.phase()),
                     inProgress(s, node),
-                    answers(s)));
+                    here
+                            ? answers(s)
+                            : Stream.concat(answers(s).stream(), Stream.of(HoldAnswers.forceAbort(s)))
+                                    .distinct()
+                                    .toList()));
         } else if (e.getValue() instanceof NodeState.Gating g
                 && MetricRules.holds(g)
                 && g.evidence().isEmpty()) {

@@ -121,7 +121,11 @@ final class LeaderDuties implements Proposer.Listener {
         }
         Instant now = clock.now();
         admissions.read();
-        active(s -> changes.propose(s.id(), new Event.TimePassed(now)));
+        active(s -> {
+            if (dispatcher.deadlinesApply(s, now)) {
+                changes.propose(s.id(), new Event.TimePassed(now));
+            }
+        });
         reconcileAll();
         proposer.tip()
                 .filter(roster::matches)
