@@ -106,7 +106,9 @@ final class Shop {
     /** The rule that starting the installed release would break. */
     Optional<String> startObstacle(Server s) {
         Store data = s.store;
-        if (data.unfinished != 0) {
+        // In a soft upgrade the old release uses shared data throughout its migration.
+        boolean tolerated = has(Trait.SHARED) && !has(Trait.FULL_STOP) && s.installed < data.unfinished;
+        if (data.unfinished != 0 && !tolerated) {
             return Optional.of("a release starts on half-changed data");
         } else if (s.installed < data.floor) {
             return Optional.of("a release starts on data that a newer one has finalized");

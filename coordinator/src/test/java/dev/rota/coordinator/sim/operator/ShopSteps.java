@@ -159,6 +159,10 @@ final class ShopSteps {
                     return restore();
                 }
                 case START -> {
+                    if (shop.has(Trait.SHRINK) && order.getBack() && !server.runs() && shop.donor(server.name).filter(d -> d.group != server.group).isPresent()) {
+                        // A recipe that shrinks must start a node that the cluster does not list without its old data.
+                        server.store.erase();
+                    }
                     shop.start(server);
                     unfinalized = upgrades() && shop.has(Trait.FINALIZE) && server.store.floor < to ? to : unfinalized;
                 }
