@@ -1,7 +1,5 @@
 package dev.rota.coordinator.explain;
 
-import dev.rota.coordinator.rollout.state.StepRecord;
-import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
@@ -23,6 +21,8 @@ import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +135,8 @@ public record WaitExplanation(
                     Optional.of(u.since()),
                     Optional.empty(),
                     Optional.empty(),
-                    Stream.concat(toDo(s).stream(), u.asked().map(HoldAnswers::asked).stream()).toList(),
+                    Stream.concat(toDo(s).stream(), u.asked().map(HoldAnswers::asked).stream())
+                            .toList(),
                     answers(s));
         } else if (s.status() instanceof RolloutStatus.Paused p) {
             return CanaryPause.of(s)
@@ -172,7 +173,9 @@ public record WaitExplanation(
         String steps = s.nodes().entrySet().stream()
                 .flatMap(e -> (e.getValue() instanceof NodeState.Working w
                                 ? Stream.of(w.phase())
-                                : UnknownSteps.open(s, e.getKey()).stream().limit(1).map(StepRecord::phase))
+                                : UnknownSteps.open(s, e.getKey()).stream()
+                                        .limit(1)
+                                        .map(StepRecord::phase))
                         .map(phase -> phase.label() + " of " + e.getKey()))
                 .collect(Collectors.joining(", "));
         return steps.isEmpty()

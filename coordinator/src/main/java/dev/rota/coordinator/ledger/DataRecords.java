@@ -7,11 +7,9 @@ import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.domain.plan.Operation;
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.data.DataEffects;
 import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.time.Instant;
 import java.util.List;
@@ -114,9 +112,7 @@ public final class DataRecords {
         if (finalizedByHand) {
             effects.step(0, r.skipped().get(0).node(), Phase.FINALIZE, false, true);
         }
-        if (reached(r)) {
-            effects.reached(r.hop());
-        }
+
         return effects.result(r.status().endedAt().orElseThrow());
     }
 
@@ -133,13 +129,5 @@ public final class DataRecords {
                 }
             }
         }
-    }
-
-    private static boolean reached(RolloutState r) {
-        return r.status() instanceof RolloutStatus.Succeeded
-                || r.plan().members().stream()
-                        .map(Plan.Member::node)
-                        .allMatch(n -> r.facts().upgraded().contains(n)
-                                || r.versionBefore(n).equals(r.hop().to()));
     }
 }

@@ -2,9 +2,12 @@ package dev.rota.coordinator.ledger;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.util.List;
 import java.util.Optional;
 
 /** How far the finalize phase of an upgrade is. */
@@ -36,8 +39,7 @@ public enum Finalization {
                     ? PLANNED
                     : PENDING;
         }
-        return DataRecords.of(s, r.plan().cluster())
-                .finalization()
+        return due(s, r.plan().cluster())
                 .filter(f -> f.version().equals(r.hop().to())
                         && (f.rollout().equals(r.id())
                                 || r.status() instanceof RolloutStatus.Succeeded
@@ -48,6 +50,22 @@ public enum Finalization {
 
     /** The ended rollout of a cluster whose release awaits finalization. */
     public static Optional<RolloutState> pending(CoordinatorState s, String cluster) {
-        return DataRecords.of(s, cluster).pendingFinalize().flatMap(f -> s.rollout(f.rollout()));
+        return due(s, cluster).filter(f -> !f.done()).flatMap(f -> s.rollout(f.rollout()));
+    }
+
+    /** An aborted upgrade is not reported as awaiting finalization while a node still has the old release. */
+    private static Optional<ClusterData.Finalize> due(CoordinatorState s, String cluster) {
+        ClusterData data = DataRecords.of(s, cluster);
+        List<String> nodes =
+                s.inventory().cluster(cluster).map(Inventory.Cluster::nodeNames).orElse(List.of());
+        return data.finalization()
+                .filter(f -> f.done()
+                        || s.rollout(f.rollout())
+                                .filter(r -> r.status() instanceof RolloutStatus.Succeeded)
+                                .isPresent()
+                        || nodes.stream()
+                                .allMatch(node -> data.installed()
+                                        .getOrDefault(node, f.version())
+                                        .equals(f.version())));
     }
 }

@@ -1,12 +1,9 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.domain.calendar.CalendarAdmission;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.runtime.planning.PlanRequirements;
-import dev.rota.coordinator.runtime.planning.PlanSurveys;
-import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.contract.Recipes;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
@@ -70,9 +67,12 @@ import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.notification.Notifier;
+import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.Finalizations;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
+import dev.rota.coordinator.runtime.planning.PlanRequirements;
+import dev.rota.coordinator.runtime.planning.PlanSurveys;
 import dev.rota.coordinator.runtime.planning.PlannerFactory;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
@@ -270,15 +270,28 @@ public final class Coordinator implements AutoCloseable {
         this.forecasts = new Forecasts(state, clock);
         this.preconditions = new PlanPreconditions(state, config, revisions, agents);
         Trigger surveyed = new Trigger();
-        PlanSurveys surveys = new PlanSurveys(
-                agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));
+        PlanSurveys surveys =
+                new PlanSurveys(agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));
         this.admission = new AdmissionCheck(
-                state, new PlanRequirements(state, config, agents, preconditions, forecasts), surveys, this::calendarFor);
+                state,
+                new PlanRequirements(state, config, agents, preconditions, forecasts),
+                surveys,
+                this::calendarFor);
         this.admissions = new AdmissionScheduler(state, proposer, clock, clocks, loop, changes::propose, admission);
         proposer.guard(admission);
         surveyed.subscribe(admissions::read);
         this.rollouts = new RolloutCommands(
-                state, config, agents, proposer, observer, surveys, admission, prober, preconditions, admissions, clock);
+                state,
+                config,
+                agents,
+                proposer,
+                observer,
+                surveys,
+                admission,
+                prober,
+                preconditions,
+                admissions,
+                clock);
         this.repairs = new Repairs(state, config, revisions, proposer, observer, preconditions, rollouts, clock);
 
         DriftMonitor drift = new DriftMonitor(config, agents::node);

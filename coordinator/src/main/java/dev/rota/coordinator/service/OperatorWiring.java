@@ -67,7 +67,15 @@ public final class OperatorWiring {
                 new StatusService(gate, config, status, explanations),
                 new CatalogueService(gate, catalogue, artifacts, config::recipes, clock),
                 new PlanService(
-                        gate, state, config, c.revisions(), operations, c.newSelfUpgrades(), c.forecasts(), c.admission(), heartbeat),
+                        gate,
+                        state,
+                        config,
+                        c.revisions(),
+                        operations,
+                        c.newSelfUpgrades(),
+                        c.forecasts(),
+                        c.admission(),
+                        heartbeat),
                 new RolloutService(
                         gate,
                         state,

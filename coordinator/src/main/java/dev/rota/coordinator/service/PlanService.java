@@ -2,8 +2,6 @@ package dev.rota.coordinator.service;
 
 import static dev.rota.coordinator.service.request.Requests.requestId;
 
-import dev.rota.coordinator.service.view.RequirementViews;
-import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -20,6 +18,7 @@ import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
 import dev.rota.coordinator.runtime.review.ReviewPolicy;
@@ -32,6 +31,7 @@ import dev.rota.coordinator.service.view.DefaultsViews;
 import dev.rota.coordinator.service.view.LimitViews;
 import dev.rota.coordinator.service.view.PlanViews;
 import dev.rota.coordinator.service.view.RehearsalViews;
+import dev.rota.coordinator.service.view.RequirementViews;
 import dev.rota.coordinator.service.view.ReviewViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
 import dev.rota.wire.operator.v1.CreatePlanRequest;

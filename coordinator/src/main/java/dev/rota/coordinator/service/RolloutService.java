@@ -109,7 +109,8 @@ public final class RolloutService {
                 RequestGate.authorize(caller, Role.ADMIN);
                 String reason = reason(q.getReason(), "a forced abort");
                 return gate.respond(
-                        rollouts.control(q.getRequestId(), q.getRollout(), Event.Control.ABORT, reason, by), this::view);
+                        rollouts.control(q.getRequestId(), q.getRollout(), Event.Control.ABORT, reason, by),
+                        this::view);
             }
             Event.Control control = switch (q.getControl()) {
                 case ROLLOUT_CONTROL_PAUSE -> Event.Control.PAUSE;

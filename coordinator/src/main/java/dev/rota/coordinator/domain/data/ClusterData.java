@@ -87,7 +87,8 @@ public record ClusterData(
         SortedMap<String, Version> releases = new TreeMap<>(installed);
         SortedMap<String, DataState> states = new TreeMap<>(nodes);
         releases.putAll(running);
-        running.forEach((node, release) -> states.put(node, observed(node(node), release)));
+        running.forEach((node, release) -> states.put(
+                node, observed(node(node).or(() -> Optional.of(DataState.copied(release, nodes.values()))), release)));
         Optional<DataState> common = running.values().stream()
                 .max(Comparator.naturalOrder())
                 .filter(newest -> shared.isEmpty() || running.values().stream().allMatch(newest::equals))

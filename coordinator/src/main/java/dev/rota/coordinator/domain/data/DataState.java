@@ -1,6 +1,8 @@
 package dev.rota.coordinator.domain.data;
 
 import dev.rota.contract.Version;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -33,6 +35,15 @@ public record DataState(Version version, Optional<Version> floor, Optional<Unfin
     /** Data that a release is using. */
     public static DataState of(Version version) {
         return new DataState(version, Optional.empty(), Optional.empty());
+    }
+
+    /** Data that a release got from its peers, and with it what they cannot undo. */
+    public static DataState copied(Version release, Collection<DataState> peers) {
+        Optional<Version> floor = peers.stream()
+                .flatMap(s -> s.floor().stream())
+                .filter(f -> f.compareTo(release) <= 0)
+                .max(Comparator.naturalOrder());
+        return new DataState(release, floor, Optional.empty());
     }
 
     /** After a change has begun. */

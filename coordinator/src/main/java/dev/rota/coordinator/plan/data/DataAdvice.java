@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.layout.BatchLayout;
 import java.util.ArrayList;
@@ -25,18 +26,22 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
 
     /** Why the release that a node runs or has installed does not fit its data. */
     public Optional<Refused> current(String node, Map<String, NodeObservation> view) {
-        return Optional.ofNullable(view.get(node))
-                .flatMap(NodeObservation::version)
-                .or(() -> Optional.ofNullable(data.installed().get(node)))
-                .flatMap(release -> of(node, release));
+        Optional<NodeObservation> seen = Optional.ofNullable(view.get(node));
+        Optional<Version> running = seen.flatMap(NodeObservation::version);
+        return running.isPresent()
+                ? misfit(node, running.get())
+                : Optional.ofNullable(data.installed().get(node))
+                        .or(() -> seen.flatMap(NodeObservation::survey).flatMap(Survey::installed))
+                        .flatMap(release -> start(node, release));
     }
 
-    /** Why a node must not run a release. */
-    public Optional<Refused> of(String node, Version release) {
-        return new DataFit(recipe)
-                .misfit(data, node, release)
-                .map(misfit -> refusal(misfit, release))
-                .or(() -> leftBehind(node, release));
+    /** Why a node must not start the release that it has installed. */
+    public Optional<Refused> start(String node, Version release) {
+        return misfit(node, release).or(() -> leftBehind(node, release));
+    }
+
+    private Optional<Refused> misfit(String node, Version release) {
+        return new DataFit(recipe).misfit(data, node, release).map(misfit -> refusal(misfit, release, true));
     }
 
     /** A node that missed a full stop must not start beside the nodes that took part in it. */
@@ -48,15 +53,22 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                         .flatMap(other -> Optional.ofNullable(data.installed().get(other)).stream())
                         .filter(v -> v.compareTo(release) > 0)
                         .findFirst())
-                .map(newer -> new Refused(
-                        RefusalCode.MIXED_VERSIONS,
-                        node + " has " + release + ", which must not run beside " + newer
-                                + "; to finish the upgrade, run 'rota upgrade " + cluster + " --to " + newer
-                                + selection() + "'"
-                                + rollback().map(way -> "; " + way).orElse("")));
+                .map(newer -> {
+                    String sentence =
+                            node + " has " + release + " and missed the full stop, so it must not run beside " + newer;
+                    String back = rollback().map(way -> "; " + way).orElse("");
+                    return new Refused(
+                            RefusalCode.MIXED_VERSIONS,
+                            upgradesStoppedNodes()
+                                    ? sentence + "; to finish the upgrade, run 'rota upgrade " + cluster + " --to "
+                                            + newer + selection() + "'" + back
+                                    : sentence + back + "; if the nodes with " + newer + " serve all the data, set "
+                                            + node + " up like them and run 'rota nodes replace " + node + "'");
+                });
     }
 
-    Refused refusal(DataFit.Misfit misfit, Version release) {
+    /** {@code installed} says that a node has the release already, so that upgrading it is a way out. */
+    Refused refusal(DataFit.Misfit misfit, Version release, boolean installed) {
         DataState state = misfit.state();
         List<String> ways = new ArrayList<>();
         boolean reverting = state.awaits(DataState.Change.RESTORE) || state.awaits(DataState.Change.REVERT);
@@ -64,10 +76,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
             Version target = state.unfinished()
                     .map(DataState.Unfinished::target)
                     .orElse(misfit.problem() == DataFit.Problem.TOO_NEW ? state.version() : release);
-            boolean behind = misfit.problem() != DataFit.Problem.TOO_NEW
-                    || nodes.stream()
-                            .anyMatch(node -> release.equals(data.installed().get(node)));
-            if (behind && recipe.availability().stoppedNodes() && !BatchLayout.joins(recipe)) {
+            if ((installed || misfit.problem() != DataFit.Problem.TOO_NEW) && upgradesStoppedNodes()) {
                 ways.add("to finish the upgrade, run 'rota upgrade " + cluster + " --to " + target + selection() + "'");
             }
         }
@@ -77,6 +86,10 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         return new Refused(
                 misfit.problem() == DataFit.Problem.UNFINISHED ? RefusalCode.DATA_HALF_CHANGED : RefusalCode.DATA_UNFIT,
                 misfit.sentence() + "; " + String.join("; ", ways));
+    }
+
+    private boolean upgradesStoppedNodes() {
+        return recipe.availability().stoppedNodes() && !BatchLayout.joins(recipe);
     }
 
     /** When no node runs, a planner wants them named. */

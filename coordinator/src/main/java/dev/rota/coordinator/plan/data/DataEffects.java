@@ -9,7 +9,6 @@ import dev.rota.coordinator.domain.data.RecordedBackup;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.PlanBasis;
@@ -18,7 +17,6 @@ import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,16 +112,6 @@ public final class DataEffects {
                 shared.orElseGet(() -> DataState.of(release))));
     }
 
-    /** Records that every node that was to get the hop's release has it, so that its finalize phase is due. */
-    public void reached(PlannedHop hop) {
-        boolean known = finalization
-                .filter(f -> f.version().equals(hop.to()) && f.done())
-                .isPresent();
-        if (plan.safeguards().finalizes() && hop.to().compareTo(hop.from()) > 0 && changed && !known) {
-            finalization = Optional.of(new ClusterData.Finalize(rollout, hop.to(), false));
-        }
-    }
-
     /** The record after the steps. */
     public ClusterData result(Instant at) {
         boolean upgrade = changed && plan.operation() instanceof Operation.Upgrade;
@@ -152,18 +140,11 @@ public final class DataEffects {
                 shared,
                 kept,
                 needed,
-                upgrade ? Optional.of(new ClusterData.Target(plan.to(), mixes())) : before.target(),
+                upgrade
+                        ? Optional.of(new ClusterData.Target(
+                                plan.to(), plan.hops().stream().allMatch(hop -> hop.mode() == Mode.SOFT)))
+                        : before.target(),
                 finalization);
-    }
-
-    /** A full stop that only the operator or the number of serving nodes asked for says nothing against mixed versions. */
-    private boolean mixes() {
-        return plan.hops().stream()
-                .allMatch(hop -> hop.mode() == Mode.SOFT
-                        || hop.reasons().stream()
-                                .anyMatch(r -> r.decided()
-                                        && (r.code() == Reason.Code.OPERATOR_CHOICE
-                                                || r.code() == Reason.Code.NOT_CLUSTERED)));
     }
 
     private HopEffects hop(int batch) {
@@ -192,7 +173,7 @@ public final class DataEffects {
             if (phase == Phase.LEAVE && done) {
                 nodes.remove(node);
             } else if (phase == Phase.JOIN && done) {
-                join(node, release);
+                nodes.put(node, DataState.copied(release, nodes.values()));
             } else if (phase == Phase.FINALIZE) {
                 finalizeStep(done);
             } else if (!plan.operation().keepsReleaseAndData()) {
@@ -215,6 +196,13 @@ public final class DataEffects {
                     }
                 }
                 case START -> {
+                    if (forward
+                            && plan.safeguards().finalizes()
+                            && finalization
+                                    .filter(f -> f.done() && f.version().equals(release))
+                                    .isEmpty()) {
+                        finalization = Optional.of(new ClusterData.Finalize(rollout, release, false));
+                    }
                     if (forward && !planned(Phase.MIGRATE) && hop.rollbackOf().isEmpty()) {
                         UnaryOperator<DataState> converted =
                                 s -> s.unfinished().isEmpty() && s.version().compareTo(release) < 0 ? s.at(release) : s;
@@ -250,7 +238,10 @@ public final class DataEffects {
                                 ? new DataState(s.version(), s.floor(), Optional.empty())
                                 : s);
             }
-            finalization = finalization.filter(f -> f.version().compareTo(release) <= 0);
+            finalization = finalization.filter(f -> f.version().compareTo(release) <= 0
+                    || Stream.concat(
+                                    plan.members().stream().map(Plan.Member::node), plan.safeguards().absent().stream())
+                            .anyMatch(other -> f.version().equals(installed.get(other))));
         }
 
         private void migrate(String node, Version release, boolean forward, boolean done) {
@@ -291,15 +282,6 @@ public final class DataEffects {
                         ? backup.map(RecordedBackup::shared).orElseGet(() -> DataState.of(release))
                         : s.begun(change));
             }
-        }
-
-        /** A node that joins gets the cluster's data, and with it what its peers cannot undo. */
-        private void join(String node, Version release) {
-            Optional<Version> floor = nodes.values().stream()
-                    .flatMap(s -> s.floor().stream())
-                    .filter(f -> f.compareTo(release) <= 0)
-                    .max(Comparator.naturalOrder());
-            nodes.put(node, new DataState(release, floor, Optional.empty()));
         }
 
         private void finalizeStep(boolean done) {

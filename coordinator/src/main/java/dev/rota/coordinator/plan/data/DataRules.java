@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
@@ -104,8 +105,10 @@ public final class DataRules {
         }
 
         return fit.misfit(effects.shared(), effects.own(node), node, hop.to())
-                .map(misfit -> advice.refusal(misfit, hop.to()))
-                .or(() -> plan.operation().restartsInPlace() ? advice.leftBehind(node, hop.to()) : Optional.empty());
+                .map(misfit -> advice.refusal(misfit, hop.to(), plan.operation().restartsInPlace()))
+                .or(() -> plan.operation().restartsInPlace() && plan.basis().containsKey(PlanBasis.stopped(node))
+                        ? advice.leftBehind(node, hop.to())
+                        : Optional.empty());
     }
 
     /** A migration starts from the data of the hop's first release, or continues one that failed on the way to its target. */
@@ -119,6 +122,6 @@ public final class DataRules {
                 ? s
                 : new DataState(s.version(), s.floor().filter(f -> f.compareTo(hop.to()) > 0), Optional.empty()));
         return fit.misfit(resumed.apply(effects.shared()), resumed.apply(effects.own(node)), node, hop.from())
-                .map(misfit -> advice.refusal(misfit, hop.from()));
+                .map(misfit -> advice.refusal(misfit, hop.from(), true));
     }
 }

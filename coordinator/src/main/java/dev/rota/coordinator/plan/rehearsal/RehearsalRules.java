@@ -70,9 +70,11 @@ public final class RehearsalRules {
                 .map(RehearsalRules::inProgress)
                 .or(() -> failure(rehearsals, plan).map(RehearsalRules::failed))
                 .or(() -> staleness(rehearsals, plan)
-                        .map(why -> plan.rollbackOf().isPresent() ? softForbidden(plan, why) : new Refused(
-                                RefusalCode.STALE_PLAN,
-                                "plan " + shortId(plan) + " is stale: " + why + "; make a new plan")));
+                        .map(why -> plan.rollbackOf().isPresent()
+                                ? softForbidden(plan, why)
+                                : new Refused(
+                                        RefusalCode.STALE_PLAN,
+                                        "plan " + shortId(plan) + " is stale: " + why + "; make a new plan")));
     }
 
     /** The refusal of anything that must wait for a running rehearsal. */
@@ -115,11 +117,13 @@ public final class RehearsalRules {
     /** A hazard contradicts a soft hop, and one that promises a rollback on the new data. */
     private static Optional<String> staleness(Rehearsals rehearsals, Plan plan) {
         return plan.hops().stream()
-                .filter(hop -> hop.mode() == Mode.SOFT || (plan.rollbackOf().isEmpty() && hop.rollbackPath().readsNewerData()))
+                .filter(hop -> hop.mode() == Mode.SOFT
+                        || (plan.rollbackOf().isEmpty() && hop.rollbackPath().readsNewerData()))
                 .flatMap(hop -> hazard(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact()).stream())
                 .map(Reason::sentence)
                 .findFirst()
-                .or(() -> RehearsedDurations.shortAllowance(rehearsals, plan).filter(why -> plan.rollbackOf().isEmpty()));
+                .or(() -> RehearsedDurations.shortAllowance(rehearsals, plan)
+                        .filter(why -> plan.rollbackOf().isEmpty()));
     }
 
     /** The rehearsal to show with a plan: the one that blocks it, else the newest with a verdict, else the newest. */

@@ -27,11 +27,10 @@ final class RepairEligibility {
         if (o == null) {
             return Optional.of("the agent of " + node + " does not answer: start it first");
         }
-        Optional<String> unfit = o.version()
-                .or(() -> installed(in, node, o))
-                .flatMap(release -> new DataAdvice(
-                                in.cluster().name(), in.cluster().nodeNames(), in.recipe(), in.data())
-                        .of(node, release))
+        DataAdvice advice = new DataAdvice(in.cluster().name(), in.cluster().nodeNames(), in.recipe(), in.data());
+        Optional<String> unfit = (o.version().isPresent()
+                        ? advice.current(node, in.observations())
+                        : installed(in, node, o).flatMap(release -> advice.start(node, release)))
                 .map(Refused::sentence);
         if (unfit.isPresent()) {
             return unfit;
@@ -92,7 +91,11 @@ final class RepairEligibility {
                         + " --yes --phase start', then the same with '--phase join'")
                 .orElse("");
         return manual + ". After a full-stop upgrade, use 'rota plan "
-                + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "' instead";
+                + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "' instead"
+                + (manual.isEmpty()
+                        ? ""
+                        : ". If that is refused, set " + node
+                                + " up like the serving nodes and run 'rota nodes replace " + node + "'");
     }
 
     static String gone(Inputs in, String node) {

@@ -71,7 +71,8 @@ record RollbackData(PlanInputs in, Plan undone) {
         List<String> added = in.cluster().nodes().stream()
                 .map(Inventory.Node::name)
                 .filter(node -> !joins
-                        && !known.contains(node)
+                        && !restored.contains(node)
+                        && (!known.contains(node) || in.data().node(node).isEmpty())
                         && !hasOldData(node, done.hop().from()))
                 .toList();
         return added.isEmpty()
@@ -105,6 +106,13 @@ record RollbackData(PlanInputs in, Plan undone) {
                 && !storage.isEmpty()
                 && !FactValues.matches(FactValues.STORAGE, "sql", storage);
         return new DataFit(in.recipe()).hasHolder() && !withoutSql;
+    }
+
+    /** Whether every node would revert a migration that may have changed the shared data, which the first would do under the others. */
+    boolean revertsUnderOthers(RolloutSummary.Done done) {
+        return in.recipe().dataShared()
+                && !new DataFit(in.recipe()).migratesOnce()
+                && reverted(done, in.cluster().nodeNames(), Set.of(), false).size() > 1;
     }
 
     /**

@@ -314,7 +314,7 @@ public final class RollbackPlanner {
         if (missing.isPresent()) {
             return missing;
         }
-        Decided decided = decide(hop, way);
+        Decided decided = decide(done, way);
         if (decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE) {
             Verdict ofAll = past.verdict(done, Scope.ALL_NODES);
             if (ofAll.reversibility() != Reversibility.REVERSIBLE) {
@@ -436,7 +436,8 @@ public final class RollbackPlanner {
 
     private record Decided(Mode mode, List<Reason> reasons) {}
 
-    private Decided decide(PlannedHop hop, Reversibility way) {
+    private Decided decide(RolloutSummary.Done done, Reversibility way) {
+        PlannedHop hop = done.hop();
         List<Reason> looked = new ArrayList<>();
         boolean asked = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
         looked.add(new Reason(
@@ -459,6 +460,13 @@ public final class RollbackPlanner {
             return new Decided(Mode.FULL_STOP, looked);
         }
         boolean soft = way == Reversibility.REVERSIBLE && hop.mode() == Mode.SOFT;
+        if (soft && new RollbackData(in, past.plan()).revertsUnderOthers(done)) {
+            looked.add(new Reason(
+                    Code.TAKES_BACK,
+                    "every node reverts the migration, and the others would still use the shared data with " + hop.to(),
+                    true));
+            return new Decided(Mode.FULL_STOP, looked);
+        }
         looked.add(new Reason(
                 Code.TAKES_BACK,
                 soft

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.DurationText;
 import dev.rota.coordinator.domain.Mode;
@@ -11,6 +10,7 @@ import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.plan.layout.PlanSegment;
 import dev.rota.coordinator.rollout.engine.SafetyRules.Violation;
 import dev.rota.coordinator.rollout.metrics.MetricRules;
+import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.NodeState.Ready;
@@ -41,6 +41,7 @@ final class CalendarGate {
             CalendarAdmission.FROZEN,
             CalendarAdmission.ALL_HELD,
             CalendarAdmission.STALE_PLAN,
+            CalendarAdmission.NOT_CHECKED,
             CalendarAdmission.WINDOW_CLOSED);
 
     private CalendarGate() {}

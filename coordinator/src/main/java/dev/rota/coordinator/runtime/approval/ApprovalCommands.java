@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.approval;
 
-import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;

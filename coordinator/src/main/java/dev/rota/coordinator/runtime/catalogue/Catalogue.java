@@ -254,7 +254,7 @@ public final class Catalogue {
                     RefusalCode.NO_RELEASE,
                     "there is no release " + version + " of " + product + " in the catalogue"
                             + (known.isEmpty() ? "" : " (newest: " + newest + ")")
-                            + "; add it with 'rota releases add'");
+                            + "; add it with 'rota releases add " + product + " " + version + " --file FILE'");
         }
         return release.get();
     }

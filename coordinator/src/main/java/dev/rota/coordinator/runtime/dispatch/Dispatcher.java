@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import java.util.function.Supplier;
-import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -19,6 +17,7 @@ import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.engine.Engine;
@@ -61,6 +60,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;

@@ -1,15 +1,15 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.coordinator.domain.calendar.CalendarAdmission;
-import dev.rota.coordinator.rollout.state.Event;
-import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.JournalFullException;
 import dev.rota.coordinator.port.NotLeaderException;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

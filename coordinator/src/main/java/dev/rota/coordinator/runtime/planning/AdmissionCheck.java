@@ -122,8 +122,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
             surveys.forget(r);
             return calendar;
         }
-        if (r.status() instanceof RolloutStatus.Running
-                && surveys.current(r).isEmpty()) {
+        if (r.status() instanceof RolloutStatus.Running && surveys.current(r).isEmpty()) {
             // Asking during the preparation spares the rollout a wait at its end.
             surveys.request(r);
         }

@@ -9,8 +9,10 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -74,8 +76,8 @@ public final class PlanRequirements {
         Stream<String> nodes = plan.upgradesRota()
                 ? plan.turns().order().stream().map(Turns.Place::node)
                 : plan.members().stream().map(Plan.Member::node);
-        return nodes.filter(node -> rollout.filter(r -> r.leftOut(node)
-                                || (r.passedOver(node) && plan.mode() == Mode.SOFT))
+        return nodes.filter(node -> rollout.filter(
+                                r -> r.leftOut(node) || (r.passedOver(node) && plan.mode() == Mode.SOFT))
                         .isEmpty())
                 .toList();
     }
@@ -146,6 +148,11 @@ public final class PlanRequirements {
                             .isEmpty()) {
                 throw PlanPreconditions.stale(plan, "the upgrade to " + plan.to() + " no longer awaits finalization");
             }
+            Optional<PlanResult.Refused> unfit = config.recipes()
+                    .find(plan.product(), plan.recipeDigest())
+                    .flatMap(recipe -> DataRules.refusal(plan, recipe, DataRecords.of(state.get(), plan.cluster())));
+            requireFresh(unfit.filter(refused -> !plan.upgradesRota())
+                    .map(refused -> "the cluster's data has changed since planning"));
         }
 
         private void inputs() throws Refusal {
@@ -181,7 +188,7 @@ public final class PlanRequirements {
             requireAnswers(awaited.stream().filter(n -> !view.containsKey(n)));
             requireFresh(staleness.nodes(plan, awaited, view, rollout.isPresent()));
             requireFresh(survey.flatMap(s -> staleness.surveyed(plan, awaited, s, rollout.isPresent())));
-            if (rollout.isEmpty()) {
+            if (rollout.isEmpty() && !plan.restoresBackups()) {
                 preconditions.noDrift(preconditions.cluster(plan), view);
             }
         }
@@ -193,9 +200,9 @@ public final class PlanRequirements {
             }
             Map<String, NodeObservation> view = new TreeMap<>();
             Stream.concat(plan.members().stream().map(Plan.Member::node), plan.safeguards().absent().stream())
-                    .filter(n -> survey.map(s -> s.report().nodes().containsKey(n))
-                                    .orElse(true)
-                            || plan.safeguards().absent().contains(n))
+                    .filter(n ->
+                            survey.map(s -> s.report().nodes().containsKey(n)).orElse(true)
+                                    || plan.safeguards().absent().contains(n))
                     .forEach(n -> {
                         LiveNode live = agents.node(n);
                         live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(n, o));
@@ -278,7 +285,9 @@ public final class PlanRequirements {
         /** A cluster cannot be planned for while its rollout exists. */
         private List<Answer> replan(String options) {
             return List.of(rollout.map(r -> new Answer(
-                            "abort", "end the rollout, so that a new plan can be made", "rota rollouts abort " + r.id()))
+                            "abort",
+                            "end the rollout, so that a new plan can be made",
+                            "rota rollouts abort " + r.id()))
                     .orElseGet(() ->
                             new Answer("plan", "make a new plan from the current state", planAgain(plan) + options)));
         }

@@ -1,9 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.plan.AvailabilityPlanner;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -11,8 +8,10 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -22,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Detects changes to a plan's inputs since it was created. */
 final class PlanStaleness {
@@ -64,7 +65,8 @@ final class PlanStaleness {
     private Optional<String> withdrawal(Plan plan) {
         return state.get().releasesOf(plan.product()).stream()
                 .filter(r -> r.version().compareTo(plan.from()) * r.version().compareTo(plan.to()) <= 0)
-                .flatMap(r -> r.withdrawn()
+                .flatMap(r -> r
+                        .withdrawn()
                         .filter(w -> !w.at().isBefore(plan.createdAt()))
                         .map(w -> r.product() + " " + r.version() + " was withdrawn by " + w.by() + ": " + w.reason())
                         .stream())
@@ -149,9 +151,10 @@ final class PlanStaleness {
     Optional<String> nodes(Plan plan, List<String> awaited, Map<String, NodeObservation> view, boolean applied) {
         Map<String, String> statuses = PlanBasis.statuses(plan, view);
         return awaited.stream()
-                .flatMap(n -> Optional.ofNullable(view.get(n))
-                        .flatMap(o -> node(plan, plan.member(n), o, statuses, applied))
-                        .stream())
+                .flatMap(
+                        n -> Optional.ofNullable(view.get(n))
+                                .flatMap(o -> node(plan, plan.member(n), o, statuses, applied))
+                                .stream())
                 .findFirst()
                 .or(() -> plan.safeguards().absent().stream()
                         .filter(n -> Optional.ofNullable(view.get(n))
@@ -167,7 +170,8 @@ final class PlanStaleness {
     /** The same for a survey, which also has the nodes' facts and modules, and names the master. */
     Optional<String> surveyed(Plan plan, List<String> awaited, PlanSurvey survey, boolean applied) {
         Map<String, String> modules = new TreeMap<>(survey.modules());
-        modules.keySet().retainAll(awaited.stream().map(n -> "the modules of " + n).collect(Collectors.toSet()));
+        modules.keySet()
+                .retainAll(awaited.stream().map(n -> "the modules of " + n).collect(Collectors.toSet()));
         return nodes(plan, awaited, survey.report().nodes(), applied)
                 .or(() -> changed(plan, modules))
                 .or(() -> new ClusterSurvey(awaited, survey.report().nodes()).changeSince(plan));
@@ -180,9 +184,10 @@ final class PlanStaleness {
         if (planned != null && !planned.equals(statuses.get(key))) {
             return Optional.of(key + " changed since planning");
         }
-        // The failure that a recovery is to cure may stop further nodes, and its steps and gates deal with those.
-        boolean stopped = planned != null
-                || (applied && plan.operation().recovers() && o.version().isEmpty());
+        // Once a plan is applied, its gates deal with a node that stops: in soft mode they hold, and a recovery expects
+        // it.
+        boolean gated = plan.operation().recovers() || plan.mode() == Mode.SOFT;
+        boolean stopped = planned != null || (applied && gated && o.version().isEmpty());
         boolean same = stopped
                 ? o.artifactSha256().equals(m.artifactSha256())
                 : o.version().equals(Optional.of(m.version()));

@@ -134,7 +134,8 @@ public final class PlanSurveys {
     /** The survey on which a rollout may be admitted: this leader took it, and the rollout has not begun another wait since. */
     Optional<PlanSurvey> current(RolloutState r) {
         Optional<Instant> waitBegan = r.status().waitsSince();
-        return of(r.plan()).filter(t -> t.term() == term.getAsLong())
+        return of(r.plan())
+                .filter(t -> t.term() == term.getAsLong())
                 .filter(t -> waitBegan.isEmpty() || waitBegan.equals(t.waitBegan()))
                 .filter(t -> waited(r).minus(t.waited()).abs().compareTo(MAX_WAIT) <= 0)
                 .map(Taken::survey)

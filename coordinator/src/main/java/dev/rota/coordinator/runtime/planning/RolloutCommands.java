@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.rollout.state.FirstChange;
-import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -12,6 +10,7 @@ import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
@@ -25,6 +24,7 @@ import dev.rota.coordinator.runtime.monitoring.Prober;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -136,7 +136,8 @@ public final class RolloutCommands {
 
     private CompletableFuture<RolloutState> change(
             String requestId, String rolloutRef, Function<Instant, Event> event) {
-        // Without this survey the rollout would first wait for one, and the reply would not show what the command leads to.
+        // Without this survey the rollout would first wait for one, and the reply would not show what the command leads
+        // to.
         return resumed(rolloutRef, event.apply(clock.now()))
                 .map(r -> surveys.renew(r).thenCompose(survey -> submit(requestId, rolloutRef, event)))
                 .orElseGet(() -> submit(requestId, rolloutRef, event));

@@ -1,8 +1,5 @@
 package dev.rota.coordinator.runtime.review;
 
-import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.plan.PlanBasis;
-import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
@@ -14,6 +11,9 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -61,9 +61,12 @@ public final class ReviewPolicy {
         }
         Optional<Plan> first = Optional.of(plan).filter(RehearsalRules::upgrades);
         while (first.flatMap(Plan::rollbackOf).isPresent()) {
-            first = first.flatMap(Plan::rollbackOf).flatMap(state.get()::rollout).map(RolloutState::plan);
+            first = first.flatMap(Plan::rollbackOf)
+                    .flatMap(state.get()::rollout)
+                    .map(RolloutState::plan);
         }
-        return first.filter(p -> p.basis().containsValue(PlanBasis.notes(state.get().notes(plan.product()))));
+        return first.filter(
+                p -> p.basis().containsValue(PlanBasis.notes(state.get().notes(plan.product()))));
     }
 
     /** What forbids the soft mode that a rollback has taken over from the upgrade that it repeats. */
@@ -108,7 +111,8 @@ public final class ReviewPolicy {
             requireReviews(plan);
         }
         Optional<String> ban = plan.hops().stream()
-                .filter(hop -> plan.rollbackOf().isPresent() && RehearsalRules.upgrades(plan) && hop.mode() == Mode.SOFT)
+                .filter(hop ->
+                        plan.rollbackOf().isPresent() && RehearsalRules.upgrades(plan) && hop.mode() == Mode.SOFT)
                 .flatMap(hop -> softBan(plan, hop).stream())
                 .findFirst();
         if (ban.isPresent()) {
@@ -119,7 +123,10 @@ public final class ReviewPolicy {
     private void requireReviews(Plan plan) throws Refusal {
         if (plan.rollbackOf().isPresent()
                 && upgrade(plan).filter(p -> !p.evidence().review().isEmpty()).isEmpty()) {
-            throw refusal(plan, UNREAD + "; plan it as an upgrade: 'rota plan " + plan.cluster() + " --to " + plan.to() + " --again REASON'");
+            throw refusal(
+                    plan,
+                    UNREAD + "; plan it as an upgrade: 'rota plan " + plan.cluster() + " --to " + plan.to()
+                            + " --again REASON'");
         }
         if (plan.rollbackOf().isEmpty() && plan.evidence().review().isEmpty()) {
             throw refusal(

@@ -1,11 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import java.util.stream.Stream;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.rota.coordinator.rollout.state.RolloutStatus;
-import dev.rota.coordinator.runtime.planning.PlanRequirement;
-import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.calendar.Forecast;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -16,19 +10,25 @@ import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.AdmissionCheck;
+import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.coordinator.script.Run;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Node;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds {@code rota why} responses for a node, cluster, rollout or plan in any state. */
 public final class ExplanationViews {
@@ -89,7 +89,9 @@ public final class ExplanationViews {
         b.addAllRequirements(RequirementViews.of(admission.of(s.plan())));
         if (s.status() instanceof RolloutStatus.WaitingForCalendar) {
             Map<String, Answer> answers = new LinkedHashMap<>();
-            Stream.concat(b.getRequirementsList().stream().flatMap(r -> r.getAnswersList().stream()), b.getAnswersList().stream())
+            Stream.concat(
+                            b.getRequirementsList().stream().flatMap(r -> r.getAnswersList().stream()),
+                            b.getAnswersList().stream())
                     .forEach(answer -> answers.putIfAbsent(answer.getCommand(), answer));
             b.clearAnswers().addAllAnswers(answers.values());
         }
@@ -240,7 +242,8 @@ public final class ExplanationViews {
         }
         List<PlanRequirement> all = admission.of(p);
         b.addAllRequirements(RequirementViews.of(all));
-        List<PlanRequirement> found = all.stream().filter(PlanRequirement::refusesApply).toList();
+        List<PlanRequirement> found =
+                all.stream().filter(PlanRequirement::refusesApply).toList();
         if (found.isEmpty()) {
             begins(p).ifPresent(b::addEvidence);
             ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);
