@@ -119,24 +119,27 @@ class PackagedRecoveryIT {
     }
 
     /** If n1 fails, n2 has no backup and still counts itself a member. If n2 fails, n1 runs the new release. */
-@ParameterizedTest
-@ValueSource(strings = {"n1", "n2"})
-void theBackupsBringBackAClusterWithEveryNodeDown(String failing) throws IOException, InterruptedException, Unavailable {
-start();
-failNewRelease(failing);
-operator.assertHeld(operator.run("plan", "chat", "--to", "23.04"), "join", "the unit ejabberd.service failed to start");
-assertThat(operator.answer("abort").exit()).isEqualTo(ENDED_BADLY);
-String survivor = failing.equals("n1") ? "n2" : "n1";
-cluster.ejabberdctl(survivor, "register", "later", "localhost", "secret");
-cluster.sh(survivor, "systemctl stop ejabberd");
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void theBackupsBringBackAClusterWithEveryNodeDown(String failing)
+            throws IOException, InterruptedException, Unavailable {
+        start();
+        failNewRelease(failing);
+        operator.assertHeld(
+                operator.run("plan", "chat", "--to", "23.04"), "join", "the unit ejabberd.service failed to start");
+        assertThat(operator.answer("abort").exit()).isEqualTo(ENDED_BADLY);
+        String survivor = failing.equals("n1") ? "n2" : "n1";
+        cluster.ejabberdctl(survivor, "register", "later", "localhost", "secret");
+        cluster.sh(survivor, "systemctl stop ejabberd");
 
-operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--from-backups", "--accept-loss").orThrow("the rollback");
+        operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--from-backups", "--accept-loss")
+                .orThrow("the rollback");
 
-operator.assertIntact("23.01");
-}
+        operator.assertIntact("23.01");
+    }
 
-@Test
-void theDoctorsCommandsBringBackANodeAfterAnAbort() throws IOException, InterruptedException, Unavailable {
+    @Test
+    void theDoctorsCommandsBringBackANodeAfterAnAbort() throws IOException, InterruptedException, Unavailable {
         start();
         // The configuration breaks when n1 leaves, which is after the check.
         operator.erlang(

@@ -70,6 +70,14 @@ final class CalendarHolds {
                                 "plan 9f86d081884c is stale: node n2 ran 23.01 and now runs 23.04; make a new plan"
                                         + "; end this rollout first: 'rota rollouts abort r1'",
                                 Optional.empty())));
+        all.put(
+                "not-checked",
+                waits(
+                        CLOSED,
+                        CalendarAdmission.closed(
+                                CalendarAdmission.NOT_CHECKED,
+                                "the agent of node n2 does not respond, so plan 9f86d081884c cannot be checked; make sure that rota-agent runs there",
+                                Optional.empty())));
         Drive closing = drive(AtClose.HOLD, says(OPEN)).untilWorking("n2", Phase.STOP);
         all.put("window-closed", Holds.why(closing.admit(says(CLOSED)).answer("n2", Outcome.DONE), CLOSED));
         return all;

@@ -22,6 +22,7 @@ import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.coordinator.service.view.RolloutViews;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,6 +116,12 @@ final class Holds {
                                         "the command did not finish within 2 min",
                                         "ejabberdctl leave_cluster ejabberd@n2",
                                         "Node ejabberd@n2 is asked to leave\n"))));
+        all.put(
+                "job-lost",
+                why(soft().untilWorking("n2", Phase.INSTALL)
+                        .answer(
+                                "n2",
+                                UnknownSteps.report("JOB_LOST", "the agent of n2 has lost its record of the step"))));
         all.put("step-failed", why(soft().untilWorking("n2", Phase.START).answer("n2", brokenStart())));
         all.put(
                 "agent-silent",

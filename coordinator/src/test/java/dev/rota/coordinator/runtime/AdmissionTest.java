@@ -57,6 +57,8 @@ final class AdmissionTest {
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         site = new RehearsalSite(directory, RehearsalSite.SECTION);
+        site.agents.artifactVersion("1.0", "2.0");
+        site.agents.connectAll(site.coordinator());
     }
 
     @AfterEach
@@ -186,7 +188,11 @@ final class AdmissionTest {
         assertThat(why.getAnswersList()).extracting(Answer::getName).startsWith("approve");
         assertThat(site.api()
                         .plans()
-                        .get(RehearsalSite.ADA, GetPlanRequest.newBuilder().setPlanId(plan.getId()).build())
+                        .get(
+                                RehearsalSite.ADA,
+                                GetPlanRequest.newBuilder()
+                                        .setPlanId(plan.getId())
+                                        .build())
                         .join()
                         .getRequirementsList())
                 .isEqualTo(why.getRequirementsList());
@@ -246,10 +252,12 @@ final class AdmissionTest {
     @Test
     void aWaitingRollbackIsNotMadeStaleByItselfOrByWithdrawingTheBadRelease() {
         upgrade();
-        applyFrozen(rollback("soft"));
+        site.coordinator().calendar().holdAll(site.id(), "wait", "ada").join();
+        apply(rollback("soft"));
+        assertThat(rollout().status()).isInstanceOf(RolloutStatus.WaitingForCalendar.class);
         withdraw("2.0");
 
-        thaw();
+        site.coordinator().calendar().releaseAll(site.id(), "ada").join();
 
         succeeds();
         assertThat(site.agents.version("n1")).isEqualTo("1.0");
@@ -322,7 +330,11 @@ final class AdmissionTest {
     }
 
     private void apply(Plan plan) {
-        id = site.coordinator().rollouts().apply(site.id(), plan.getId(), "ada").join().id();
+        id = site.coordinator()
+                .rollouts()
+                .apply(site.id(), plan.getId(), "ada")
+                .join()
+                .id();
     }
 
     /** Applies a plan, and leaves the stage step of n1 running. */
@@ -391,14 +403,16 @@ final class AdmissionTest {
                 .submit(() -> {
                     Registry before = c.stateReader().get().registry();
                     return c.proposer()
-                            .propose(new Entry.RegistryChanged("", "", before.with(before.reviews().with(ban))));
+                            .propose(new Entry.RegistryChanged(
+                                    "", "", before.with(before.reviews().with(ban))));
                 })
                 .join();
     }
 
     private void configure(boolean approval, boolean review) {
         ClusterConfig config = site.coordinator().config();
-        ClusterChecks checks = new ClusterChecks(Optional.empty(), List.of(), false, PlanDefaults.NONE, approval, review);
+        ClusterChecks checks =
+                new ClusterChecks(Optional.empty(), List.of(), false, PlanDefaults.NONE, approval, review);
         config.use(new ClusterConfig.Settings(
                 config.settings().inventory(),
                 config.recipes(),
@@ -406,11 +420,17 @@ final class AdmissionTest {
     }
 
     private static Observation facts(String storage) {
-        return Observation.newBuilder().setSurveyKnown(true).putFacts("storage", storage).build();
+        return Observation.newBuilder()
+                .setSurveyKnown(true)
+                .putFacts("storage", storage)
+                .build();
     }
 
     private RolloutState control(Control control) {
-        return site.coordinator().rollouts().control(site.id(), id, control, "ada").join();
+        return site.coordinator()
+                .rollouts()
+                .control(site.id(), id, control, "ada")
+                .join();
     }
 
     private RolloutState rollout() {
@@ -420,14 +440,17 @@ final class AdmissionTest {
     private Explanation why() {
         return site.api()
                 .status()
-                .explain(RehearsalSite.ADA, ExplainRequest.newBuilder().setSubject(id).build())
+                .explain(
+                        RehearsalSite.ADA,
+                        ExplainRequest.newBuilder().setSubject(id).build())
                 .join();
     }
 
     private void reaches(Predicate<RolloutState> state) {
-        await().pollInterval(Duration.ofMillis(10)).untilAsserted(() -> assertThat(state.test(rollout()))
-                .as("%s", rollout().status())
-                .isTrue());
+        await().pollInterval(Duration.ofMillis(10))
+                .untilAsserted(() -> assertThat(state.test(rollout()))
+                        .as("%s %s", rollout().status(), rollout().nodes())
+                        .isTrue());
     }
 
     private void succeeds() {
@@ -435,7 +458,8 @@ final class AdmissionTest {
     }
 
     private void assertBlocked(String code, String... words) {
-        reaches(r -> r.status() instanceof RolloutStatus.WaitingForCalendar w && w.code().equals(code));
+        reaches(r -> r.status() instanceof RolloutStatus.WaitingForCalendar w
+                && w.code().equals(code));
         assertThat(why().getWaitingFor()).contains(words);
         assertUntouched();
     }

@@ -29,6 +29,7 @@ public final class FakeAgents implements AgentLinks {
     private final String recipeDigest;
     private final Map<String, String> versions = new TreeMap<>();
     private final Set<String> members = new TreeSet<>();
+    private final Set<String> stopped = new TreeSet<>();
     private final List<String> ran = new ArrayList<>();
     private final List<String> prefetched = new ArrayList<>();
     private final List<String> acknowledged = new ArrayList<>();
@@ -41,7 +42,7 @@ public final class FakeAgents implements AgentLinks {
 
     private final Set<String> connected = ConcurrentHashMap.newKeySet();
     private Function<RunStep, StepOutcome> outcome = s -> StepOutcome.STEP_OUTCOME_DONE;
-    private String artifactVersion = "2.0";
+    private Set<String> artifactVersions = Set.of("2.0");
     private Observation survey = Observation.getDefaultInstance();
     private volatile Coordinator coordinator;
 
@@ -64,9 +65,9 @@ public final class FakeAgents implements AgentLinks {
         survey = fields;
     }
 
-    /** The release that the artifact contains, instead of 2.0. */
-    synchronized void artifactVersion(String version) {
-        artifactVersion = version;
+    /** The releases that the artifact contains, instead of 2.0. */
+    synchronized void artifactVersion(String... versions) {
+        artifactVersions = Set.of(versions);
     }
 
     public void connectAll(Coordinator to) {
@@ -189,11 +190,16 @@ public final class FakeAgents implements AgentLinks {
                 .setRequestId(request)
                 .setMember(node)
                 .setRunningVersion(versions.getOrDefault(node, ""))
-                .setArtifactSha256(artifactVersion.equals(versions.get(node)) ? artifact : "")
+                .setArtifactSha256(artifactVersions.contains(version(node)) ? artifact : "")
                 .setHealthy(true)
                 .setMembersKnown(true)
                 .setReplicasKnown(true)
-                .addAllMembers(in ? members : Set.of(node))
+                .addAllMembers(
+                        in
+                                ? members.stream()
+                                        .filter(m -> m.equals(node) || !stopped.contains(m))
+                                        .toList()
+                                : Set.of(node))
                 .build();
     }
 
@@ -254,6 +260,8 @@ public final class FakeAgents implements AgentLinks {
             case "leave" -> members.remove(node);
             case "install" -> versions.put(node, step.getValuesOrThrow("release.version"));
             case "join" -> members.add(node);
+            case "stop" -> stopped.add(node);
+            case "start" -> stopped.remove(node);
             default -> {}
         }
     }

@@ -42,7 +42,10 @@ class DeadHostTest {
         shop.stepsEnd("install", StepOutcome.STEP_OUTCOME_UNSPECIFIED);
         Plan plan = calls.stub().createPlan(calls.upgrade("").build());
         calls.stub()
-                .applyPlan(ApplyPlanRequest.newBuilder().setRequestId(calls.id()).setPlanId(plan.getId()).build());
+                .applyPlan(ApplyPlanRequest.newBuilder()
+                        .setRequestId(calls.id())
+                        .setPlanId(plan.getId())
+                        .build());
         await().until(() -> shop.ran("n1.install.1"));
         shop.disconnect("n1");
     }
@@ -53,7 +56,8 @@ class DeadHostTest {
     }
 
     private Explanation why() {
-        return calls.stub().explain(ExplainRequest.newBuilder().setSubject("chat-1").build());
+        return calls.stub()
+                .explain(ExplainRequest.newBuilder().setSubject("chat-1").build());
     }
 
     private Rollout forceAbort(String reason) {
@@ -90,8 +94,8 @@ class DeadHostTest {
         Revocation revocation = new Revocation(new Principal(Principal.Kind.AGENT, "n1"), "ada", "dead", shop.now());
         proposer.submit(() -> {
                     Registry registry = proposer.visibleState().registry();
-                    return proposer.propose(
-                            new Entry.RegistryChanged("", "", registry.with(registry.access().with(revocation))));
+                    return proposer.propose(new Entry.RegistryChanged(
+                            "", "", registry.with(registry.access().with(revocation))));
                 })
                 .join();
         shop.lookForSilentAgents();

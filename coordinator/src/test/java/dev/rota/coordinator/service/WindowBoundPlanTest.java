@@ -285,7 +285,7 @@ class WindowBoundPlanTest {
 
         assertThat(waiting(id, "STALE_PLAN").getBarred().getSentence())
                 .endsWith("is stale: node n2 ran 1.0 and now runs 1.5; make a new plan; end this rollout first:"
- + " 'rota rollouts abort " + id + "'");
+                        + " 'rota rollouts abort " + id + "'");
         assertThat(problems()).containsExactly("STALE_PLAN");
         assertThat(why(id).getAnswersList().stream().map(Answer::getCommand)).contains("rota rollouts abort " + id);
 

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Compares the journal with what the agents really ran. Unlike {@link Invariants}, it spans all rollouts and restores of a run. */
 final class ExecutionAudit {
     static final String UNIQUE = "17 no step identity is used twice";
-    static final String REALLY_RAN = "19 a step recorded as done has run";
+    static final String REALLY_RAN = "17 a step recorded as done has run";
     static final String OUTDATED = "17 no step starts on an outdated journal";
 
     /** When the coordinators decided on a step, and in which journal entry. */

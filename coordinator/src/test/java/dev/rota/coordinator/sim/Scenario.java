@@ -1,12 +1,9 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.domain.catalogue.Release;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.SortedMap;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -24,6 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -154,13 +154,16 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
         return new Scenario(name + "-" + plan.members().size(), plan, inventory, recipes, history(plan, inventory));
     }
 
-    /** The simulated journal has neither a fixture's notes nor its releases other than the plan's targets. */
+    /** The simulation has neither a fixture's notes and module files, nor its releases other than the plan's targets. */
     private static Plan withoutCatalogueDigests(Plan plan) {
-        if (plan.basis().containsValue(PlanBasis.notes(List.of()))) {
+        if (PlanBasis.notes(List.of()).equals(plan.basis().get("the release notes of " + plan.product()))) {
             return plan;
         }
         SortedMap<String, String> basis = new TreeMap<>(plan.basis());
-        basis.keySet().removeIf(key -> key.startsWith("the catalogue's") || key.startsWith("the release notes"));
+        basis.keySet()
+                .removeIf(key -> key.startsWith("the catalogue's")
+                        || key.startsWith("the release notes")
+                        || key.startsWith("the modules of"));
         return Plans.on(plan, plan.recipeDigest(), basis);
     }
 
@@ -216,7 +219,14 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
         plan.hops().stream()
                 .filter(hop -> !plan.operation().keepsReleaseAndData() && !hop.usesLocalRelease())
                 .map(hop -> new Release(
-                        plan.product(), hop.to(), hop.artifact(), Optional.empty(), "", Optional.empty(), Situation.T0, "ann"))
+                        plan.product(),
+                        hop.to(),
+                        hop.artifact(),
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        Situation.T0,
+                        "ann"))
                 .forEach(release -> entries.add(new Entry.ReleaseAdded("", release)));
         entries.add(new Entry.PlanMade("q1", plan));
         entries.add(new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0));

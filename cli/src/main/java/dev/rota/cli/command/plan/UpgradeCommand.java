@@ -1,6 +1,5 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.wire.operator.v1.Requirement;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -13,6 +12,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Requirement;
 import dev.rota.wire.operator.v1.Status;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +60,8 @@ public final class UpgradeCommand extends RemoteCommand {
     boolean yes;
 
     @ArgGroup
-    @Nullable ArtifactOptions source;
+    @Nullable
+    ArtifactOptions source;
 
     @Mixin
     UploadOptions upload = new UploadOptions();

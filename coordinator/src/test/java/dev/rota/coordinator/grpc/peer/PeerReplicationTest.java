@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
 import dev.rota.coordinator.domain.notification.NotificationId;
@@ -189,7 +190,8 @@ class PeerReplicationTest {
     @Test
     void eachSaysWhichClustersItHasAndWhatTimeItIs() {
         assertThat(first.clients.describe("c2").join())
-                .isEqualTo(new ArtifactPeers.Description("digest of c2", Optional.of(NOON), 7, "", "1", "https://c2"));
+                .isEqualTo(new ArtifactPeers.Description(
+                        "digest of c2", Optional.of(NOON), FeatureLevel.SUPPORTED, "", "1", "https://c2"));
     }
 
     @Test

@@ -2,17 +2,17 @@ package dev.rota.coordinator.rollout.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.rollout.RolloutCodec;
-import dev.rota.coordinator.codec.JournalState;
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
-import dev.rota.coordinator.ledger.Entry;
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.codec.rollout.RolloutCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState.Working;
@@ -41,11 +41,16 @@ class AbortTest {
     }
 
     private static RolloutState aborted(RolloutState s, String reason) {
-        return after(s, new Event.Controlled(Control.ABORT, "ann", reason, Situation.T0)).orElse(s);
+        return after(s, new Event.Controlled(Control.ABORT, "ann", reason, Situation.T0))
+                .orElse(s);
     }
 
     private static void staysInForce(String path, RolloutState s, int depth) {
-        assertThat(s.status().ended() || s.status().asked().filter(RolloutStatus.Stopping::abort).isPresent())
+        assertThat(s.status().ended()
+                        || s.status()
+                                .asked()
+                                .filter(RolloutStatus.Stopping::abort)
+                                .isPresent())
                 .as("%s: %s", path, s.status())
                 .isTrue();
         if (depth > 0 && !s.status().ended()) {
@@ -97,7 +102,9 @@ class AbortTest {
     void theFrozenEngineRefusesAForcedAbortInsteadOfAbortingPlainly() {
         Entry forced = new Entry.RolloutChanged(
                 "", Drive.ID, 1, new Event.Controlled(Control.ABORT, "ann", "n1 has died", Situation.T0));
-        assertThat(JournalState.empty().decide(forced, CoordinatorStateMachine::apply).outcome())
+        assertThat(JournalState.empty()
+                        .decide(forced, CoordinatorStateMachine::apply)
+                        .outcome())
                 .isInstanceOfSatisfying(
                         CoordinatorStateMachine.Outcome.Rejected.class,
                         r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
@@ -110,7 +117,8 @@ class AbortTest {
         assertThat(WaitExplanation.answers(d.rollout()))
                 .extracting(WaitExplanation.Answer::command)
                 .containsExactly(force);
-        assertThat(d.send(new Event.Controlled(Control.ABORT, "ann", d.now())).toString()).contains(force);
+        assertThat(d.send(new Event.Controlled(Control.ABORT, "ann", d.now())).toString())
+                .contains(force);
     }
 
     @Test
@@ -122,10 +130,14 @@ class AbortTest {
             d.untilWorking("n1", Phase.STOP).control(control);
             RolloutStatus asked = d.rollout().status();
             d.until(r -> r.status() instanceof RolloutStatus.Unconfirmed);
-            assertThat(RolloutCodec.decode(RolloutCodec.encode(d.rollout(), 0), List.of(d.rollout().plan())))
+            assertThat(RolloutCodec.decode(
+                            RolloutCodec.encode(d.rollout(), 0),
+                            List.of(d.rollout().plan())))
                     .isEqualTo(d.rollout());
             d.send(new Event.Confirmed(List.of(), "ben", d.now()));
-            assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Stopping.class).isEqualTo(asked);
+            assertThat(d.rollout().status())
+                    .isInstanceOf(RolloutStatus.Stopping.class)
+                    .isEqualTo(asked);
         }
     }
 

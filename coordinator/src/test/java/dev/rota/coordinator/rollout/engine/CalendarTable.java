@@ -38,7 +38,8 @@ public final class CalendarTable {
     /** There is time for a turn at the beginning, and not ten minutes later. */
     private static final Instant SOON = LITTLE_LEFT.plus(Duration.ofMinutes(1));
 
-    private static final Situation SHOP = Situation.of("shop", "23.01", "23.04", "n1", "n2");
+    private static final Situation SHOP =
+            Situation.of("shop", "23.01", "23.04", "n1", "n2").migratesEverywhere();
     private static final Situation DESK = Situation.of("desk", "1.0", "1.1", "n1", "n2");
     private static final Situation UNDONE =
             Situation.of("desk", "1.0", "1.1", "n1", "n2").recipeText(Situation::undone);

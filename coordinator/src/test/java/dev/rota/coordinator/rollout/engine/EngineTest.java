@@ -71,7 +71,9 @@ class EngineTest {
         for (Control answer : List.of(Control.RETRY, Control.SKIP)) {
             for (Control asked : List.of(Control.ABORT, Control.PAUSE)) {
                 Phase failing = answer == Control.SKIP ? Phase.BACKUP : Phase.INSTALL;
-                Drive d = Drive.of(soft()).untilWorking("n1", failing).control(asked);
+                Drive d = Drive.of(soft().migratesEverywhere())
+                        .untilWorking("n1", failing)
+                        .control(asked);
                 d.answer("n1", Outcome.FAILED);
                 assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now())
                                 .evidence())

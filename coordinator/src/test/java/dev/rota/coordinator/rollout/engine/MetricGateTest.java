@@ -245,7 +245,7 @@ class MetricGateTest {
 
     @Test
     void withoutCanariesTheFirstNodeThatChangesIsTheCanary() {
-        Drive skipsFirst = drive(shop(), Watched.LATENCY)
+        Drive skipsFirst = drive(shop().migratesEverywhere(), Watched.LATENCY)
                 .untilWorking("n1", Phase.BACKUP)
                 .answer("n1", StepReport.Outcome.FAILED)
                 .control(Control.SKIP);

@@ -182,7 +182,7 @@ public final class TransitionTable {
     }
 
     static Drive soft() {
-        return Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2"));
+        return Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2").migratesEverywhere());
     }
 
     private static Drive desk() {
@@ -575,6 +575,7 @@ public final class TransitionTable {
     private static Drive beforeConfirmation(String node, Function<Situation, Drive> apply) {
         String note = "# Upgrade to shop 23.04\n\nFor MySQL:\n\n```sql\nALTER TABLE users ADD COLUMN nick text;\n```\n";
         Drive d = apply.apply(Situation.of("shop", "23.01", "23.04", "n1", "n2")
+                .migratesEverywhere()
                 .note("23.04.md", note)
                 .assume("storage", "mysql"));
         return d.answer("n1", Outcome.DONE)
@@ -586,6 +587,7 @@ public final class TransitionTable {
     private static Drive confirmed() {
         String note = "# Upgrade to shop 23.04\n\nFor MySQL:\n\n```sql\nALTER TABLE users ADD COLUMN nick text;\n```\n";
         return Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2")
+                .migratesEverywhere()
                 .note("23.04.md", note)
                 .assume("storage", "mysql"));
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -28,6 +27,7 @@ import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.nio.file.Files;
 import java.nio.file.Path;

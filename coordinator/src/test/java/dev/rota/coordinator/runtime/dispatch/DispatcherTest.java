@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -11,6 +10,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -73,7 +73,7 @@ class DispatcherTest {
         LoopChecks checks = new LoopChecks(ExternalMonitoring.none().checks(), loop);
         Clock clock = drive::now;
         return new Dispatcher(
- CoordinatorState::empty,
+                CoordinatorState::empty,
                 nodes,
                 links,
                 new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),

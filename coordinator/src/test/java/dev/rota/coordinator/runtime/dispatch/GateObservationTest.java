@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -13,6 +12,7 @@ import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Watched;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.Check;
@@ -93,7 +93,7 @@ class GateObservationTest {
         Clock clock = () -> now;
         LoopChecks checks = new LoopChecks((check, timeout, answer) -> alerts.add(answer), loop);
         return new Dispatcher(
- CoordinatorState::empty,
+                CoordinatorState::empty,
                 new LiveNodes(new Inventory(List.of()), clock, new ClockSkewMonitor("c1", clock)),
                 links(),
                 new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),

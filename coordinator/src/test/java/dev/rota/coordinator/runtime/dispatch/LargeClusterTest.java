@@ -2,13 +2,13 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
@@ -149,7 +149,7 @@ class LargeClusterTest {
             nodes = new LiveNodes(drive.state().inventory(), drive::now, new ClockSkewMonitor("c1", drive::now));
             LoopChecks checks = new LoopChecks(ExternalMonitoring.none().checks(), loop);
             dispatcher = new Dispatcher(
- CoordinatorState::empty,
+                    CoordinatorState::empty,
                     nodes,
                     this,
                     new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),

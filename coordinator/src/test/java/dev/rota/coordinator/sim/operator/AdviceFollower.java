@@ -24,7 +24,7 @@ final class AdviceFollower {
     private static final Pattern OPTION =
             Pattern.compile("--(accept-loss|mode full-stop|from-backups|no-backup|again|allow-downgrade|force)\\b");
     private static final Pattern PLANS = Pattern.compile("rota (plan (?!approve)|upgrade|restart|nodes restore).*");
-    private static final Pattern MANUAL_START = Pattern.compile("\\bstart (it|them|the product|n\\d)");
+    private static final Pattern MANUAL_START = Pattern.compile("\\bstart (it|them|the product|the one|n\\d)");
 
     private final OperatorWorld world;
     private final Shop shop;

@@ -204,7 +204,8 @@ final class Commands {
         }
         boolean atFinalize = world.active()
                 .filter(r -> r.currentBatch().filter(b -> b.has(Phase.FINALIZE)).isPresent()
-                        && (!r.hop().to().equals(r.plan().to()) || r.plan().operation().kind() == OperationKind.FINALIZE))
+                        && (!r.hop().to().equals(r.plan().to())
+                                || r.plan().operation().kind() == OperationKind.FINALIZE))
                 .isPresent();
         Rollout answer = client.call(
                 control.name(),

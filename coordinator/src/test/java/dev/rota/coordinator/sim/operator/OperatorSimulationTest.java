@@ -31,7 +31,6 @@ class OperatorSimulationTest {
     private static final Pattern SHOWN_RULES = Pattern.compile(System.getProperty("sim.rules", ""));
 
     @Test
-    @Tag("core")
     void noSampledSequenceBreaksARule() {
         check(Runs.seeds(SAMPLE));
     }

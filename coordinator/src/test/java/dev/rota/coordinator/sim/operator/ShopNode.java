@@ -139,6 +139,12 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
 
     @Override
     public StepResult ends(RunStep order, StepResult result) {
-        return world.steps().ends(order, result);
+        StepResult complete = world.steps().ends(order, result);
+        // After a forced abort, Rota has told the operator that it does not know the outcome.
+        world.committed()
+                .rollout(order.getId().getRolloutId())
+                .filter(r -> r.status().ended())
+                .ifPresent(world.oracle()::doubtUnconfirmedMigrations);
+        return complete;
     }
 }

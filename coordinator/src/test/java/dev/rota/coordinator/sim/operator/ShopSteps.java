@@ -159,7 +159,12 @@ final class ShopSteps {
                     return restore();
                 }
                 case START -> {
-                    if (shop.has(Trait.SHRINK) && order.getBack() && !server.runs() && shop.donor(server.name).filter(d -> d.group != server.group).isPresent()) {
+                    if (shop.has(Trait.SHRINK)
+                            && order.getBack()
+                            && !server.runs()
+                            && shop.donor(server.name)
+                                    .filter(d -> d.group != server.group)
+                                    .isPresent()) {
                         // A recipe that shrinks must start a node that the cluster does not list without its old data.
                         server.store.erase();
                     }
@@ -234,6 +239,8 @@ final class ShopSteps {
             stop();
             Store data = server.store;
             if (data.empty || (!order.getBack() && to <= from)) {
+                // A recipe whose migration succeeds in a downgrade must let the next upgrade run it again.
+                data.migratedIn = to < from ? "" : data.migratedIn;
                 return;
             }
             boolean done = data.unfinished == 0 && (order.getBack() ? data.version <= to : data.version >= to);
