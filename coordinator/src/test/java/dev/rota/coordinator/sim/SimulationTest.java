@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.rollout.engine.CalendarTable;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
@@ -312,6 +313,9 @@ class SimulationTest {
     private void onlyTransitionsOfTheTableAreTaken() {
         SortedSet<Edge> strange = new TreeSet<>(taken);
         strange.removeAll(table());
+// A rollout whose requirements cannot be checked waits as it does for the calendar.
+strange.removeAll(CalendarTable.ofNodes());
+strange.removeAll(CalendarTable.ofRollouts());
         assertThat(strange)
                 .as("transitions that are taken and missing in the table")
                 .isEmpty();
