@@ -2,12 +2,12 @@ package dev.rota.coordinator.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.rollout.engine.CalendarTable;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.engine.CalendarTable;
 import dev.rota.coordinator.rollout.engine.TransitionTable;
 import dev.rota.coordinator.rollout.engine.TransitionTable.Edge;
 import dev.rota.coordinator.rollout.state.Event.Control;
@@ -313,9 +313,9 @@ class SimulationTest {
     private void onlyTransitionsOfTheTableAreTaken() {
         SortedSet<Edge> strange = new TreeSet<>(taken);
         strange.removeAll(table());
-// A rollout whose requirements cannot be checked waits as it does for the calendar.
-strange.removeAll(CalendarTable.ofNodes());
-strange.removeAll(CalendarTable.ofRollouts());
+        // A rollout whose requirements cannot be checked waits as it does for the calendar.
+        strange.removeAll(CalendarTable.ofNodes());
+        strange.removeAll(CalendarTable.ofRollouts());
         assertThat(strange)
                 .as("transitions that are taken and missing in the table")
                 .isEmpty();

@@ -2,10 +2,10 @@ package dev.rota.coordinator.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.rollout.engine.CalendarTable;
 import dev.rota.coordinator.domain.monitoring.Budget;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.fixture.Watched;
+import dev.rota.coordinator.rollout.engine.CalendarTable;
 import dev.rota.coordinator.rollout.engine.TransitionTable;
 import dev.rota.coordinator.rollout.engine.TransitionTable.Edge;
 import java.time.Duration;
@@ -71,8 +71,8 @@ class WatchedTest {
         SortedSet<Edge> strange = new TreeSet<>(taken);
         strange.removeAll(TransitionTable.ofNodes());
         strange.removeAll(TransitionTable.ofRollouts());
-strange.removeAll(CalendarTable.ofNodes());
-strange.removeAll(CalendarTable.ofRollouts());
+        strange.removeAll(CalendarTable.ofNodes());
+        strange.removeAll(CalendarTable.ofRollouts());
         assertThat(strange)
                 .as("transitions that are taken and missing in the table")
                 .isEmpty();
