@@ -370,6 +370,18 @@ final class Product {
                 .orElse("");
     }
 
+    private String installedDigest(Node n) {
+        return plan.members().stream()
+                .filter(m -> m.node().equals(n.name) && m.version().equals(n.installed))
+                .map(Plan.Member::artifactSha256)
+                .findFirst()
+                .or(() -> plan.hops().stream()
+                        .filter(h -> h.to().equals(n.installed))
+                        .map(h -> h.artifact().sha256())
+                        .findFirst())
+                .orElse("old");
+    }
+
     /** What the node's agent would see. */
     NodeObservation observe(String name) {
         Node n = node(name);
@@ -382,11 +394,7 @@ final class Product {
                 schedule.now(),
                 n.member,
                 n.running,
-                plan.hops().stream()
-                        .filter(h -> h.to().equals(n.installed))
-                        .map(h -> h.artifact().sha256())
-                        .findFirst()
-                        .orElse("old"),
+                installedDigest(n),
                 healthy,
                 healthy ? "" : "no answer",
                 n.runs() ? Optional.of(n.inCluster ? new ArrayList<>(members) : List.of(n.member)) : Optional.empty(),

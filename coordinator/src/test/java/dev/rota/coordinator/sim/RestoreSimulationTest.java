@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -74,6 +75,7 @@ class RestoreSimulationTest {
     void anOutdatedRolloutDoesNotRollBack() {
         simulate(calm(SOFT.with(0, FailurePolicy.Then.ROLLBACK_NODE)), world -> {
             assertThat(restoreInMidTurn(world).status()).isInstanceOf(RolloutStatus.Aborted.class);
+            until(world, () -> leader(world).isPresent());
             new Aftercare(world).run();
             assertSucceeded(restart(world));
         });
@@ -154,8 +156,12 @@ class RestoreSimulationTest {
         World.Backup backup = world.backup();
         assertSucceeded(finish(world));
         world.restore(backup, PAST_ALL_DEADLINES_MS);
-        // The step in the copy times out before its result can arrive.
-        world.agent("n2").crash(PAST_ALL_DEADLINES_MS + 20_000);
+        // The step in the copy times out, and the operator asks for a rollback, before its result can arrive.
+        world.agent("n2").crash(2 * PAST_ALL_DEADLINES_MS);
+        until(world, () -> world.rollout().status() instanceof RolloutStatus.Held);
+        world.hosts().stream().filter(h -> h.member().leads).forEach(h -> {
+            var unused = h.operations().control("back", world.rolloutId(), Control.ROLLBACK, "ann");
+        });
         return finish(world);
     }
 

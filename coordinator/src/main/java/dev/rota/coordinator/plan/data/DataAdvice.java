@@ -30,13 +30,14 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         Optional<Version> running = seen.flatMap(NodeObservation::version);
         return running.isPresent()
                 ? misfit(node, running.get())
-                : Optional.ofNullable(data.installed().get(node))
-                        .or(() -> seen.flatMap(NodeObservation::survey).flatMap(Survey::installed))
-                        .flatMap(release -> start(node, release));
+                : seen.flatMap(NodeObservation::survey)
+                        .flatMap(Survey::installed)
+                        .or(() -> Optional.ofNullable(data.installed().get(node)))
+                        .flatMap(release -> startRefusal(node, release));
     }
 
     /** Why a node must not start the release that it has installed. */
-    public Optional<Refused> start(String node, Version release) {
+    public Optional<Refused> startRefusal(String node, Version release) {
         return misfit(node, release).or(() -> leftBehind(node, release));
     }
 

@@ -9,7 +9,6 @@ import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
@@ -106,9 +105,7 @@ public final class DataRules {
 
         return fit.misfit(effects.shared(), effects.own(node), node, hop.to())
                 .map(misfit -> advice.refusal(misfit, hop.to(), plan.operation().restartsInPlace()))
-                .or(() -> plan.operation().restartsInPlace() && plan.basis().containsKey(PlanBasis.stopped(node))
-                        ? advice.leftBehind(node, hop.to())
-                        : Optional.empty());
+                .or(() -> plan.operation().restartsInPlace() ? advice.leftBehind(node, hop.to()) : Optional.empty());
     }
 
     /** A migration starts from the data of the hop's first release, or continues one that failed on the way to its target. */

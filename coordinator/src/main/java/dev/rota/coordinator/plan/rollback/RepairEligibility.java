@@ -30,7 +30,7 @@ final class RepairEligibility {
         DataAdvice advice = new DataAdvice(in.cluster().name(), in.cluster().nodeNames(), in.recipe(), in.data());
         Optional<String> unfit = (o.version().isPresent()
                         ? advice.current(node, in.observations())
-                        : installed(in, node, o).flatMap(release -> advice.start(node, release)))
+                        : installed(in, node, o).flatMap(release -> advice.startRefusal(node, release)))
                 .map(Refused::sentence);
         if (unfit.isPresent()) {
             return unfit;

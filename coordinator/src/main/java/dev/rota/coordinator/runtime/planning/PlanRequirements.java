@@ -152,7 +152,8 @@ public final class PlanRequirements {
                     .find(plan.product(), plan.recipeDigest())
                     .flatMap(recipe -> DataRules.refusal(plan, recipe, DataRecords.of(state.get(), plan.cluster())));
             requireFresh(unfit.filter(refused -> !plan.upgradesRota())
-                    .map(refused -> "the cluster's data has changed since planning"));
+                    .map(refused -> "the cluster's data has changed since planning ("
+                            + refused.sentence().split("; ", 2)[0] + ")"));
         }
 
         private void inputs() throws Refusal {

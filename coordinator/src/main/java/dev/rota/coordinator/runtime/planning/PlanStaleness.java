@@ -184,8 +184,7 @@ final class PlanStaleness {
         if (planned != null && !planned.equals(statuses.get(key))) {
             return Optional.of(key + " changed since planning");
         }
-        // Once a plan is applied, its gates deal with a node that stops: in soft mode they hold, and a recovery expects
-        // it.
+        // A node that stops after apply is left to the gates: a soft rollout holds, and a recovery expects it.
         boolean gated = plan.operation().recovers() || plan.mode() == Mode.SOFT;
         boolean stopped = planned != null || (applied && gated && o.version().isEmpty());
         boolean same = stopped
