@@ -57,7 +57,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 .map(newer -> {
                     String sentence =
                             node + " has " + release + " and missed the full stop, so it must not run beside " + newer;
-                    String back = rollback().map(way -> "; " + way).orElse("");
+                    String back = rollback(true).map(way -> "; " + way).orElse("");
                     return new Refused(
                             RefusalCode.MIXED_VERSIONS,
                             upgradesStoppedNodes()
@@ -81,7 +81,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 ways.add("to finish the upgrade, run 'rota upgrade " + cluster + " --to " + target + selection() + "'");
             }
         }
-        rollback().ifPresent(ways::add);
+        rollback(misfit.problem() != DataFit.Problem.NOT_MIGRATED).ifPresent(ways::add);
         ways.add("if you repair the data yourself, start the product and run 'rota nodes accept " + cluster
                 + " --reason TEXT'");
         return new Refused(
@@ -98,10 +98,14 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         return nodes.size() > NameLists.SHOWN ? " --nodes NODES" : " --nodes " + String.join(",", nodes);
     }
 
-    private Optional<String> rollback() {
+    /** Backups are advised only for data that has {@code changed}, because a restore loses writes. */
+    private Optional<String> rollback(boolean changed) {
+        DataFit fit = new DataFit(recipe);
         return data.needed().stream().findFirst().map(rollout -> {
-            boolean restores = recipe.rollback().containsKey(Phase.RESTORE)
-                    && data.backups().stream().anyMatch(b -> b.rollout().equals(rollout));
+            boolean restores = changed
+                    && recipe.rollback().containsKey(Phase.RESTORE)
+                    && data.backups().stream()
+                            .anyMatch(b -> b.rollout().equals(rollout) && (!fit.sharesData() || fit.coversShared(b)));
             return "to roll back, run 'rota plan " + cluster + " --rollback-of " + rollout
                     + (restores ? " --from-backups --accept-loss'" : "'");
         });

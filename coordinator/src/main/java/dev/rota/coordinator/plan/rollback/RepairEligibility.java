@@ -44,14 +44,27 @@ final class RepairEligibility {
                     : startObstacle(in, node, out, o);
         }
         if (left && !seesAll(in, o)) {
-            return Optional.of(
-                    "rule 4: " + node
-                            + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again");
+            return Optional.of("rule 4: " + node
+                    + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again"
+                    + replacement(in, node, o));
         }
         return o.healthy() || awaitsQuorum(in)
                 ? Optional.empty()
                 : Optional.of(
                         "rule 5: " + node + " does not serve (" + o.unhealthyReason() + "): repair it, then try again");
+    }
+
+    /** A node may be unable to join nodes of another release. */
+    private static String replacement(Inputs in, String node, NodeObservation o) {
+        return in.observations().values().stream()
+                .filter(NodeObservation::healthy)
+                .flatMap(peer -> peer.version().stream())
+                .filter(v -> !o.version().equals(Optional.of(v)))
+                .findFirst()
+                .map(v -> ". If it cannot join nodes that run " + v
+                        + ", and they serve all the data, set it up like them and run 'rota nodes replace " + node
+                        + "'")
+                .orElse("");
     }
 
     /** Whether no node serves because stopped nodes are missing from the quorum; the running ones recover with them. */
