@@ -31,7 +31,9 @@ public final class ClusterDataCodec {
                 .setCluster(cluster)
                 .setAtUs(TimeCodec.micros(data.at()))
                 .addAllNeeded(data.needed());
-        data.target().ifPresent(t -> b.setTarget(t.version().text()).setTargetSoft(t.soft()));
+        data.target()
+                .ifPresent(t ->
+                        b.setTarget(t.version().text()).setTargetSoft(t.soft()).setTargetRollout(t.rollout()));
         data.installed().forEach((node, release) -> b.putInstalled(node, release.text()));
         data.nodes().forEach((node, state) -> b.putNodes(node, encode(state)));
         data.shared().ifPresent(state -> b.setShared(encode(state)));
@@ -96,7 +98,7 @@ public final class ClusterDataCodec {
                                 decode(b.getShared())))
                         .toList(),
                 r.getNeededList(),
-                version(r.getTarget()).map(v -> new ClusterData.Target(v, r.getTargetSoft())),
+                version(r.getTarget()).map(v -> new ClusterData.Target(v, r.getTargetSoft(), r.getTargetRollout())),
                 Optional.of(r.getFinalize())
                         .filter(f -> r.hasFinalize())
                         .map(f ->

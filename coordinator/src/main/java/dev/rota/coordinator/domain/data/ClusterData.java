@@ -50,7 +50,7 @@ public record ClusterData(
     }
 
     /** The release that an upgrade set out for, and whether it may run beside the one before. */
-    public record Target(Version version, boolean soft) {}
+    public record Target(Version version, boolean soft, String rollout) {}
 
     /** The finalize phase of a release, and the rollout that installed the release. */
     public record Finalize(String rollout, Version version, boolean done) {}

@@ -70,6 +70,11 @@ public enum NodeStatus {
         return own != null && masters(view).contains(own.member());
     }
 
+    /** Whether a running peer lists the node as a running member or as the master. */
+    public static boolean listedByPeer(NodeObservation own, Map<String, NodeObservation> view) {
+        return listed(view, own.member()::equals).isPresent();
+    }
+
     /** The member names that the running nodes give for their master. */
     public static Set<String> masters(Map<String, NodeObservation> view) {
         return witnesses(view).flatMap(o -> o.master().stream()).collect(Collectors.toSet());

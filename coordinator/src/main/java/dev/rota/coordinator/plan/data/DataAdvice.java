@@ -29,7 +29,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         Optional<NodeObservation> seen = Optional.ofNullable(view.get(node));
         Optional<Version> running = seen.flatMap(NodeObservation::version);
         return running.isPresent()
-                ? misfit(node, running.get())
+                ? misfit(node, running.get(), " --mode full-stop")
                 : seen.flatMap(NodeObservation::survey)
                         .flatMap(Survey::installed)
                         .or(() -> Optional.ofNullable(data.installed().get(node)))
@@ -38,11 +38,13 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
 
     /** Why a node must not start the release that it has installed. */
     public Optional<Refused> startRefusal(String node, Version release) {
-        return misfit(node, release).or(() -> leftBehind(node, release));
+        return misfit(node, release, "").or(() -> leftBehind(node, release));
     }
 
-    private Optional<Refused> misfit(String node, Version release) {
-        return new DataFit(recipe).misfit(data, node, release).map(misfit -> refusal(misfit, release, true));
+    private Optional<Refused> misfit(String node, Version release, String options) {
+        return new DataFit(recipe)
+                .misfit(data, node, release)
+                .map(misfit -> refusal(misfit, node, release, true, options));
     }
 
     /** A node that missed a full stop must not start beside the nodes that took part in it. */
@@ -69,7 +71,12 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
     }
 
     /** {@code installed} says that a node has the release already, so that upgrading it is a way out. */
-    Refused refusal(DataFit.Misfit misfit, Version release, boolean installed) {
+    Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed) {
+        return refusal(misfit, node, release, installed, "");
+    }
+
+    /** A node that runs on unfit data needs {@code options}: a soft upgrade would count it as upgraded. */
+    private Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed, String options) {
         DataState state = misfit.state();
         List<String> ways = new ArrayList<>();
         boolean reverting = state.awaits(DataState.Change.RESTORE) || state.awaits(DataState.Change.REVERT);
@@ -78,10 +85,15 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                     .map(DataState.Unfinished::target)
                     .orElse(misfit.problem() == DataFit.Problem.TOO_NEW ? state.version() : release);
             if ((installed || misfit.problem() != DataFit.Problem.TOO_NEW) && upgradesStoppedNodes()) {
-                ways.add("to finish the upgrade, run 'rota upgrade " + cluster + " --to " + target + selection() + "'");
+                ways.add("to finish the upgrade, run 'rota upgrade " + cluster + " --to " + target + selection()
+                        + options + "'");
             }
         }
         rollback(misfit.problem() != DataFit.Problem.NOT_MIGRATED).ifPresent(ways::add);
+        if (BatchLayout.joins(recipe) && nodes.size() > 1 && !new DataFit(recipe).sharesData()) {
+            ways.add("if the other nodes serve all the data, set " + node + " up like them and run 'rota nodes replace "
+                    + node + "'");
+        }
         ways.add("if you repair the data yourself, start the product and run 'rota nodes accept " + cluster
                 + " --reason TEXT'");
         return new Refused(
@@ -101,11 +113,11 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
     /** Backups are advised only for data that has {@code changed}, because a restore loses writes. */
     private Optional<String> rollback(boolean changed) {
         DataFit fit = new DataFit(recipe);
-        return data.needed().stream().findFirst().map(rollout -> {
+        return data.target().map(ClusterData.Target::rollout).map(rollout -> {
             boolean restores = changed
                     && recipe.rollback().containsKey(Phase.RESTORE)
                     && data.backups().stream()
-                            .anyMatch(b -> b.rollout().equals(rollout) && (!fit.sharesData() || fit.coversShared(b)));
+                            .anyMatch(b -> data.needs(b.rollout()) && (!fit.sharesData() || fit.coversShared(b)));
             return "to roll back, run 'rota plan " + cluster + " --rollback-of " + rollout
                     + (restores ? " --from-backups --accept-loss'" : "'");
         });

@@ -142,7 +142,7 @@ public final class DataEffects {
                 needed,
                 upgrade
                         ? Optional.of(new ClusterData.Target(
-                                plan.to(), plan.hops().stream().allMatch(hop -> hop.mode() == Mode.SOFT)))
+                                plan.to(), plan.hops().stream().allMatch(hop -> hop.mode() == Mode.SOFT), rollout))
                         : before.target(),
                 finalization);
     }
@@ -274,9 +274,11 @@ public final class DataEffects {
                     s -> done
                             ? backup.map(RecordedBackup::own).orElseGet(() -> DataState.of(release))
                             : s.begun(change));
-            boolean othersHold = backups.stream()
-                    .anyMatch(b ->
-                            b.holder() && !b.node().equals(node) && b.file().equals(restored.get(b.node())));
+            boolean othersHold = backup.filter(RecordedBackup::holder).isEmpty()
+                    && backups.stream()
+                            .anyMatch(b -> b.holder()
+                                    && !b.node().equals(node)
+                                    && b.file().equals(restored.get(b.node())));
             if (!back && !othersHold) {
                 updateShared(s -> done
                         ? backup.map(RecordedBackup::shared).orElseGet(() -> DataState.of(release))

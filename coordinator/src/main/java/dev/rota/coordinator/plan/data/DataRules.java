@@ -104,7 +104,8 @@ public final class DataRules {
         }
 
         return fit.misfit(effects.shared(), effects.own(node), node, hop.to())
-                .map(misfit -> advice.refusal(misfit, hop.to(), plan.operation().restartsInPlace()))
+                .map(misfit ->
+                        advice.refusal(misfit, node, hop.to(), plan.operation().restartsInPlace()))
                 .or(() -> plan.operation().restartsInPlace() ? advice.leftBehind(node, hop.to()) : Optional.empty());
     }
 
@@ -119,6 +120,6 @@ public final class DataRules {
                 ? s
                 : new DataState(s.version(), s.floor().filter(f -> f.compareTo(hop.to()) > 0), Optional.empty()));
         return fit.misfit(resumed.apply(effects.shared()), resumed.apply(effects.own(node)), node, hop.from())
-                .map(misfit -> advice.refusal(misfit, hop.from(), true));
+                .map(misfit -> advice.refusal(misfit, node, hop.from(), true));
     }
 }

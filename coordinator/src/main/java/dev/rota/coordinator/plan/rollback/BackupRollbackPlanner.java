@@ -108,7 +108,13 @@ public final class BackupRollbackPlanner {
                             + (usable.isEmpty() ? "" : "the shared data of ") + release + " from rollout " + past.id()
                             + "; 'rota nodes backups' lists the backups");
         }
-        String firstUp = first.get().node();
+        // The others depend on the first backup only if they join its node or use its database.
+        boolean sourceFirst =
+                builder.canShrink() || in.recipe().installation().sql().isPresent();
+        String firstUp = in.cluster().nodeNames().stream()
+                .filter(node -> !sourceFirst && NodeStatus.isMaster(node, in.observations()))
+                .findFirst()
+                .orElse(first.get().node());
         List<String> others = in.cluster().nodeNames().stream()
                 .filter(node -> !node.equals(firstUp))
                 .sorted(Comparator.comparing((String node) -> !broken.contains(node))
@@ -197,11 +203,18 @@ public final class BackupRollbackPlanner {
         SortedMap<String, RecordedBackup> usable = new TreeMap<>();
         in.data().backups().stream()
                 .filter(b -> present.contains(b.node()) && b.release().equals(release) && sound(b))
-                .filter(b ->
-                        b.rollout().equals(past.id()) || (latest && in.data().needs(b.rollout())))
+                .filter(b -> b.rollout().equals(past.id())
+                        || (latest && in.data().needs(b.rollout()) && !unchanged(b.node())))
                 .forEach(b -> usable.merge(
                         b.node(), b, (earlier, later) -> earlier.rollout().equals(past.id()) ? earlier : later));
         return usable;
+    }
+
+    /** Whether a node's own data is all that it needs, and is still that of the release. An older backup would only lose writes. */
+    private boolean unchanged(String node) {
+        return !fit.sharesData()
+                && !builder.canShrink()
+                && in.data().node(node).equals(Optional.of(DataState.of(release)));
     }
 
     /** In a soft hop, later backups have the shared store as the first node has left it. */

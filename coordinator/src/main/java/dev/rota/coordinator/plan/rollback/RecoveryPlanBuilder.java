@@ -24,11 +24,14 @@ import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.Estimates;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /** The layout, data loss checks and explanations shared by rollback and restore plans. */
 final class RecoveryPlanBuilder {
@@ -37,6 +40,8 @@ final class RecoveryPlanBuilder {
     private final InstalledVersions standing;
     private final DataLossPolicy loss;
     private final List<String> broken;
+    /** Nodes that an earlier hop of this plan starts, so that they serve again. */
+    private final Set<String> restarted = new HashSet<>();
 
     RecoveryPlanBuilder(PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss) {
         this(in, request, standing, loss, standing.stopped());
@@ -120,16 +125,21 @@ final class RecoveryPlanBuilder {
                 reverted,
                 estimates(),
                 new RollbackLayout.LeftOut(
-                        Set.copyOf(in.stopped()),
-                        Set.copyOf(broken),
+                        notRestarted(in.stopped()),
+                        notRestarted(broken),
                         Set.copyOf(arrived),
                         Set.copyOf(hop.detached()),
                         loss.now(),
                         source));
+        restarted.addAll(order);
         if (mode == Mode.SOFT) {
             return layout.soft();
         }
         return strategy(hop) == FullStop.SHRINK ? layout.shrink() : layout.stopAll();
+    }
+
+    private Set<String> notRestarted(Collection<String> nodes) {
+        return nodes.stream().filter(node -> !restarted.contains(node)).collect(Collectors.toSet());
     }
 
     Estimates estimates() {

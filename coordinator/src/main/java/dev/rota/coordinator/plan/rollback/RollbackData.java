@@ -73,14 +73,14 @@ record RollbackData(PlanInputs in, Plan undone) {
                 .filter(node -> !joins
                         && !restored.contains(node)
                         && (!known.contains(node) || in.data().node(node).isEmpty())
-                        && !hasOldData(node, done.hop().from()))
+                        && !hasRelease(node, done.hop().from()))
                 .toList();
         return added.isEmpty()
                 ? Optional.empty()
                 : Optional.of(withoutBackup(added, done.hop().from()));
     }
 
-    private boolean hasOldData(String node, Version release) {
+    private boolean hasRelease(String node, Version release) {
         return Optional.ofNullable(in.observations().get(node))
                 .flatMap(NodeObservation::version)
                 .or(() -> Optional.ofNullable(in.data().installed().get(node)))
@@ -126,9 +126,12 @@ record RollbackData(PlanInputs in, Plan undone) {
         if (!in.recipe().rollback().containsKey(Phase.MIGRATE) || hop.to().compareTo(hop.from()) < 0) {
             return Set.of();
         }
+        if (staying && (fit.migratesOnce() || in.recipe().dataShared())) {
+            return Set.of();
+        }
         List<String> candidates = !fit.migratesOnce()
                 ? order
-                : staying || !restored.isEmpty() ? List.of() : order.subList(order.size() - 1, order.size());
+                : !restored.isEmpty() ? List.of() : order.subList(order.size() - 1, order.size());
         return candidates.stream()
                 .filter(node -> !restored.contains(node))
                 .filter(node -> fit.migrated(in.data(), node)
@@ -139,7 +142,7 @@ record RollbackData(PlanInputs in, Plan undone) {
                                                         || u.source().equals(hop.to())))
                                         .isPresent())
                         .orElseGet(() -> done.phases().contains(Phase.MIGRATE)
-                                && (fit.migratesOnce() || done.changed().contains(node))))
+                                && (fit.migratesOnce() || done.changed().contains(node) || hasRelease(node, hop.to()))))
                 .collect(Collectors.toSet());
     }
 }

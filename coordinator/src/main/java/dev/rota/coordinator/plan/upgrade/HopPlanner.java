@@ -13,6 +13,8 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.FailedVersion;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -299,6 +301,11 @@ final class HopPlanner {
                 .map(Inventory.Node::name)
                 .filter(in.stopped()::contains)
                 .filter(node -> !data.backedUp(node, hop.from()))
+                // Half-migrated data cannot be started for a backup, and repeating the migration is the way out.
+                .filter(node -> new DataFit(recipe)
+                        .migrated(in.data(), node)
+                        .filter(state -> state.awaits(DataState.Change.MIGRATION))
+                        .isEmpty())
                 .toList();
         if (stopped.isEmpty()
                 || !planned.isEmpty()

@@ -5,6 +5,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RollbackPath;
@@ -50,8 +51,11 @@ public final class RollbackPaths {
             String obstacle,
             boolean schemaBreaks) {
         boolean kept = !schemaBreaks && keepsData(recipe, hop);
+        // One node's revert would change the shared data under the upgraded nodes. The old release runs on it as it is.
+        boolean revertsShared = mode == Mode.SOFT && recipe.dataShared() && !new DataFit(recipe).migratesOnce();
         return new RollbackPath(
                 steps(recipe, estimates).stream()
+                        .filter(s -> !revertsShared || s.phase() != Phase.MIGRATE)
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,

@@ -252,7 +252,8 @@ public final class NodeRollbackSteps {
         boolean cameUp =
                 s.historyOf(node).stream().anyMatch(r -> r.batch() >= s.hop().firstBatch() && passedHealthGate(r));
         boolean staysDrained = s.begun(node, Phase.DRAIN) && s.hasAhead(node, Phase.UNDRAIN);
-        return NodeStatus.of(node, view) == NodeStatus.STOPPED || (!cameUp && (!own.answers() || staysDrained));
+        boolean noSignOfService = !own.answers() && !NodeStatus.listedByPeer(own, view);
+        return NodeStatus.of(node, view) == NodeStatus.STOPPED || (!cameUp && (noSignOfService || staysDrained));
     }
 
     private static boolean passedHealthGate(StepRecord r) {

@@ -91,7 +91,7 @@ final class PlanStaleness {
                 .findFirst();
     }
 
-    /** Why the rollout that the plan rolls back is no longer the last one. Only for a plan that is not applied. */
+    /** Why the rollout that the plan rolls back is gone, or has been followed by another since planning. Only for a plan that is not applied. */
     Optional<String> history(Plan plan) {
         if (plan.rollbackOf().isEmpty()) {
             return Optional.empty();
@@ -102,6 +102,10 @@ final class PlanStaleness {
                 ? Optional.of("it rolls back rollout " + rollout + ", which is no longer in the history")
                 : past.get()
                         .later()
+                        .filter(later -> state.get()
+                                .rollout(later)
+                                .filter(r -> r.startedAt().isBefore(plan.createdAt()))
+                                .isEmpty())
                         .map(later -> "it rolls back rollout " + rollout + ", but rollout " + later + " has run since");
     }
 

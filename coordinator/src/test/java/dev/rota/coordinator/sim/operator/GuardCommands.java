@@ -210,7 +210,8 @@ final class GuardCommands {
     /** Imports notes that forbid a soft upgrade from 1.0 to 2.0. */
     private void importNotes() throws Refusal {
         ByteString text = ByteString.copyFromUtf8(
-                "# Upgrade to shop 2.0\n\nA rolling upgrade is not supported. All nodes must be stopped.\n");
+                "# Upgrade to shop 2.0\n\nA rolling upgrade is not supported. All nodes must be stopped.\n"
+                        + "\nThe nodes use a new protocol, and the format of the session table is different.\n");
         NoteFile file = NoteFile.newBuilder()
                 .setPath("2.0.md")
                 .setSizeBytes(text.size())

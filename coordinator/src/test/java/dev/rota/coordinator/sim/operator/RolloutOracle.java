@@ -76,6 +76,9 @@ final class RolloutOracle {
                                     && s.attempt() == attempts
                                     && s.outcome() == StepReport.Outcome.DONE)) {
                 world.steps().doubtMigrations(r.id());
+                if (r.hop().downgrade()) {
+                    world.steps().doubtDowngrade(node);
+                }
             }
         }
     }

@@ -107,6 +107,11 @@ final class ShopSteps {
         shop.servers().stream().filter(s -> s.store.migratedIn.equals(rollout)).forEach(s -> s.store.migratedIn = "");
     }
 
+    /** The same for a migration in a downgrade, which undoes that of an earlier rollout. */
+    void doubtDowngrade(String node) {
+        shop.server(node).ifPresent(s -> s.store.migratedIn = "");
+    }
+
     /** The operator completes a migration that an agent began. Returns false if none did. */
     boolean migrateManually(StepKey key) {
         Optional<RunStep> order = Optional.ofNullable(begun.get(key));
