@@ -50,6 +50,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** No event leads to a rollout's first change while a requirement is unmet or cannot be checked. */
 final class AdmissionTest {
+    /** Continues the recipe's phases. */
+    private static final String BACKUPS = """
+              backup: {do: [{archive: {paths: [/srv/shop], to: '${backup.dir}/backup.tar.gz'}}]}
+            rollback:
+              restore: {do: [{restore: {from: '${backup.dir}/backup.tar.gz', to: /srv}}]}
+            """;
+
     private final List<RunStep> unanswered = new CopyOnWriteArrayList<>();
     private RehearsalSite site;
     private String id = "";
@@ -264,6 +271,24 @@ final class AdmissionTest {
     }
 
     @Test
+    void aRollbackFromBackupsIsStaleOnlyIfAnotherRolloutRanAfterItsPlanning(@TempDir Path directory) throws Exception {
+        site.close();
+        site = new RehearsalSite(directory, BACKUPS);
+        site.agents.artifactVersion("1.0", "2.0");
+        site.agents.connectAll(site.coordinator());
+        upgrade();
+        String first = id;
+        Plan overtaken = fromBackups(first);
+        apply(rollback(""));
+        succeeds();
+
+        assertThatThrownBy(() -> apply(overtaken)).hasMessageContaining("rollout " + id + " has run since");
+
+        apply(fromBackups(first));
+        succeeds();
+    }
+
+    @Test
     void aRollbackOfARollbackObeysABan() {
         upgradeAndRollBack();
         ban();
@@ -316,6 +341,11 @@ final class AdmissionTest {
 
     private Plan rollback(String mode) {
         return site.plan(q -> q.clearTo().setRollbackOf(id).setMode(mode));
+    }
+
+    private Plan fromBackups(String rollout) {
+        return site.plan(
+                q -> q.clearTo().setRollbackOf(rollout).setFromBackups(true).setAcceptLoss(true));
     }
 
     private void upgrade() {

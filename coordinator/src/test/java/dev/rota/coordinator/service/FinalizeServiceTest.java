@@ -15,14 +15,18 @@ import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RolloutControl;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +88,27 @@ final class FinalizeServiceTest {
     }
 
     @Test
+    void doctorReportsAFinalizeThatFailedButNotOneThatWasDeferred() {
+        Rollout upgrade = run(plan(upgrade().setDeferFinalize(true)), "succeeded");
+        assertThat(problems()).doesNotContain("FINALIZE_PENDING");
+
+        shop.stepsEnd("finalize", StepOutcome.STEP_OUTCOME_FAILED);
+        Rollout held = reached(finalizeAs(OPERATOR, upgrade).join(), "held");
+        api.rollouts()
+                .control(
+                        OPERATOR,
+                        ControlRolloutRequest.newBuilder()
+                                .setRequestId(id())
+                                .setRollout(held.getId())
+                                .setControl(RolloutControl.ROLLOUT_CONTROL_ABORT)
+                                .build())
+                .join();
+        reached(held, "aborted");
+
+        assertThat(problems()).contains("FINALIZE_PENDING");
+    }
+
+    @Test
     void aPartialUpgradeNamesTheRemainingNodesUntilTheLastOneIsDone() {
         Plan plan = plan(upgrade().addExclude("n3"));
         assertThat(plan.getScope().getLeftOutList()).containsExactly("n3");
@@ -135,6 +160,18 @@ final class FinalizeServiceTest {
                     .containsExactly("adopt-recipe", "abort");
         }
         assertThat(status().getAlarmsList()).anyMatch(alarm -> alarm.contains("rota rollouts adopt-recipe"));
+    }
+
+    private List<String> problems() {
+        return api
+                .doctor()
+                .diagnose(
+                        VIEWER, DiagnoseRequest.newBuilder().setCluster("chat").build())
+                .join()
+                .getProblemsList()
+                .stream()
+                .map(Problem::getCode)
+                .toList();
     }
 
     private String id() {

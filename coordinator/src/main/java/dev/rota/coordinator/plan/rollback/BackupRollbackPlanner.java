@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.data.RecordedBackup;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -235,8 +236,13 @@ public final class BackupRollbackPlanner {
     }
 
     private boolean keepsOwnData(String node) {
+        // A machine that was replaced or added has no record; what it runs proves its data.
         return in.data()
                 .node(node)
+                .or(() -> Optional.ofNullable(in.observations().get(node))
+                        .flatMap(NodeObservation::version)
+                        .filter(release::equals)
+                        .map(DataState::of))
                 .filter(own -> own.version().compareTo(release) <= 0
                         || in.recipe().downgradeAllowed()
                         || (in.recipe().dataShared()

@@ -182,8 +182,9 @@ final class RecoveryPlanBuilder {
                 all.add(new RollbackNote(
                         false,
                         "the current data of " + String.join(", ", stopped)
-                                + " is not backed up first, because the product is not "
-                                + (standing.stopped().containsAll(stopped) ? "running" : "serving") + " there",
+                                + " is not backed up first, because the product "
+                                + (in.stopped().containsAll(stopped) ? "is not running" : "fails its checks")
+                                + " there",
                         Optional.empty()));
             }
             if (stopped.size() < in.cluster().nodes().size()) {

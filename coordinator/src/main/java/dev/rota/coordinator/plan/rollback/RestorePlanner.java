@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -197,7 +198,8 @@ public final class RestorePlanner {
         List<String> order = new ArrayList<>(in.cluster().nodes().stream()
                 .map(Inventory.Node::name)
                 .filter(n -> !n.equals(node))
-                .sorted(Comparator.comparing(this::healthy))
+                .sorted(Comparator.comparing((String n) -> NodeStatus.isMaster(n, in.observations()))
+                        .thenComparing(this::healthy))
                 .toList());
         order.add(node);
         return putBack.layout(

@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.port.Clock;
@@ -112,6 +113,7 @@ public final class Doctor {
         if (active.isEmpty()) {
             all.addAll(modules(cluster));
             all.addAll(data(cluster));
+            unfinishedFinalize(cluster.name()).ifPresent(all::add);
             cluster.nodeNames().stream()
                     .filter(n -> all.stream().noneMatch(f -> f.node().equals(n)))
                     .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
@@ -153,6 +155,27 @@ public final class Doctor {
                                 unfit.sentence()))
                         .stream())
                 .toList();
+    }
+
+    /** A finalize phase that began and did not succeed. One that was only deferred is no problem. */
+    private Optional<Finding> unfinishedFinalize(String cluster) {
+        return Finalization.pending(state.get(), cluster)
+                .flatMap(upgrade -> state.get().inOrder().stream()
+                        .dropWhile(r -> !r.id().equals(upgrade.id()))
+                        .filter(r -> r.plan().cluster().equals(cluster)
+                                && r.nodes().keySet().stream().anyMatch(n -> r.begun(n, Phase.FINALIZE)))
+                        .reduce((earlier, later) -> later)
+                        .map(r -> new Finding(
+                                "",
+                                cluster,
+                                "",
+                                RefusalCode.FINALIZE_PENDING.name(),
+                                "rollout " + r.id() + " began to finalize "
+                                        + upgrade.hop().to() + " and did not finish",
+                                r.status().endedAt(),
+                                r.id(),
+                                false,
+                                "remove the cause, then run: rota rollouts finalize " + upgrade.id())));
     }
 
     /** The problems of the nodes that a repair in progress does not bring back. */

@@ -190,6 +190,13 @@ public final class PlanRequirements {
             requireFresh(staleness.nodes(plan, awaited, view, rollout.isPresent()));
             requireFresh(survey.flatMap(s -> staleness.surveyed(plan, awaited, s, rollout.isPresent())));
             if (rollout.isEmpty() && !plan.restoresBackups()) {
+                // The nodes are recorded only when a rollout ends, so its own changes would look like drift.
+                if (state.get().active(plan.cluster()).isPresent()) {
+                    throw new Refusal(
+                            Refusal.Kind.REFUSED,
+                            RefusalCode.NOT_CHECKED,
+                            "the nodes cannot be checked for drift during a rollout");
+                }
                 preconditions.noDrift(preconditions.cluster(plan), view);
             }
         }

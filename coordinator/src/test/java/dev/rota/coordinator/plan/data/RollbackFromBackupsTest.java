@@ -68,6 +68,46 @@ class RollbackFromBackupsTest {
     }
 
     @Test
+    void aRestoreOfASplitUpgradeEndsTheNeedForItsBackups() {
+        RecordedCluster c = desk();
+        c.run(c.soft(NEW, "n1"));
+        c.abortIn(c.soft(NEW), "n2", Phase.MIGRATE);
+        c.run(c.rollback("r2", true));
+        c.run(c.soft(NEW));
+        assertThat(c.data().needed()).containsExactly("r4");
+    }
+
+    @Test
+    void theAdviceNamesTheLastUpgrade() {
+        RecordedCluster c = desk();
+        c.run(c.soft(NEW, "n1"));
+        c.abortIn(c.soft(NEW), "n2", Phase.MIGRATE);
+        assertThat(refused(c.softRestart("n2"), RefusalCode.DATA_HALF_CHANGED))
+                .contains("--rollback-of r2 --from-backups");
+    }
+
+    @Test
+    void anUnchangedNodeIsNotRestoredFromTheBackupOfAnEarlierAttempt() {
+        RecordedCluster c = desk();
+        c.run(c.soft(NEW, "n1"));
+        c.run(c.soft(NEW, "n2"));
+        c.run(c.rollback("r2", true));
+        c.add("n4", NEW);
+        c.run(c.soft(NEW, "n1"));
+        c.remove("n4");
+        assertThat(c.data().needed()).contains("r2");
+        assertThat(nodesWith(c.run(c.rollback("r4", true)), Phase.RESTORE)).containsExactly("n1");
+    }
+
+    @Test
+    void aNewMachineWithTheOldReleaseNeedsNoBackup() {
+        RecordedCluster c = desk();
+        c.run(c.soft(NEW, "n1"));
+        c.add("n4", OLD);
+        assertThat(nodesWith(c.run(c.rollback("r1", true)), Phase.RESTORE)).containsExactly("n1");
+    }
+
+    @Test
     void laterUpgradesAndAFailedRestoreAreNoObstacle() {
         RecordedCluster c = desk();
         c.run(c.fullStop(NEW));
