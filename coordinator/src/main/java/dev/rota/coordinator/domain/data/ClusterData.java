@@ -122,6 +122,10 @@ public record ClusterData(
 
     /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release lives with. */
     private static DataState accepted(DataState state, Version release, boolean changedByHand, boolean shared) {
-        return changedByHand || DataFit.problem(state, release, true, shared).isPresent() ? state.at(release) : state;
+        return changedByHand
+                        || state.awaits(DataState.Change.MIGRATION)
+                        || DataFit.problem(state, release, true, shared).isPresent()
+                ? state.at(release)
+                : state;
     }
 }

@@ -69,6 +69,15 @@ public record DataFit(Recipe recipe) {
         return recipe.phases().containsKey(Phase.MIGRATE);
     }
 
+    /** An unfinished migration of the shared store. After a soft hop the old release may go on using that store, so it is no misfit. */
+    public Optional<Misfit> halfMigrated(Optional<DataState> shared) {
+        return shared.filter(state -> sharesData() && migrates() && state.awaits(DataState.Change.MIGRATION))
+                .map(state -> new Misfit(
+                        Problem.UNFINISHED,
+                        state,
+                        unfinished("the shared data", state.unfinished().orElseThrow())));
+    }
+
     private Optional<Misfit> misfit(String store, DataState state, Version release, boolean migrates) {
         return problem(state, release, migrates, sharesData())
                 .map(problem -> new Misfit(

@@ -36,6 +36,13 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                         .flatMap(release -> startRefusal(node, release));
     }
 
+    /** A half-migrated shared store, even if the nodes can use it. */
+    public Optional<Refused> halfMigrated() {
+        return new DataFit(recipe)
+                .halfMigrated(data.shared())
+                .map(misfit -> refusal(misfit, "", misfit.state().version(), true));
+    }
+
     /** Why a node must not start the release that it has installed. */
     public Optional<Refused> startRefusal(String node, Version release) {
         return misfit(node, release, "").or(() -> leftBehind(node, release));

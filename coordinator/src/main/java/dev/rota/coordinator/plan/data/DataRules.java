@@ -120,6 +120,12 @@ public final class DataRules {
                 ? s
                 : new DataState(s.version(), s.floor().filter(f -> f.compareTo(hop.to()) > 0), Optional.empty()));
         return fit.misfit(resumed.apply(effects.shared()), resumed.apply(effects.own(node)), node, hop.from())
+                .or(() -> fit.halfMigrated(effects.shared())
+                        .filter(misfit -> !misfit.state()
+                                .unfinished()
+                                .orElseThrow()
+                                .target()
+                                .equals(hop.to())))
                 .map(misfit -> advice.refusal(misfit, node, hop.from(), true));
     }
 }

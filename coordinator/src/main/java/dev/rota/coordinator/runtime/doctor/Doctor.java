@@ -14,6 +14,7 @@ import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.port.Clock;
@@ -139,6 +140,20 @@ public final class Doctor {
                 .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                 .map(Compensation::node)
                 .collect(Collectors.toSet());
+        Optional<PlanResult.Refused> shared =
+                advice.halfMigrated().filter(unfit -> advice.current(view).isEmpty());
+        if (shared.isPresent()) {
+            return List.of(new Finding(
+                    "",
+                    cluster.name(),
+                    "",
+                    shared.get().code(),
+                    "the shared data is half migrated",
+                    Optional.empty(),
+                    "",
+                    false,
+                    shared.get().sentence()));
+        }
         return cluster.nodeNames().stream()
                 .filter(node -> !leftOut.contains(node))
                 .flatMap(node -> advice

@@ -147,6 +147,33 @@ class DataRulesTest {
     }
 
     @Test
+    void aSharedMigrationThatBrokeOffIsReportedAndNotPassedOver() {
+        RecordedCluster c = desk(DataRulesTest::once);
+        c.start(c.soft(NEW));
+        c.drive
+                .untilWorking("n1", Phase.MIGRATE)
+                .answer("n1", StepReport.Outcome.FAILED)
+                .control(Control.ROLLBACK);
+        c.drive.until(r -> r.status().ended());
+
+        assertThat(halfMigrated(c))
+                .hasValueSatisfying(r -> assertThat(r.sentence())
+                        .startsWith("rollout r1 did not finish migrating the shared data to 2.10"));
+        refused(c.soft(NEWEST), RefusalCode.DATA_HALF_CHANGED);
+        assertThat(nodesWith(planned(c.soft(NEW)), Phase.MIGRATE)).hasSize(1);
+
+        c.startAndAccept();
+        assertThat(halfMigrated(c)).isEmpty();
+        assertThat(nodesWith(planned(c.soft(NEWEST)), Phase.MIGRATE)).hasSize(1);
+    }
+
+    private static Optional<PlanResult.Refused> halfMigrated(RecordedCluster c) {
+        return new DataAdvice(
+                        "chat", c.inputs().cluster().nodeNames(), c.inputs().recipe(), c.data())
+                .halfMigrated();
+    }
+
+    @Test
     void doctorDoesNotStartANodeOnHalfMigratedData() {
         RecordedCluster c = desk(t -> t);
         c.abortIn(c.soft(NEW), "n1", Phase.MIGRATE);
