@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What step results prove about a cluster's data. It does not depend on the recipe: every change is recorded both for its node and for the
@@ -69,6 +70,14 @@ public record ClusterData(
     public boolean needs(String rollout) {
         return needed.contains(rollout)
                 || pendingFinalize().filter(f -> f.rollout().equals(rollout)).isPresent();
+    }
+
+    /** Whether some store has an unfinished migration to that release. */
+    public boolean awaitsMigration(Version release) {
+        return Stream.concat(shared.stream(), nodes.values().stream())
+                .flatMap(state -> state.unfinished().stream())
+                .anyMatch(u ->
+                        u.change() == DataState.Change.MIGRATION && u.target().equals(release));
     }
 
     /** Without the data and backups of a node whose machine is gone. */

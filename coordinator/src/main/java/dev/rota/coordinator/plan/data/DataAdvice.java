@@ -109,7 +109,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
     }
 
     private boolean upgradesStoppedNodes() {
-        return recipe.availability().stoppedNodes() && !BatchLayout.joins(recipe);
+        return recipe.availability().stoppedNodes() && (!BatchLayout.joins(recipe) || nodes.size() == 1);
     }
 
     /** When no node runs, a planner wants them named. */
@@ -120,12 +120,13 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
     /** Backups are advised only for data that has {@code changed}, because a restore loses writes. */
     private Optional<String> rollback(boolean changed) {
         DataFit fit = new DataFit(recipe);
-        return data.target().map(ClusterData.Target::rollout).map(rollout -> {
+        return data.target().map(target -> {
             boolean restores = changed
                     && recipe.rollback().containsKey(Phase.RESTORE)
                     && data.backups().stream()
+                            .filter(b -> b.release().compareTo(target.version()) < 0)
                             .anyMatch(b -> data.needs(b.rollout()) && (!fit.sharesData() || fit.coversShared(b)));
-            return "to roll back, run 'rota plan " + cluster + " --rollback-of " + rollout
+            return "to roll back, run 'rota plan " + cluster + " --rollback-of " + target.rollout()
                     + (restores ? " --from-backups --accept-loss'" : "'");
         });
     }

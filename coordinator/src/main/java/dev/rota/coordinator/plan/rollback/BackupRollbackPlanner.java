@@ -44,6 +44,7 @@ public final class BackupRollbackPlanner {
     /** Refusals of an ordinary rollback that are due to the cluster's state or history. */
     private static final List<RefusalCode> AVOIDED = List.of(
             RefusalCode.DATA_HALF_CHANGED,
+            RefusalCode.DATA_UNFIT,
             RefusalCode.MEMBERS_DISAGREE,
             RefusalCode.NO_BACKUP,
             RefusalCode.NO_WAY_BACK,
@@ -107,7 +108,11 @@ public final class BackupRollbackPlanner {
                     RefusalCode.NO_BACKUP,
                     "no node of " + in.cluster().name() + " has a verified backup of "
                             + (usable.isEmpty() ? "" : "the shared data of ") + release + " from rollout " + past.id()
-                            + "; 'rota nodes backups' lists the backups");
+                            + "; 'rota nodes backups' lists the backups"
+                            + (in.recipe().rollback().containsKey(Phase.MIGRATE)
+                                    ? ". To revert the migration instead, run 'rota plan "
+                                            + in.cluster().name() + " --rollback-of " + past.id() + "'"
+                                    : ""));
         }
         // The others depend on the first backup only if they join its node or use its database.
         boolean sourceFirst =

@@ -43,6 +43,12 @@ final class RepairEligibility {
                             + joinCommands(in, node, o, out))
                     : startObstacle(in, node, out, o);
         }
+        if (left && in.cluster().nodes().size() == 1) {
+            return Optional.of("rule 4: " + node
+                    + " left the cluster, which can wipe its data, and no node is left to join: run 'rota nodes restore "
+                    + node + "'; or check its data, return it to service manually and record that with 'rota doctor "
+                    + in.cluster().name() + " ID --by-hand TEXT'");
+        }
         if (left && !seesAll(in, o)) {
             return Optional.of("rule 4: " + node
                     + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again"
@@ -143,7 +149,8 @@ final class RepairEligibility {
             return Optional.of(node + " is not running, and its installed release is not in the catalogue" + byHand);
         } else if (!others && !startsUnaided(in, node)) {
             return Optional.of("no node of " + in.cluster().name() + " serves" + first(in)
-                    + " with the product's own commands, then try again; or roll back with 'rota plan "
+                    + " with the product's own commands, then try again; or " + restart(in)
+                    + "roll back with 'rota plan "
                     + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "'");
         }
         TreeSet<Version> versions = new TreeSet<>(List.of(installed.get()));
@@ -151,6 +158,14 @@ final class RepairEligibility {
         return versions.size() > 2
                 ? Optional.of("rule 11: with " + node + ", the cluster would run more than two versions: " + versions)
                 : Optional.empty();
+    }
+
+    /** A restart is refused if the data does not fit the installed release. */
+    private static String restart(Inputs in) {
+        return in.recipe().availability().quorum() && in.recipe().availability().stoppedNodes()
+                ? "try 'rota restart " + in.cluster().name() + " --mode full-stop --nodes "
+                        + String.join(",", in.cluster().nodeNames()) + "'; or "
+                : "";
     }
 
     /** Whom a person starts first when nobody serves. */

@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.FactValues;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import java.util.Comparator;
 import java.util.List;
@@ -80,6 +81,28 @@ record RollbackData(PlanInputs in, Plan undone) {
                 : Optional.of(withoutBackup(added, done.hop().from()));
     }
 
+    /** Why these nodes must not start the old release in a full stop: in a soft rollback they would get its data from their peers. */
+    Optional<Refused> withoutPeers(RolloutSummary.Done done, List<String> nodes) {
+        PlannedHop hop = done.hop();
+        List<String> newer = nodes.stream()
+                .filter(node -> in.data()
+                        .node(node)
+                        .filter(own -> own.version().compareTo(hop.from()) > 0)
+                        .isPresent())
+                .toList();
+        return newer.isEmpty()
+                        || !BatchLayout.joins(in.recipe())
+                        || hop.rollbackPath().readsNewerData()
+                        || hop.rollbackPath().whileMixed()
+                ? Optional.empty()
+                : Optional.of(
+                        new Refused(
+                                RefusalCode.DATA_UNFIT,
+                                "a full stop would start " + hop.from() + " on the data that " + hop.to()
+                                        + " has written on " + NameLists.text(newer)
+                                        + ", and the recipe does not say that it can read that (downgrade: true). A soft rollback keeps the data; it needs two serving nodes"));
+    }
+
     private boolean hasRelease(String node, Version release) {
         return Optional.ofNullable(in.observations().get(node))
                 .flatMap(NodeObservation::version)
@@ -132,17 +155,25 @@ record RollbackData(PlanInputs in, Plan undone) {
         List<String> candidates = !fit.migratesOnce()
                 ? order
                 : !restored.isEmpty() ? List.of() : order.subList(order.size() - 1, order.size());
+        boolean halfReverted = in.recipe().dataShared()
+                && in.data()
+                        .shared()
+                        .filter(s -> s.awaits(DataState.Change.REVERT))
+                        .isPresent();
         return candidates.stream()
                 .filter(node -> !restored.contains(node))
-                .filter(node -> fit.migrated(in.data(), node)
-                        .map(s -> s.version().compareTo(hop.to()) >= 0
-                                || s.unfinished()
-                                        .filter(u -> u.change() != DataState.Change.CATCH_UP
-                                                && (u.target().equals(hop.to())
-                                                        || u.source().equals(hop.to())))
-                                        .isPresent())
-                        .orElseGet(() -> done.phases().contains(Phase.MIGRATE)
-                                && (fit.migratesOnce() || done.changed().contains(node) || hasRelease(node, hop.to()))))
+                .filter(node -> halfReverted
+                        || fit.migrated(in.data(), node)
+                                .map(s -> s.version().compareTo(hop.to()) >= 0
+                                        || s.unfinished()
+                                                .filter(u -> u.change() != DataState.Change.CATCH_UP
+                                                        && (u.target().equals(hop.to())
+                                                                || u.source().equals(hop.to())))
+                                                .isPresent())
+                                .orElseGet(() -> done.phases().contains(Phase.MIGRATE)
+                                        && (fit.migratesOnce()
+                                                || done.changed().contains(node)
+                                                || hasRelease(node, hop.to()))))
                 .collect(Collectors.toSet());
     }
 }

@@ -395,6 +395,14 @@ public final class RollbackPlanner {
                     + ", so that release stays there");
         }
         RollbackSource takenBack = new RollbackSource(past.id(), done.id(), restored, outside);
+        List<String> onOwnData =
+                putBack.strategy(takenBack) == FullStop.SHRINK ? order.subList(order.size() - 1, order.size()) : order;
+        Optional<Refused> unreadable = decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE
+                ? data.withoutPeers(done, onOwnData)
+                : Optional.empty();
+        if (unreadable.isPresent()) {
+            return unreadable;
+        }
         List<Plan.Batch> own = putBack.layout(
                 decided.mode(),
                 order,

@@ -301,7 +301,13 @@ final class HopPlanner {
                 .map(Inventory.Node::name)
                 .filter(in.stopped()::contains)
                 .filter(node -> !data.backedUp(node, hop.from()))
-                // Half-migrated data cannot be started for a backup, and repeating the migration is the way out.
+                // The old release cannot be started for a backup on data that the upgrade has already changed.
+                .filter(node -> !recipe.dataShared()
+                        || in.data()
+                                .shared()
+                                .flatMap(DataState::floor)
+                                .filter(floor -> floor.compareTo(hop.from()) > 0)
+                                .isEmpty())
                 .filter(node -> new DataFit(recipe)
                         .migrated(in.data(), node)
                         .filter(state -> state.awaits(DataState.Change.MIGRATION))

@@ -116,7 +116,8 @@ public final class Doctor {
             all.addAll(data(cluster));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
             cluster.nodeNames().stream()
-                    .filter(n -> all.stream().noneMatch(f -> f.node().equals(n)))
+                    .filter(n ->
+                            all.stream().noneMatch(f -> f.node().equals(n) && !RefusalCode.DRIFT.matches(f.code())))
                     .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
                     .forEach(all::add);
         }

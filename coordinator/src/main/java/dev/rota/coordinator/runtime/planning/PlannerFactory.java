@@ -18,6 +18,7 @@ import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.Planner;
@@ -273,7 +274,19 @@ public final class PlannerFactory {
 
         private Release usableRelease(Version version) throws Refusal {
             Release release = Catalogue.release(state, cluster.recipe(), version);
-            PlanPreconditions.notWithdrawn(release);
+            try {
+                PlanPreconditions.notWithdrawn(release);
+            } catch (Refusal withdrawn) {
+                if (!DataRecords.of(state, cluster.name()).awaitsMigration(version)) {
+                    throw withdrawn;
+                }
+                throw new Refusal(
+                        Kind.REFUSED,
+                        RefusalCode.RELEASE_WITHDRAWN,
+                        withdrawn.getMessage()
+                                + ". To finish its interrupted migration anyway, run 'rota releases remove "
+                                + cluster.recipe() + " " + version + "' and add it again");
+            }
             return release;
         }
 

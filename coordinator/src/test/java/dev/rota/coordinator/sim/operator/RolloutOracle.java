@@ -123,6 +123,7 @@ final class RolloutOracle {
                     && shop.has(Trait.REVERT)
                     && s.store.version > target
                     && !newerUser
+                    && !plan.restoresBackups()
                     && plan.rollbackOf().equals(Optional.of(s.store.migratedIn))) {
                 throw new Breach("a rollback succeeds without reverting a migration", r.id() + ", " + s.name);
             }

@@ -187,6 +187,10 @@ final class Shop {
     Server provision(String name, Server like) {
         Server s = new Server(name, like.running, has(Trait.SHARED) ? shared : like.store.copy());
         s.group = like.group;
+        if (!has(Trait.SHARED) && s.store.version > s.installed) {
+            // Rota cannot know that the data of a new machine is newer than its release.
+            s.store.migratedIn = "";
+        }
         servers.put(name, s);
         takeLostWrites();
         return s;

@@ -81,6 +81,8 @@ final class ShopSteps {
         } else if (step.phase == Phase.RESTORE
                 && step.backup().flatMap(Server.Backup::data).isPresent()) {
             data.unfinished = Store.HALF_RESTORED;
+        } else if (step.phase == Phase.INSTALL && step.upgrades()) {
+            lastUpgrade = step.rollout;
         }
     }
 
