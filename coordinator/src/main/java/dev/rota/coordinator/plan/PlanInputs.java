@@ -139,7 +139,6 @@ public record PlanInputs(
     private Optional<Refused> mustRun() {
         boolean able = recipe.availability().stoppedNodes()
                 && (!recipe.phases().containsKey(Phase.JOIN)
-                        || cluster.nodes().size() + absent.size() == 1
                         || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE)));
         return unanswering().stream()
                 .filter(node -> !able)

@@ -109,7 +109,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
     }
 
     private boolean upgradesStoppedNodes() {
-        return recipe.availability().stoppedNodes() && (!BatchLayout.joins(recipe) || nodes.size() == 1);
+        return recipe.availability().stoppedNodes() && !BatchLayout.joins(recipe);
     }
 
     /** When no node runs, a planner wants them named. */

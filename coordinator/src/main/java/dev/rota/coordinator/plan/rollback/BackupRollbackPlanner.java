@@ -6,6 +6,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
@@ -140,9 +141,7 @@ public final class BackupRollbackPlanner {
                 .toList();
         refused = previous.missing()
                 .or(() -> intact ? builder.backupNeeded() : Optional.empty())
-                .or(() -> uncovered.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(RollbackData.withoutBackup(uncovered, release)));
+                .or(() -> uncovered.isEmpty() ? Optional.empty() : Optional.of(withoutBackup(uncovered)));
         if (refused.isPresent()) {
             return refused.get();
         }
@@ -165,6 +164,23 @@ public final class BackupRollbackPlanner {
                 .<PlanResult>map(r -> r)
                 .orElseGet(() -> new Planned(
                         builder.whole(new Operation.Rollback(past.id()), hops, batches, List.of(), Turns.PLAIN)));
+    }
+
+    /** Nodes that still serve the release may have the only current data, so their removal is not advised. */
+    private Refused withoutBackup(List<String> nodes) {
+        List<String> serving = nodes.stream()
+                .filter(node -> !broken.contains(node)
+                        && Optional.ofNullable(in.observations().get(node))
+                                .flatMap(NodeObservation::version)
+                                .equals(Optional.of(release)))
+                .toList();
+        return serving.isEmpty()
+                ? RollbackData.withoutBackup(nodes, release)
+                : new Refused(
+                        RefusalCode.NO_BACKUP,
+                        "there is no backup of " + NameLists.text(serving) + ", where " + release
+                                + " still serves; to return the other nodes to that data, run 'rota plan "
+                                + in.cluster().name() + " --rollback-of " + past.id() + " --mode full-stop'");
     }
 
     private Optional<Refused> unsuitable() {

@@ -44,10 +44,13 @@ final class RepairEligibility {
                     : startObstacle(in, node, out, o);
         }
         if (left && in.cluster().nodes().size() == 1) {
+            String cluster = in.cluster().name();
             return Optional.of("rule 4: " + node
-                    + " left the cluster, which can wipe its data, and no node is left to join: run 'rota nodes restore "
-                    + node + "'; or check its data, return it to service manually and record that with 'rota doctor "
-                    + in.cluster().name() + " ID --by-hand TEXT'");
+                    + " left the cluster, which can wipe its data, and no node is left to join. Restore its backup with 'rota nodes restore "
+                    + node + "' or, after an upgrade, 'rota plan " + cluster + " --rollback-of "
+                    + out.get(0).rollout()
+                    + " --from-backups --accept-loss'; or check its data, return it to service manually and record that with 'rota doctor "
+                    + cluster + " ID --by-hand TEXT'");
         }
         if (left && !seesAll(in, o)) {
             return Optional.of("rule 4: " + node

@@ -146,6 +146,17 @@ final class AdviceFollower {
     /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */
     private boolean manually(String advice) {
         String before = shop.toString();
+        // Rota upgrades no stopped node that joins, so without a peer or a restore only the operator can migrate its
+        // data.
+        if (shop.has(Trait.JOIN)
+                && !shop.has(Trait.RESTORE)
+                && shop.servers().size() == 1
+                && advice.contains("repair the data yourself, start the product")) {
+            shop.servers().stream().filter(s -> !s.destroyed && !s.runs()).forEach(s -> {
+                s.store.version = s.installed;
+                s.store.unfinished = 0;
+            });
+        }
         for (Server s : shop.servers()) {
             if (!s.destroyed
                     && MANUAL_START.matcher(advice).find()
