@@ -136,6 +136,11 @@ public abstract class Site {
         return hosts.stream().filter(Host::up).map(Host::coordinator).toList();
     }
 
+    /** Restarts the coordinators whose process is paused. */
+    public final void restartPaused() {
+        hosts.stream().filter(h -> h.member().frozen).forEach(h -> h.crash(1_000));
+    }
+
     /** Kills all coordinators, and starts them after this time. */
     public final void outage(long forMs) {
         hosts.forEach(h -> h.crash(forMs));

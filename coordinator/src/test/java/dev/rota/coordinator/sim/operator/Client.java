@@ -58,6 +58,10 @@ final class Client {
                     }
                 }
             }
+            if (world.schedule().nowMs() - start > GIVE_UP_MS / 2) {
+                // A fault can pause the only coordinator for hours.
+                world.restartPaused();
+            }
             world.sleep(500);
         }
         throw new Breach("a request is never answered", method);
