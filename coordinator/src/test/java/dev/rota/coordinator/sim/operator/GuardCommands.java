@@ -209,9 +209,13 @@ final class GuardCommands {
 
     /** Imports notes that forbid a soft upgrade from 1.0 to 2.0. */
     private void importNotes() throws Refusal {
-        ByteString text = ByteString.copyFromUtf8(
-                "# Upgrade to shop 2.0\n\nA rolling upgrade is not supported. All nodes must be stopped.\n"
-                        + "\nThe nodes use a new protocol, and the format of the session table is different.\n");
+        ByteString text = ByteString.copyFromUtf8("""
+                # Upgrade to shop 2.0
+
+                A rolling upgrade is not supported. All nodes must be stopped.
+
+                The nodes use a new protocol, and the format of the session table is different.
+                """);
         NoteFile file = NoteFile.newBuilder()
                 .setPath("2.0.md")
                 .setSizeBytes(text.size())
