@@ -476,8 +476,10 @@ final class AdmissionTest {
                 .join();
     }
 
+    /** A gate waits 10 s for a disconnected agent after a change of leader, which is also the default patience. */
     private void reaches(Predicate<RolloutState> state) {
-        await().pollInterval(Duration.ofMillis(10))
+        await().atMost(Duration.ofSeconds(40))
+                .pollInterval(Duration.ofMillis(10))
                 .untilAsserted(() -> assertThat(state.test(rollout()))
                         .as("%s %s", rollout().status(), rollout().nodes())
                         .isTrue());

@@ -26,11 +26,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The layout, data loss checks and explanations shared by rollback and restore plans. */
@@ -41,7 +41,7 @@ final class RecoveryPlanBuilder {
     private final DataLossPolicy loss;
     private final List<String> broken;
     /** Nodes that an earlier hop of this plan starts, so that they serve again. */
-    private final Set<String> restarted = new HashSet<>();
+    private final Set<String> restarted = new TreeSet<>();
 
     RecoveryPlanBuilder(PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss) {
         this(in, request, standing, loss, standing.stopped());
