@@ -10,7 +10,9 @@ import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,11 @@ class ImperfectClusterIT {
             String cluster = scene.cluster();
             assertThat(scene.product().put("kept", "before the upgrade")).isTrue();
             scene.product().kill("n3");
+            // Until its peers notice, its status is unknown, and a plan would check it like a running node.
+            Awaitility.await("n3 is proven to be stopped")
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> rota(scene, Scene.DONE, "nodes", cluster, "--output", "json")
+                            .contains("\"stopped\""));
 
             scene.apply(scene.plan("1.1", "--defer-finalize"), Scene.HELD);
             assertThat(Json.text(scene.hold(), "node")).isEqualTo("n3");
