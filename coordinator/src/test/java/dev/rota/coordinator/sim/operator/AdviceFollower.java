@@ -150,12 +150,14 @@ final class AdviceFollower {
         // data.
         if (shop.has(Trait.JOIN)
                 && !shop.has(Trait.RESTORE)
-                && shop.servers().size() == 1
+                && shop.running().stream().allMatch(s -> s.store.empty)
                 && advice.contains("repair the data yourself, start the product")) {
-            shop.servers().stream().filter(s -> !s.destroyed && !s.runs()).forEach(s -> {
-                s.store.version = s.installed;
-                s.store.unfinished = 0;
-            });
+            shop.servers().stream()
+                    .filter(s -> !s.destroyed && !s.runs() && !s.store.empty)
+                    .forEach(s -> {
+                        s.store.version = s.installed;
+                        s.store.unfinished = 0;
+                    });
         }
         for (Server s : shop.servers()) {
             if (!s.destroyed
