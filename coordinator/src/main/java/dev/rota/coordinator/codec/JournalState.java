@@ -113,6 +113,9 @@ public final class JournalState {
 
     /** Decides an entry. */
     public Decision decide(Entry entry, BiFunction<CoordinatorState, Entry, Outcome> stateMachine) {
+        if (entry instanceof Entry.NodesRecorded e && e.restored() && featureLevel < FeatureLevel.DATA_RECORD) {
+            return needs(FeatureLevel.DATA_RECORD);
+        }
         if (legacy.isPresent()) {
             return decideLegacy(entry);
         }
@@ -169,14 +172,14 @@ public final class JournalState {
 
     private Decision decideLegacy(Entry entry) {
         Optional<byte[]> bytes = legacyRecord(entry);
-        if (bytes.isEmpty()) {
-            return rejected(
-                    RefusalCode.FEATURE_LEVEL,
-                    "this request needs feature level " + FeatureLevel.OUTCOMES
-                            + ", and the coordinators are at level " + featureLevel
-                            + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
-        }
-        return translate(bytes.get());
+        return bytes.isEmpty() ? needs(FeatureLevel.OUTCOMES) : translate(bytes.get());
+    }
+
+    private Decision needs(int level) {
+        return rejected(
+                RefusalCode.FEATURE_LEVEL,
+                "this request needs feature level " + level + ", and the coordinators are at level " + featureLevel
+                        + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
     }
 
     /** The entry in an older format; empty if that cannot express it. */

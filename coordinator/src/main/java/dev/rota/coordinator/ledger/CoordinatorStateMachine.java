@@ -57,8 +57,9 @@ public final class CoordinatorStateMachine {
             SortedMap<String, RecordedNode> recorded =
                     new TreeMap<>(s.clusterFacts().recorded());
             recorded.putAll(e.nodes());
-            return accepted(
-                    s.with(e.inventory()).withClusterFacts(s.clusterFacts().withRecorded(recorded)), "", "");
+            CoordinatorState after =
+                    s.with(e.inventory()).withClusterFacts(s.clusterFacts().withRecorded(recorded));
+            return accepted(e.restored() ? DataRecords.restored(after, e.nodes()) : after, "", "");
         }
 
         @Override

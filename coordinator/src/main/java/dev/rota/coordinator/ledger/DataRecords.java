@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.data.DataEffects;
@@ -27,17 +28,18 @@ public final class DataRecords {
 
     /** The record as of the cluster's last ended rollout, with the machines replaced and the nodes accepted since. */
     public static ClusterData of(CoordinatorState s, String cluster) {
-        Optional<Inventory.Cluster> current = s.inventory().cluster(cluster);
+        List<String> nodes =
+                s.inventory().cluster(cluster).map(Inventory.Cluster::nodeNames).orElse(List.of());
         ClusterData data =
                 Optional.ofNullable(s.clusterFacts().data().get(cluster)).orElseGet(() -> derived(s, cluster));
         SortedMap<String, Version> accepted = new TreeMap<>();
-        for (String node : current.map(Inventory.Cluster::nodeNames).orElse(List.of())) {
+        for (String node : nodes) {
             Optional.ofNullable(s.clusterFacts().recorded().get(node))
                     .filter(r -> !r.reason().isEmpty() && r.at().isAfter(data.at()))
                     .ifPresent(r -> accepted.put(node, r.version()));
         }
         ClusterData present = withoutReplaced(s, data, Instant.MAX);
-        return accepted.isEmpty() ? present : present.accepted(accepted);
+        return accepted.isEmpty() ? present : present.accepted(accepted, accepted.size() == nodes.size());
     }
 
     /** The rollouts whose backups the next rollback may need once this one has done what it has done so far. */
@@ -73,6 +75,15 @@ public final class DataRecords {
     /** Stores the record of a cluster that has none yet, so that it no longer depends on the history. */
     static CoordinatorState stored(CoordinatorState s, String cluster) {
         return s.clusterFacts().data().containsKey(cluster) ? s : with(s, cluster, derived(s, cluster));
+    }
+
+    /** Stores that an operator has restored the data of these nodes, which belong to one cluster. */
+    static CoordinatorState restored(CoordinatorState s, SortedMap<String, RecordedNode> nodes) {
+        Inventory.Cluster cluster = s.inventory().clusterOf(nodes.firstKey()).orElseThrow();
+        SortedMap<String, Version> running = new TreeMap<>();
+        nodes.forEach((node, recorded) -> running.put(node, recorded.version()));
+        boolean all = running.size() == cluster.nodes().size();
+        return with(s, cluster.name(), of(s, cluster.name()).restored(running, all));
     }
 
     /** Stores the effects of a rollout that has just ended. */

@@ -93,8 +93,15 @@ public sealed interface Entry {
      *
      * @param inventory the clusters as they are in force
      * @param nodes by name; what is recorded of others stays
+     * @param restored an operator has restored their data; the journal stores only the effect
      */
-    record NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes) implements Entry {
+    record NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes, boolean restored)
+            implements Entry {
+        /** Without a restore. */
+        public NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes) {
+            this(inventory, nodes, false);
+        }
+
         /** Copies the map. */
         public NodesRecorded {
             nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));

@@ -256,6 +256,7 @@ public final class Coordinator implements AutoCloseable {
                 changes::propose,
                 reconcile,
                 node -> revisions.system(List.of(node)).digest(),
+                plan -> config.recipes().find(plan.product(), plan.recipeDigest()),
                 rota::observeGate);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);

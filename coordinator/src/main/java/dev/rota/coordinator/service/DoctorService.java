@@ -159,7 +159,7 @@ public final class DoctorService {
                 throw usage("accepting drift requires a reason of 1 to " + MAX_REASON + " characters");
             }
             return gate.respond(
-                    acceptance.accept(q.getSubject(), q.getReason().strip(), by),
+                    acceptance.accept(q.getSubject(), q.getReason().strip(), q.getRestored(), by),
                     cluster -> status.nodes(List.of(cluster)));
         });
     }

@@ -15,10 +15,11 @@ import picocli.CommandLine.Parameters;
         name = "accept",
         header = "Accept the current state of nodes as the expected state.",
         description = "Record the nodes' current state and membership as expected. This clears the drift in status and"
-                + " nodes, and new plans start from this state. Requires the operator role.",
+                + " nodes, and new plans start from this state. It also records that the data fits the running release,"
+                + " which Rota cannot check. Name the cluster to vouch for shared data. Requires the operator role.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  rota nodes accept n2 --reason 'restored manually'",
+            "  rota nodes accept n2 --restored --reason 'from a disk image'",
             "  rota nodes accept chat --reason 'new recipe on all nodes'"
         })
 public final class AcceptCommand extends RemoteCommand {
@@ -27,6 +28,12 @@ public final class AcceptCommand extends RemoteCommand {
 
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why the current state is correct.")
     String reason = "";
+
+    @Option(
+            names = "--restored",
+            description = "The data was restored to the format of the running release, so the next upgrade must"
+                    + " migrate it again.")
+    boolean restored;
 
     public AcceptCommand(CommandContext context) {
         super(context);
@@ -40,6 +47,7 @@ public final class AcceptCommand extends RemoteCommand {
                                 .setRequestId(context().requestId())
                                 .setSubject(subject)
                                 .setReason(reason)
+                                .setRestored(restored)
                                 .build()),
                         NodesView::text);
     }

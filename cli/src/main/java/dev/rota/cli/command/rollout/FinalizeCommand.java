@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "finalize",
         header = "Run an upgrade's pending finalize phase.",
         description = {
-            "Run the recipe's finalize phase for an upgrade that deferred it or did not cover all nodes. This is the"
+            "Run the recipe's finalize phase for an upgrade that deferred it, failed in it or did not cover all nodes. This is the"
                     + " point of no return: the upgrade cannot be rolled back afterwards. It is refused unless every"
                     + " node runs the new version.",
             "",

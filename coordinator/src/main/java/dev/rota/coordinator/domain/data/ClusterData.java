@@ -113,8 +113,12 @@ public record ClusterData(
                 .orElseGet(() -> DataState.of(running));
     }
 
-    /** After an operator has vouched that these nodes run these releases on sound data. */
-    public ClusterData accepted(SortedMap<String, Version> running) {
+    /**
+     * After an operator has vouched that these nodes run these releases on sound data.
+     *
+     * @param all they are all the cluster's nodes; some of them do not vouch for the shared store
+     */
+    public ClusterData accepted(SortedMap<String, Version> running, boolean all) {
         SortedMap<String, Version> releases = new TreeMap<>(installed);
         SortedMap<String, DataState> states = new TreeMap<>(nodes);
         releases.putAll(running);
@@ -124,9 +128,18 @@ public record ClusterData(
             boolean changedByHand = !release.equals(installed.get(e.getKey()));
             boolean uniform = changedByHand && releases.values().stream().allMatch(release::equals);
             states.computeIfPresent(e.getKey(), (node, state) -> accepted(state, release, changedByHand, false));
-            common = common.map(state -> accepted(state, release, uniform, true));
+            common = common.map(state -> all || uniform ? accepted(state, release, uniform, true) : state);
         }
         return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
+    }
+
+    /** After an operator has restored data that has the format of the running releases. */
+    public ClusterData restored(SortedMap<String, Version> running, boolean all) {
+        SortedMap<String, DataState> states = new TreeMap<>(nodes);
+        running.forEach((node, release) -> states.put(node, DataState.of(release)));
+        Optional<DataState> common =
+                all ? running.values().stream().max(Comparator.naturalOrder()).map(DataState::of) : shared;
+        return new ClusterData(at, installed, states, common, backups, needed, target, finalization);
     }
 
     /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release lives with. */

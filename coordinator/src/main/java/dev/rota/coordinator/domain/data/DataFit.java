@@ -52,6 +52,14 @@ public record DataFit(Recipe recipe) {
         return migratesOnce() ? data.shared() : data.node(node);
     }
 
+    /** The version that a migration starts from. After a rollback that kept the data, it is newer than the running release. */
+    public Version migrationSource(ClusterData data, String node, Version running, Version target) {
+        return migrated(data, node)
+                .map(DataState::version)
+                .filter(version -> version.compareTo(running) > 0 && version.compareTo(target) < 0)
+                .orElse(running);
+    }
+
     /** Why a node must not run a release; empty if nothing is known against it. */
     public Optional<Misfit> misfit(ClusterData data, String node, Version release) {
         return misfit(data.shared(), data.node(node), node, release);

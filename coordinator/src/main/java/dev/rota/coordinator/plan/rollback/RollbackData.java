@@ -87,8 +87,8 @@ record RollbackData(PlanInputs in, Plan undone) {
         List<String> newer = nodes.stream()
                 .filter(node -> in.data()
                         .node(node)
-                        .filter(own -> own.version().compareTo(hop.from()) > 0)
-                        .isPresent())
+                        .map(own -> own.version().compareTo(hop.from()) > 0)
+                        .orElseGet(() -> hasRelease(node, hop.to())))
                 .toList();
         return newer.isEmpty()
                         || !BatchLayout.joins(in.recipe())

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
@@ -18,6 +19,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.engine.Engine;
@@ -60,6 +62,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -98,6 +101,7 @@ public final class Dispatcher {
     private final BiConsumer<String, Event> propose;
     private final Runnable goOn;
     private final UnaryOperator<String> systemDigest;
+    private final Function<Plan, Optional<Recipe>> recipes;
     private final RotaGates rotaGates;
     private final Set<Sent> sent = new HashSet<>();
     private final Map<Effect.ObserveGate, Gate> gates = new LinkedHashMap<>();
@@ -134,7 +138,9 @@ public final class Dispatcher {
             BiConsumer<String, Event> propose,
             Runnable goOn,
             UnaryOperator<String> systemDigest,
+            Function<Plan, Optional<Recipe>> recipes,
             RotaGates rotaGates) {
+        this.recipes = recipes;
         this.state = state;
         this.rotaGates = rotaGates;
         this.systemDigest = systemDigest;
@@ -418,7 +424,7 @@ public final class Dispatcher {
         return b.build();
     }
 
-    private static SortedMap<String, String> values(RolloutState rollout, Effect.RunStep step) {
+    private SortedMap<String, String> values(RolloutState rollout, Effect.RunStep step) {
         Plan plan = rollout.plan();
         PlannedHop hop = rollout.hop();
         SortedMap<String, String> v = new TreeMap<>();
@@ -439,6 +445,14 @@ public final class Dispatcher {
         v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : hop.from()).text());
         v.put(Values.HOP_MIGRATIONS, String.join(" ", hop.migrations()));
         if (step.key().phase() == Phase.MIGRATE && !step.back()) {
+            recipes.apply(plan)
+                    .map(recipe -> new DataFit(recipe)
+                            .migrationSource(
+                                    DataRecords.of(state.get(), plan.cluster()),
+                                    step.key().node(),
+                                    hop.from(),
+                                    hop.to()))
+                    .ifPresent(source -> v.put(Values.RELEASE_PREVIOUS, source.text()));
             String accepted = FailedMigrations.names(
                     FailedMigrations.accepted(rollout, step.key().node()));
             if (!accepted.isEmpty()) {

@@ -58,8 +58,9 @@ public final class DriftAcceptance {
      * Records what the nodes run now. Asked again it records again what is there then.
      *
      * @param subject a node, or a cluster for all its nodes
+     * @param restored the operator has restored their data
      */
-    public CompletableFuture<Inventory.Cluster> accept(String subject, String reason, String by) {
+    public CompletableFuture<Inventory.Cluster> accept(String subject, String reason, boolean restored, String by) {
         return proposer.prepare(Optional::empty, () -> {
             Optional<Inventory.Cluster> ofNode = config.inventory().clusterOf(subject);
             Inventory.Cluster cluster = ofNode.isPresent() ? ofNode.get() : cluster(subject);
@@ -68,7 +69,7 @@ public final class DriftAcceptance {
             return () -> observer.observe(nodes)
                     .thenCompose(view -> proposer.submit(() -> {
                         preconditions.notBusy(cluster.name());
-                        record(nodes, view, reason, by);
+                        record(nodes, view, reason, restored, by);
                         return cluster;
                     }));
         });
@@ -83,7 +84,8 @@ public final class DriftAcceptance {
                         "there is no node or cluster '" + subject + "'; 'rota nodes' lists them"));
     }
 
-    private void record(List<String> nodes, Map<String, NodeObservation> view, String reason, String by)
+    private void record(
+            List<String> nodes, Map<String, NodeObservation> view, String reason, boolean restored, String by)
             throws Refusal {
         Instant now = clock.now();
         SortedMap<String, RecordedNode> recorded = new TreeMap<>();
@@ -100,7 +102,7 @@ public final class DriftAcceptance {
             }
             recorded.put(n, Drift.record(o, agents.node(n).recipeDigest(), now, by, reason));
         }
-        proposer.propose(new Entry.NodesRecorded(state.get().inventory(), recorded));
+        proposer.propose(new Entry.NodesRecorded(state.get().inventory(), recorded, restored));
         proposer.onCommit(() -> LOG.info("{} accepted the current state of {}: {}", by, nodes, reason));
     }
 }

@@ -162,6 +162,8 @@ class DataRulesTest {
         refused(c.soft(NEWEST), RefusalCode.DATA_HALF_CHANGED);
         assertThat(nodesWith(planned(c.soft(NEW)), Phase.MIGRATE)).hasSize(1);
 
+        c.accept(false, "n2");
+        assertThat(halfMigrated(c)).isPresent();
         c.startAndAccept();
         assertThat(halfMigrated(c)).isEmpty();
         assertThat(nodesWith(planned(c.soft(NEWEST)), Phase.MIGRATE)).hasSize(1);
@@ -231,7 +233,23 @@ class DataRulesTest {
         RecordedCluster c = desk(t -> t + "downgrade: true\n");
         c.run(c.soft(NEW));
         c.run(c.rollback("r1", false));
+        c.startAndAccept();
         assertThat(nodesWith(planned(c.soft(NEW)), Phase.MIGRATE)).isEmpty();
+
+        c.accept(true, "n2");
+        c.startAndAccept();
+        assertThat(nodesWith(planned(c.soft(NEW)), Phase.MIGRATE)).containsExactly("n2");
+    }
+
+    @Test
+    void aSharedStoreThatWasRestoredManuallyIsMigratedAgain() {
+        RecordedCluster c = desk(t -> once(t) + "downgrade: true\n");
+        c.run(c.soft(NEW));
+        c.run(c.rollback("r1", false));
+        c.accept(true, "n1");
+        assertThat(nodesWith(planned(c.soft(NEW)), Phase.MIGRATE)).isEmpty();
+        c.accept(true, "n1", "n2", "n3");
+        assertThat(nodesWith(planned(c.soft(NEW)), Phase.MIGRATE)).hasSize(1);
     }
 
     @Test

@@ -126,11 +126,16 @@ final class RecordedCluster {
     /** An operator starts the nodes and runs {@code rota nodes accept}. */
     void startAndAccept() {
         down.clear();
+        accept(false, installed.keySet().toArray(String[]::new));
+    }
+
+    void accept(boolean restored, String... nodes) {
         drive.wait(Duration.ofMinutes(1));
         SortedMap<String, RecordedNode> accepted = new TreeMap<>();
         installed.forEach((node, version) -> accepted.put(
                 node, new RecordedNode(Version.parse(version), "", "", List.of(), drive.now(), "ann", "repaired")));
-        drive.apply(new Entry.NodesRecorded(drive.state().inventory(), accepted));
+        accepted.keySet().retainAll(Set.of(nodes));
+        drive.apply(new Entry.NodesRecorded(drive.state().inventory(), accepted, restored));
     }
 
     ClusterData data() {

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +87,7 @@ class DispatcherTest {
                 (rollout, event) -> proposed.add(event),
                 () -> {},
                 node -> "",
+                plan -> Optional.empty(),
                 (rollout, node, done) -> {});
     }
 

@@ -106,6 +106,7 @@ class GateObservationTest {
                 (rollout, event) -> seen.add((Event.GateObserved) event),
                 () -> {},
                 node -> "",
+                plan -> Optional.empty(),
                 (rollout, node, done) -> {});
     }
 

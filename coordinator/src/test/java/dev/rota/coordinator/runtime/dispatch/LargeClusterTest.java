@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -162,6 +163,7 @@ class LargeClusterTest {
                     (rollout, event) -> propose(event),
                     () -> {},
                     node -> "",
+                    plan -> Optional.empty(),
                     (rollout, node, done) -> {});
             dispatcher.lead(1);
         }

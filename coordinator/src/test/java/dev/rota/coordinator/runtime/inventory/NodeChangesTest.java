@@ -160,7 +160,7 @@ class NodeChangesTest {
     void aReplacementForgetsTheOldMachine() {
         coordinator.agentEvents().connected("n2", hello("old"));
         shop.version("n2", "2.0");
-        coordinator.newAcceptance().accept("chat", "as found", "ada").join();
+        coordinator.newAcceptance().accept("chat", "as found", false, "ada").join();
         assertThat(coordinator.state().clusterFacts().recorded()).containsKey("n2");
 
         changes.replace(id(), "n2", "n2", NO_ZONE, "ada").join();

@@ -273,6 +273,11 @@ final class ShopSteps {
                 throw new Breach("a migration runs on data that something else left half changed", toString());
             } else if (!order.getBack() && data.version < from) {
                 throw new Breach("a migration is skipped", toString());
+            } else if (upgrades()
+                    && data.version > from
+                    && !data.migratedIn.isEmpty()
+                    && (shop.has(Trait.ONCE) || !shop.has(Trait.SHARED))) {
+                throw new Breach("a migration starts before the data's version", toString());
             } else if (order.getBack() && users.stream().anyMatch(s -> s.running > to)) {
                 throw new Breach("shared data is reverted under a newer node", toString());
             } else if (!order.getBack()
