@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
@@ -386,11 +387,26 @@ public final class RolloutHistory {
                     verdict.reversibility(),
                     "not possible while " + holder.get() + ", which has the backup to restore, is outside the cluster");
         }
+        List<String> outside = past.departed().stream()
+                .filter(node ->
+                        state.hop().mode() == Mode.SOFT && state.facts().left().contains(node))
+                .sorted()
+                .toList();
+        RollbackPath path = state.hop().rollbackPath();
+        if (!outside.isEmpty()
+                && verdict.reversibility() == Reversibility.REVERSIBLE
+                && !path.readsNewerData()
+                && !path.whileMixed()
+                && state.nodes().keySet().stream()
+                        .allMatch(node -> outside.contains(node) || state.begun(node, Phase.START))) {
+            return new Outlook(
+                    verdict.reversibility(),
+                    "not possible with the current data while " + outside.get(0)
+                            + " is outside the cluster; join it first, or plan with --from-backups");
+        }
         String conditions =
                 (release.isEmpty() ? "; it needs " + from + " on the nodes' disks or added to the catalogue" : "")
-                        + (state.hop().mode() == Mode.SOFT && !past.departed().isEmpty()
-                                ? "; it needs --mode full-stop while a node is outside the cluster"
-                                : "");
+                        + (!outside.isEmpty() ? "; it needs --mode full-stop while a node is outside the cluster" : "");
         Set<String> members =
                 state.plan().members().stream().map(Plan.Member::node).collect(Collectors.toSet());
         boolean otherNodes = all.inventory()
