@@ -53,9 +53,10 @@ public final class Member {
                 .orElse("");
     }
 
-    /** Its process, if it runs. */
+    /** Its process, if it runs. The pid file outlives a killed member, and its number may be reused. */
     public Optional<ProcessHandle> process() {
-        return Processes.handleIn(pidFile());
+        return Processes.handleIn(pidFile())
+                .filter(process -> process.info().commandLine().orElse("").contains("/" + name() + "/"));
     }
 
     /** Starts it without Rota; it may not answer yet when this returns. */
