@@ -26,7 +26,8 @@ health:
   - {run: ["${cli}", -h, "${ip}", -p, "${port}", info, replication], expect: ['^(role:master|master_link_status:up)']}
   - {run: ["${cli}", -h, "${ip}", -p, "${sentinel}", sentinel, ckquorum, "${group}"], expect: ['^OK']}
 installed: "${root}/current"
-gate: {stable: 3s, retry: 40s, every: 1s}
+# A Sentinel reads each server's role every 10 s. If a second failover comes sooner, it may turn the new primary back into a replica.
+gate: {stable: 11s, retry: 40s, every: 1s}
 scripts:
   ctl: |
     at() { h=$1; shift; timeout 3 "$CLI" -h "$h" -p "$PORT" "$@" | tr -d '\r'; }
