@@ -214,6 +214,7 @@ final class JobRunner {
         Deadline deadline = deadline(s, s.since(), action);
         Instant reportAt = now().plus(REPORT_EVERY);
         LivenessCheck lifeline = new LivenessCheck(action.alive(), conditions, context.clock());
+        Optional<ConditionEvaluator.Answer> previous = Optional.empty();
         while (true) {
             boolean last = deadline.passed();
             Deadline look = new Deadline(later(deadline.at(), now().plus(SHORTEST_LOOK)), context.clock());
@@ -221,17 +222,23 @@ final class JobRunner {
             if (missing.isEmpty()) {
                 return new JobEvent.Proven(now());
             }
+            // A check that the deadline cut short says little about the cause.
+            Optional<ConditionEvaluator.Answer> earlier = previous.filter(answer -> look.passed());
+            previous = missing;
             Optional<ConditionEvaluator.Answer> dead = lifeline.broken();
             if (last || dead.isPresent() || deadline.passed()) {
                 Duration waited = Duration.between(s.since(), now());
                 String log = actions.evidence(context.values().work(action.work()));
                 String recent = addedSince(earlierLog, log);
                 String message = dead.map(guard -> exited(guard, recent))
-                        .orElseGet(() -> missing.get().found() + " (waited " + Text.duration(waited)
+                        .orElseGet(() -> missing.get().found()
+                                + earlier.map(answer -> "; before that: " + answer.found())
+                                        .orElse("")
+                                + " (waited " + Text.duration(waited)
                                 + FailureLine.error(recent)
                                         .map(line -> "; last error in the log: " + line)
                                         .orElse("") + ")");
-                String seen = dead.orElseGet(missing::get).output();
+                String seen = dead.or(() -> earlier).orElseGet(missing::get).output();
                 int excess = seen.length() - CONDITION_TAIL;
                 reporter.keep(withEvidence(excess > 0 ? "..." + seen.substring(excess) : seen, log));
                 return failed(s, StepCode.NOT_PROVEN, message, reporter.output());

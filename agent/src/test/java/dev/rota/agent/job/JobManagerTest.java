@@ -262,6 +262,17 @@ class JobManagerTest {
     }
 
     @Test
+    void aLastCheckThatTheDeadlineCutsShortDoesNotHideTheCause() throws IOException {
+        StepResult result = ran(scene("""
+                - wait: true
+                  until: [{run: [sh, -c, '[ ! -e "$0" ] || sleep 60; touch "$0"; seq 4711 4711; exit 1', "${root}/asked"]}]
+                  within: 3s
+                """));
+        assertThat(result.getMessage()).contains("timed out", "; before that: ");
+        assertThat(result.getOutputTail()).containsPattern("(?m)^4711$");
+    }
+
+    @Test
     void stopsACommandAtItsDeadline() throws IOException {
         Scene s = scene("- run: [sh, -c, 'echo begun; sleep 300']\n  within: 300ms\n");
         StepResult result = ran(s);
