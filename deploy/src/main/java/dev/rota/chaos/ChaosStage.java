@@ -111,12 +111,14 @@ final class ChaosStage extends Stage {
         nodes().form();
         rota().awaitServing();
         String cluster = product().cluster();
-        // The manual restore is drift, for which the doctor exits with 7 until it is accepted.
+        // The manual restore is drift, and contradicts the data record. The doctor exits with 7 for both until it is
+        // accepted.
         Outcome repaired = rota().rota("doctor", cluster, "--fix", "--wait");
-        if (!repaired.output().contains("DRIFT")) {
+        if (!repaired.output().contains("DRIFT") && !repaired.output().contains("DATA_UNFIT")) {
             repaired.orThrow("rota doctor --fix");
         }
-        rota().rota("nodes", "accept", cluster, "--reason", "restored manually").orThrow("rota nodes accept");
+        rota().rota("nodes", "accept", cluster, "--restored", "--reason", "restored manually")
+                .orThrow("rota nodes accept");
     }
 
     private String activeRollout() throws IOException, InterruptedException {
