@@ -18,6 +18,7 @@ final class Aftercare {
     private static final int PAUSE_MS = 5_000;
 
     private final World world;
+    private boolean acceptanceAdvised;
 
     Aftercare(World world) {
         this.world = world;
@@ -27,6 +28,9 @@ final class Aftercare {
         for (int i = 0; i < MOST_TRIES && !leftOver().isEmpty(); i++) {
             if (i > 0 || world.schedule().chance(50)) {
                 byHand();
+            }
+            if (acceptanceAdvised) {
+                accept();
             }
             repair("repair" + i);
             while (!world.rollout().status().ended()) {
@@ -54,13 +58,28 @@ final class Aftercare {
         pass(PAUSE_MS);
     }
 
+    /** A manual start includes the migration in this model, and Rota learns of that only from the operator. */
+    private void accept() {
+        Host host = leader();
+        host.run(host.life(), () -> {
+            var unused = host.coordinator()
+                    .newAcceptance()
+                    .accept(world.plan().cluster(), "migrated manually", false, "ann");
+        });
+        pass(PAUSE_MS);
+    }
+
+    private Host leader() {
+        return world.hosts().stream()
+                .filter(h -> h.member().leads)
+                .findFirst()
+                .orElse(world.hosts().get(0));
+    }
+
     private void repair(String request) {
         boolean again = true;
         while (again) {
-            Host host = world.hosts().stream()
-                    .filter(h -> h.member().leads)
-                    .findFirst()
-                    .orElse(world.hosts().get(0));
+            Host host = leader();
             CompletableFuture<Repairs.Outcome> answer = new CompletableFuture<>();
             host.run(host.life(), () -> {
                 var unused = host.repairs()
@@ -81,6 +100,7 @@ final class Aftercare {
     private boolean unavailable(CompletableFuture<Repairs.Outcome> answer) {
         try {
             Repairs.Outcome done = answer.join();
+            acceptanceAdvised = done.kept().stream().anyMatch(kept -> kept.why().contains("rota nodes accept"));
             world.trace(() -> "repair: " + done.rollout().map(r -> r.id()).orElse("nothing") + ", kept " + done.kept());
             return false;
         } catch (CompletionException e) {

@@ -104,7 +104,7 @@ public final class Agent {
                         .filter(j -> !j.acknowledged)
                         .map(j -> j.order.getId())
                         .toList())
-                .setHighestTerm(site.planted(Plant.NO_FENCING) ? 0 : highestTerm);
+                .setHighestTerm(site.planted(Plant.NO_FENCING) ? 1 : highestTerm);
         boolean silent = site.planted(Plant.HISTORY_NOT_REPORTED)
                 || site.planted(Plant.TOKEN_NOT_COMPARED)
                 || site.planted(Plant.AGENTS_WITHOUT_TOKENS);

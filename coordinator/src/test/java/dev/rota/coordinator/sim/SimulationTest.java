@@ -65,6 +65,17 @@ class SimulationTest {
         onlyTransitionsOfTheTableAreTaken();
     }
 
+    /** Otherwise the operator could end a run before it reaches the fault that it is about. */
+    @Test
+    void withoutFaultsNoStepFails() {
+        for (Scenario s : Scenario.all(2)) {
+            World world = new World(
+                    s, 1, schedule -> Chaos.random(s.plan().mode(), schedule, 0), Set.of(), Operator.Habits.CALM);
+
+            assertThat(world.run()).as(s.name()).noneMatch(line -> line.contains("FAILED"));
+        }
+    }
+
     @Test
     @Tag("core")
     void noSeedBreaksARuleAndEveryTransitionIsTaken() {

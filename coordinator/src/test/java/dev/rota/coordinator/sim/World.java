@@ -65,7 +65,10 @@ final class World extends Site {
         this.operator = new Operator(this, habits);
         this.ledger = plants.isEmpty() ? CoordinatorStateMachine::apply : new Tamper(this);
         createCoordinators();
-        plan.members().forEach(m -> addAgent(m.node(), new PlannedNode(this, m.node())));
+        // The agents were connected when the plan was made. One that has seen no term would have lost its jobs.
+        plan.members()
+                .forEach(
+                        m -> addAgent(m.node(), new PlannedNode(this, m.node())).admit(1));
     }
 
     /** From now on the rollout keeps to windows; the plan is made, and an operator applies it. */
