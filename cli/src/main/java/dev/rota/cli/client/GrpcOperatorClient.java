@@ -177,7 +177,10 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public Plan createPlan(CreatePlanRequest request) {
-        return SelectionSupport.require(request, call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request)));
+        if (request.getFromBackups()) {
+            OptionSupport.requireDataRecord("--from-backups", coordinators());
+        }
+        return OptionSupport.require(request, call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request)));
     }
 
     @Override
@@ -242,6 +245,9 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public NodeList acceptNodes(AcceptNodesRequest request) {
+        if (request.getRestored()) {
+            OptionSupport.requireDataRecord("--restored", coordinators());
+        }
         return call(stub -> stub.acceptNodes(request));
     }
 
@@ -317,7 +323,7 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public ScriptAnswer runScript(RunScriptRequest request) {
-        SelectionSupport.require(request.getScript(), this::coordinators);
+        OptionSupport.require(request.getScript(), this::coordinators);
         return call(stub -> stub.runScript(request));
     }
 

@@ -256,7 +256,9 @@ public final class Coordinator implements AutoCloseable {
                 changes::propose,
                 reconcile,
                 node -> revisions.system(List.of(node)).digest(),
-                plan -> config.recipes().find(plan.product(), plan.recipeDigest()),
+                plan -> config.recipes()
+                        .find(plan.product(), plan.recipeDigest())
+                        .or(() -> config.recipes().find(plan.product())),
                 rota::observeGate);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);

@@ -318,6 +318,18 @@ class EntryCodecTest {
                         r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
     }
 
+    @Test
+    void aManualRestoreIsRefusedWhileTheDataRecordIsNotStored() {
+        Entry restored = new Entry.NodesRecorded(JournalState.empty().state().inventory(), new TreeMap<>(), true);
+
+        assertThat(JournalState.empty()
+                        .decide(restored, CoordinatorStateMachine::apply)
+                        .outcome())
+                .isInstanceOfSatisfying(
+                        CoordinatorStateMachine.Outcome.Rejected.class,
+                        r -> assertThat(r.reason()).contains("needs feature level 8"));
+    }
+
     /** These bytes are in journals already: a later version adds a file of its own and must still read this one. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})

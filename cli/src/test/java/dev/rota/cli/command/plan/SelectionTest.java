@@ -49,6 +49,8 @@ final class SelectionTest {
                 "upgrade chat --to 24.02 --yes --nodes n1",
                 "upgrade chat --to 24.02 --yes --defer-finalize",
                 "plan chat --to 24.02 --exclude n1",
+                "plan chat --rollback-of chat-7 --from-backups",
+                "nodes accept chat --restored --reason image",
                 "restart chat --apply --nodes n1",
                 "patch chat --apply --exclude n1",
                 "reload chat --apply --nodes n1"

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
@@ -66,6 +67,13 @@ public final class DriftAcceptance {
             Inventory.Cluster cluster = ofNode.isPresent() ? ofNode.get() : cluster(subject);
             preconditions.notBusy(cluster.name());
             List<String> nodes = ofNode.isPresent() ? List.of(subject) : cluster.nodeNames();
+            if (restored && nodes.size() < cluster.nodes().size() && sharesData(cluster)) {
+                throw new Refusal(
+                        Kind.USAGE,
+                        "the nodes of " + cluster.name()
+                                + " share their data, so a restore affects all of them; run 'rota nodes accept "
+                                + cluster.name() + " --restored --reason TEXT'");
+            }
             return () -> observer.observe(nodes)
                     .thenCompose(view -> proposer.submit(() -> {
                         preconditions.notBusy(cluster.name());
@@ -73,6 +81,13 @@ public final class DriftAcceptance {
                         return cluster;
                     }));
         });
+    }
+
+    private boolean sharesData(Inventory.Cluster cluster) {
+        return config.recipes()
+                .find(cluster.recipe())
+                .map(recipe -> new DataFit(recipe).sharesData())
+                .orElse(true);
     }
 
     private Inventory.Cluster cluster(String subject) throws Refusal {

@@ -232,10 +232,20 @@ final class Commands {
         if (a.at(2).equals("restore")) {
             plans.plan(a);
         } else if (a.at(2).equals("accept")) {
-            var q = AcceptNodesRequest.newBuilder().setSubject(node).setReason("intended");
+            boolean restored = a.has("--restored");
+            if (restored && !shop.runsOnNewerData()) {
+                throw new Refusal(Refusal.Kind.USAGE, "the operator restores only data that is newer than the release");
+            }
+            var q = AcceptNodesRequest.newBuilder()
+                    .setSubject(node)
+                    .setReason("intended")
+                    .setRestored(restored);
             client.call(
                     "AcceptNodes",
                     (s, id) -> s.api().doctor().accept(ADMIN, q.setRequestId(id).build()));
+            if (restored) {
+                shop.server(node).map(List::of).orElseGet(shop::servers).forEach(s -> s.store.revertTo(s.running));
+            }
         } else if (a.at(2).equals("add")
                 && donor.isPresent()
                 && shop.server(node).isEmpty()) {

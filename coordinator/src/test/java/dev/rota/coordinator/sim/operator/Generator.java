@@ -55,6 +55,10 @@ final class Generator {
             }
             finish();
             maybe(60, () -> line("heal"));
+            if (shop.runsOnNewerData() && chance(40)) {
+                line("rota nodes accept " + pick("shop", node()) + " --restored");
+                maybe(40, this::coordinatorFault);
+            }
         }
     }
 

@@ -73,6 +73,13 @@ final class Shop {
         return has(Trait.DOWNGRADE) || (has(Trait.SHARED) && !has(Trait.FULL_STOP));
     }
 
+    /** Whether all nodes serve one release, and some data has a newer format, as after a rollback that kept it. */
+    boolean runsOnNewerData() {
+        return allServe()
+                && running().stream().map(s -> s.running).distinct().count() == 1
+                && running().stream().anyMatch(s -> s.store.version > s.running);
+    }
+
     /** Whether any copy of the data is left, in a node or in a backup that the recipe can restore. */
     boolean dataExists() {
         return servers.values().stream()

@@ -41,6 +41,13 @@ final class Store {
         migratedIn = other.migratedIn;
     }
 
+    /** An operator returns it to the format of a release, and keeps the writes. */
+    void revertTo(int release) {
+        version = release;
+        unfinished = 0;
+        migratedIn = "";
+    }
+
     void erase() {
         replaceWith(new Store(version));
         empty = true;

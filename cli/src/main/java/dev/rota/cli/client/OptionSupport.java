@@ -9,11 +9,12 @@ import dev.rota.wire.operator.v1.Script;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Detects a coordinator that would ignore a node selection or a deferred finalization, as older versions do with unknown fields. */
-final class SelectionSupport {
+/** Detects a coordinator that would ignore an option, as older versions do with unknown fields. */
+final class OptionSupport {
     private static final int FEATURE_LEVEL = 7;
+    private static final int DATA_RECORD_LEVEL = 8;
 
-    private SelectionSupport() {}
+    private OptionSupport() {}
 
     /** Returns the plan if it honours the request. */
     static Plan require(CreatePlanRequest request, Plan plan) {
@@ -34,14 +35,28 @@ final class SelectionSupport {
         }
     }
 
+    /** Refuses an option of the data record unless the leader knows it. The leader itself checks the committed level. */
+    static void requireDataRecord(String option, CoordinatorList list) {
+        if (list.getFeatureLevel() < DATA_RECORD_LEVEL
+                && list.getCoordinatorsList().stream()
+                        .noneMatch(c -> c.getName().equals(list.getLeaderName())
+                                && c.getSupportedFeatureLevel() >= DATA_RECORD_LEVEL)) {
+            throw unsupported(option, DATA_RECORD_LEVEL);
+        }
+    }
+
     private static boolean needed(CreatePlanRequest request) {
         return request.getNodesCount() > 0 || request.getExcludeCount() > 0 || request.getDeferFinalize();
     }
 
     private static CommandFailure unsupported() {
+        return unsupported("--nodes, --exclude and --defer-finalize", FEATURE_LEVEL);
+    }
+
+    private static CommandFailure unsupported(String options, int level) {
         return CommandFailure.of(
                 ExitCode.REFUSED,
-                "the coordinators are too old for --nodes, --exclude and --defer-finalize; nothing was started",
-                "upgrade all coordinators; 'rota coordinators list' must show feature level " + FEATURE_LEVEL);
+                "the coordinators are too old for " + options + "; nothing was started",
+                "upgrade all coordinators; 'rota coordinators list' must show feature level " + level);
     }
 }
