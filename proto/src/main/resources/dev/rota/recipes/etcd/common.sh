@@ -6,7 +6,7 @@ product=etcd
 
 is_server() { grep -qsx etcd "/proc/$1/comm"; }
 
-# With a password, each call logs in, which costs a bcrypt hash, and all agents make several calls at once.
+# A login costs a bcrypt hash, and all agents make several calls at once.
 query_timeout=2s
 [ -z "${ROTA_CREDENTIALS:-}" ] || query_timeout=4s
 
@@ -27,9 +27,21 @@ ctl_at() (
 
 ctl() { ctl_at "$ROTA_URL" "$@"; }
 
+# query_at URL ARGUMENT...: logs in only if the member demands it. Older releases tell anyone their status and members.
+query_at() {
+  if [ -n "$ROTA_CREDENTIALS" ]; then
+    if reply=$(ROTA_CREDENTIALS='' && ctl_at "$@" 2>&1); then
+      echo "$reply" | grep -v '^{'
+      return
+    fi
+    case $reply in *'etcdserver: '* | *'auth: '*) ;; *) echo "$reply" >&2 && return 1 ;; esac
+  fi
+  ctl_at "$@"
+}
+
 # status URL: prints the member's id, its version, the Raft term, and true if it leads. Minor versions differ in their columns.
 status() {
-  answer=$(ctl_at "$1" --command-timeout "$query_timeout" endpoint status) || return 1
+  answer=$(query_at "$1" --command-timeout "$query_timeout" endpoint status) || return 1
   echo "$answer" | awk -F ', ' '{
     for (leader = 4; leader < NF && $leader !~ /^(true|false)$/; leader++) continue
     for (term = leader; term < NF && $term !~ /^[0-9]+$/; term++) continue
@@ -41,7 +53,7 @@ answers() { status "$ROTA_URL"; }
 
 # Prints the id, a client URL and the name of each voting member. One that has never started has no URL, and its id as its name.
 voters() {
-  list=$(ctl member list) || return 1
+  list=$(query_at "$ROTA_URL" member list) || return 1
   echo "$list" | awk -F ', ' '$6 != "true" { sub(/,.*/, "", $5); print $1, ($5 == "" ? "-" : $5), ($3 == "" ? $1 : $3) }'
 }
 
