@@ -8,6 +8,7 @@
   @template.part.fact(name = "Expected downtime", value = plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan))
   @template.part.fact(name = RollbackStatement.recovers(plan) ? "Data" : "Rollback", value = RollbackStatement.of(plan))
   @template.part.fact(name = "Duration", value = PlanSummary.duration(plan))
+  @template.part.fact(name = "Smoke tests", value = PlanSummary.smokeTests(plan))
   @template.part.fact(name = "On failure", value = PlanSummary.failure(plan))
   @template.part.fact(name = "Window", value = !plan.hasBinding() ? "" : plan.getBinding().getWindow().isEmpty() ? "any matching window" : plan.getBinding().getWindow())
   @template.part.fact(name = "Left out", value = String.join(", ", plan.getScope().getLeftOutList()))

@@ -132,6 +132,9 @@ final class Api implements HttpHandler {
         }
         switch (method) {
             case "GET" -> {
+                if (faults.on(Faults.UNREADABLE)) {
+                    throw new Refused(500, "cannot read: fault/" + Faults.UNREADABLE);
+                }
                 Optional<String> found = member.read(key);
                 return Answer.ok(found.orElseThrow(() -> new Refused(404, "no such key: " + key)));
             }

@@ -20,6 +20,8 @@ record Faults(Path home) {
     static final String NOT_READY = "not-ready";
     /** Every fifth request for a key fails, while the node says that it is ready. */
     static final String FLAKY = "flaky";
+    /** No key can be read, although the node is ready. */
+    static final String UNREADABLE = "unreadable";
     /** Refuses to leave the cluster. */
     static final String LEAVE = "leave";
     /** Refuses to join a cluster. */

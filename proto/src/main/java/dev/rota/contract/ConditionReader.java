@@ -2,15 +2,19 @@ package dev.rota.contract;
 
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Reads the conditions of {@code health}, {@code unless} and {@code until}. */
+/** Reads the conditions of {@code health}, {@code smoke}, {@code unless} and {@code until}. */
 final class ConditionReader {
     private static final List<String> KINDS =
             List.of("run", "http", "tcp", "file", "members", "process", "link", "version", "free", "backup_fits");
     private static final List<String> OTHERS =
             RequestReader.concat(RequestReader.RUN_KEYS, List.of("open", "exists", "to", "at_least"));
+    private static final int MAX_SMOKE_TESTS = 32;
+    private static final int MAX_NAME = 100;
     /** Stands for a condition that could not be read; a recipe with one is refused. */
     private static final Condition UNREADABLE = new Condition.FileThere("/", true);
 
@@ -29,12 +33,34 @@ final class ConditionReader {
         if (node.isList() && node.list().isEmpty()) {
             node.problem("expected at least one condition");
         }
-        return node.list(this::read);
+        return node.list(item -> read(item.map()));
     }
 
-    private Condition read(YamlNode node) {
-        return RequestReader.kind(node.map(), "a condition", KINDS, OTHERS)
-                .map(kind -> read(node.map(), kind))
+    /** The tests of a list that follows earlier ones. A test without a title is named by its position. */
+    List<Recipe.SmokeTest> smokeTests(YamlNode list, List<Recipe.SmokeTest> earlier) {
+        List<Recipe.SmokeTest> all = new ArrayList<>(earlier);
+        for (YamlNode item : list.list()) {
+            YamlMap map = item.map();
+            String name = map.get("title").map(YamlNode::word).orElse("test " + (all.size() + 1));
+            if (name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
+                map.problem("a title is one line of at most " + MAX_NAME + " characters");
+            } else if (all.stream().anyMatch(test -> test.name().equals(name))) {
+                map.problem("there is already a smoke test '" + name + "'; choose another title");
+            }
+            all.add(new Recipe.SmokeTest(
+                    name,
+                    read(map.without("title", "when")),
+                    map.get("when").map(templates::matches).orElse(Map.of())));
+        }
+        if (all.size() > MAX_SMOKE_TESTS) {
+            list.problem("a node may have at most " + MAX_SMOKE_TESTS + " smoke tests, with those of its recipe");
+        }
+        return List.copyOf(all.subList(earlier.size(), all.size()));
+    }
+
+    private Condition read(YamlMap map) {
+        return RequestReader.kind(map, "a condition", KINDS, OTHERS)
+                .map(kind -> read(map, kind))
                 .orElse(UNREADABLE);
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.contract;
 
 import dev.rota.contract.yaml.Nearest;
+import dev.rota.contract.yaml.YamlNode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -337,6 +338,15 @@ public record Recipe(
 
     private Recipe copy(
             List<Hazard> known, Map<String, Parameter> declared, Map<Phase, PhaseSpec> others, Availability needs) {
+        return copy(known, declared, others, needs, watching);
+    }
+
+    private Recipe copy(
+            List<Hazard> known,
+            Map<String, Parameter> declared,
+            Map<Phase, PhaseSpec> others,
+            Availability needs,
+            Watching checks) {
         return new Recipe(
                 name,
                 digest,
@@ -366,7 +376,7 @@ public record Recipe(
                 gate,
                 others,
                 rollback,
-                watching,
+                checks,
                 modules,
                 scripts,
                 installation,
@@ -382,8 +392,46 @@ public record Recipe(
      * How a rollout is watched beside its gates.
      *
      * @param betweenStable how long the whole cluster must keep being well before the next node is taken out of service
+     * @param smoke what must keep working on every serving node
+     * @param doctor the actions of the phase {@code check} that may run at any time
      */
-    public record Watching(Duration betweenStable) {}
+    public record Watching(Duration betweenStable, List<SmokeTest> smoke, List<Action> doctor) {
+        /** Without smoke tests. */
+        public Watching(Duration betweenStable) {
+            this(betweenStable, List.of(), List.of());
+        }
+    }
+
+    /**
+     * A condition that does what users do.
+     *
+     * @param name identifies it in the baseline of a rollout
+     * @param when as of an {@link Action}
+     */
+    public record SmokeTest(String name, Condition condition, Map<String, String> when) {
+        /** Whether it runs with these values; a missing value counts as empty. */
+        public boolean appliesTo(Map<String, String> values) {
+            return matches(when, values);
+        }
+    }
+
+    /** Reads further smoke tests, which may use this recipe's parameters. Errors go to the list's problems. */
+    public List<SmokeTest> readSmokeTests(YamlNode list) {
+        return new ConditionReader(TemplateCheck.of(parameters.keySet(), Set.of()), members.isPresent())
+                .smokeTests(list, watching.smoke());
+    }
+
+    /** The same, with the same digest, and these smoke tests after its own. */
+    public Recipe withSmokeTests(List<SmokeTest> more) {
+        List<SmokeTest> tests =
+                Stream.concat(watching.smoke().stream(), more.stream()).toList();
+        return copy(
+                hazards,
+                parameters,
+                phases,
+                availability,
+                new Watching(watching.betweenStable(), tests, watching.doctor()));
+    }
 
     /**
      * What to do in a phase.

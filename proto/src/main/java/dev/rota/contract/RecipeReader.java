@@ -4,6 +4,7 @@ import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,8 @@ final class RecipeReader {
                 "ok_to_stop",
                 "while_stopped",
                 "health",
+                "smoke",
+                "doctor",
                 "installed",
                 "gate",
                 "between",
@@ -104,6 +107,8 @@ final class RecipeReader {
         if (whole.length > RecipeLoader.MAX_BYTES) {
             scripts.ifPresent(map -> map.problem("the recipe and its scripts together are larger than 1 MB"));
         }
+        Map<Phase, Recipe.PhaseSpec> phases =
+                new PhaseReader(templates, membersKnown, isSystem()).read(required("phases"));
         Recipe recipe = new Recipe(
                 name(),
                 Digest.sha256(whole),
@@ -135,11 +140,16 @@ final class RecipeReader {
                 new ConditionReader(templates, membersKnown).list(required("health")),
                 templates.path(required("installed")),
                 GateReader.read(root.get("gate"), Recipe.GateSettings.DEFAULT),
-                new PhaseReader(templates, membersKnown, isSystem()).read(required("phases")),
+                phases,
                 root.get("rollback")
                         .map(new PhaseReader(templates, membersKnown, isSystem())::readRollback)
                         .orElse(Map.of()),
-                new Recipe.Watching(between()),
+                new Recipe.Watching(
+                        between(),
+                        root.get("smoke")
+                                .map(n -> new ConditionReader(templates, membersKnown).smokeTests(n, List.of()))
+                                .orElse(List.of()),
+                        root.get("doctor").map(n -> doctor(n, phases)).orElse(List.of())),
                 root.get("modules").map(new ModulesReader(templates, membersKnown)::read),
                 texts,
                 new Recipe.Installation(
@@ -155,6 +165,25 @@ final class RecipeReader {
             scripts.ifPresent(map -> ScriptReader.refuseUnused(map, templates.used()));
         }
         return recipe;
+    }
+
+    private static List<Recipe.Action> doctor(YamlNode titles, Map<Phase, Recipe.PhaseSpec> phases) {
+        List<Recipe.Action> checks = Optional.ofNullable(phases.get(Phase.CHECK))
+                .map(Recipe.PhaseSpec::actions)
+                .orElse(List.of());
+        List<Recipe.Action> named = new ArrayList<>();
+        for (YamlNode title : titles.list()) {
+            List<Recipe.Action> found = checks.stream()
+                    .filter(a -> title.is(a.title())
+                            && (a.work() instanceof Work.Run
+                                    || a.work() instanceof Work.Http
+                                    || a.work() instanceof Work.Wait))
+                    .toList();
+            if (!named.addAll(found)) {
+                title.problem("expected the title of a 'run', 'http' or 'wait' action in the phase check");
+            }
+        }
+        return List.copyOf(named);
     }
 
     private Recipe.SecretFile secretFile(YamlNode node) {

@@ -138,6 +138,17 @@ public final class PlanSummary {
         return c.getFile() + ":" + c.getFirstLine() + (c.getLastLine() > c.getFirstLine() ? "-" + c.getLastLine() : "");
     }
 
+    /** Which smoke tests run, and when; empty if none does. */
+    public static String smokeTests(Plan plan) {
+        List<String> tests = plan.getOversight().getSmokeTestsList();
+        boolean turns = !RollbackStatement.recovers(plan)
+                && hops(plan).stream().anyMatch(hop -> hop.getMode().equals("soft"));
+        return tests.isEmpty()
+                ? ""
+                : String.join(", ", tests) + "; on every serving node "
+                        + (turns ? "after each turn" : "once all serve again");
+    }
+
     /** A metric gate's limits, and when it is evaluated. */
     public static String metricGate(Plan plan, MetricGate gate) {
         return gate.getName() + ": " + gate.getLimits() + "; evaluated " + Durations.setting(gate.getObserveMs())

@@ -59,6 +59,14 @@ health:
   - {run: ["${root}/ac-self-hosted.sh", -n, "${project}", check], dir: "${root}", exit: any, expect: ['All services are running successfully\. Project name is ${project}'], reject: ['Services are not started']}
   # That check ignores the vault, which holds the secrets.
   - {run: [sh, -c, 'engine=$0; [ -n "$engine" ] || engine=$(command -v docker || command -v podman); exec "$engine" ps --format "$1"', "${engine}", "{{.Names}} {{.Status}}"], expect: ['^${project}[-_]vault[-_]\d+ .*\(healthy\)']}
+smoke:
+  - title: login page
+    run: [sh, "${script.page}", works, "${root}/projects/${project}/global.yaml", "${page}"]
+doctor:
+  - the running release and the free space are as expected
+  - no automatic update is scheduled
+  - the working directory is writable
+  - packages can be installed without a password
 installed: "${root}"
 while_stopped: refuse
 phases:

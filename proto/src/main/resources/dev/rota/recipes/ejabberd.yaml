@@ -66,6 +66,8 @@ parameters:
   balancer_server: {default: "${node.name}", about: The node's name in haproxy.}
   c2s_backend: {default: c2s, about: haproxy's backend for XMPP clients; empty if there is none.}
   http_backend: {default: http, about: haproxy's backend for HTTP; empty if there is none.}
+  test_account: {default: "", about: "An existing account (user@host) with which the smoke test logs in and receives messages."}
+  test_password: {secret: true, default: "", about: That account's password.}
   apply_sql: {default: "no", about: "yes: Rota runs the SQL statements that the plan shows."}
   sql_backup: {default: "yes", about: "no: the SQL database is backed up in another way."}
   validate: {default: "yes", about: "no: skip trying the configuration and contributed modules with the staged release."}
@@ -103,6 +105,8 @@ environment:
   ROTA_TABLES_ERL: "${script.tables-erl}"
   ROTA_CLUSTER_ERL: "${script.cluster-erl}"
   ROTA_CLIENTS_ERL: "${script.clients-erl}"
+  ROTA_SMOKE_ERL: "${script.smoke-erl}"
+  ROTA_LOGIN_ERL: "${script.login-erl}"
   ROTA_PREFLIGHT_ERL: "${script.preflight-erl}"
   ROTA_INSTALLATION: "${script.installation}"
   ROTA_INSTALLER: "${script.installer}"
@@ -121,6 +125,18 @@ members: {run: [sh, "${script.node}", members], each: '^(?<member>\S+@\S+)$'}
 replicas: {run: [sh, "${script.node}", sizes], each: '^(?<name>[^=\s]+)=(?<value>.+)$'}
 health:
   - run: [sh, "${script.node}", health]
+smoke:
+  - title: stored data
+    run: [sh, "${script.smoke}", data]
+  - title: login and message
+    when: {test_account: .+}
+    run: [sh, "${script.smoke}", login]
+    env: {ROTA_TEST_ACCOUNT: "${test_account}", ROTA_TEST_PASSWORD: "${test_password}"}
+doctor:
+  - the running release, the members and the free space are as expected
+  - the release can start on this installation
+  - the node can be backed up
+  - the HTTP API answers
 installed: "${records}/current"
 phases:
   stage:
@@ -455,6 +471,9 @@ scripts:
   tables-erl: {file: ejabberd/tables.erl}
   cluster-erl: {file: ejabberd/cluster.erl}
   clients-erl: {file: ejabberd/clients.erl}
+  smoke: {file: ejabberd/smoke.sh}
+  smoke-erl: {file: ejabberd/smoke.erl}
+  login-erl: {file: ejabberd/login.erl}
   preflight: {file: ejabberd/preflight.sh}
   preflight-erl: {file: ejabberd/preflight.erl}
   installation: {file: lib/installation.sh}

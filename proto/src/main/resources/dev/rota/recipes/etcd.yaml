@@ -31,6 +31,7 @@ parameters:
   key: {default: "", about: File of the client certificate's key.}
   # Optional.
   credentials: {secret: false, default: "", about: "File with the line USER:PASSWORD, if etcd's authentication is enabled."}
+  test_key: {default: "", about: "A prefix below which the smoke test may write one key for each node."}
   root: {default: /opt/etcd, about: "Layouts tree and binary: directory of the releases; ${root}/current points to the running one."}
   command: {default: "", about: "Without a unit: a program that runs etcd in the foreground."}
   pid: {default: "", about: "Without a unit: the file with etcd's process id."}
@@ -64,6 +65,12 @@ master: {run: [sh, "${script.member}", members], capture: '^[0-9a-f]+ true (?<me
 health:
   - run: [sh, "${script.member}", health]
 gate: {stable: 10s, retry: 5m}
+smoke:
+  - title: alarms
+    run: [sh, "${script.member}", alarms]
+  - title: write and read
+    when: {test_key: .+}
+    run: [sh, "${script.member}", round-trip, "${test_key}/${node.name}"]
 installed: "${root}/current"
 phases:
   stage:

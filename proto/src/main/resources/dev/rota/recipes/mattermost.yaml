@@ -79,6 +79,7 @@ parameters:
   announce: {secret: true, default: "", about: "Incoming webhook that is notified before the service stops; empty for none."}
   cluster: {default: "no", about: "yes when high availability is switched on, with two nodes or more."}
   token: {secret: true, default: "", about: "Access token of a system administrator, to query the cluster's state."}
+  test_token: {secret: true, default: "", about: "Access token of an account whose teams the smoke test lists."}
   releases: {default: "${root}.rota/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "${root}.rota/reloads", about: Where a reload saves the plugins that it replaces.}
 secrets:
@@ -106,6 +107,17 @@ survey:
   each: '^(?<name>\w+)=(?<value>.*)$'
 health:
   - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
+smoke:
+  - title: database and file store
+    http: {get: "${url}/api/v4/system/ping?get_server_status=true", expect: ['"status": ?"OK"']}
+  - title: teams of the test account
+    when: {test_token: .+}
+    http: {get: "${url}/api/v4/users/me/teams", headers: {Authorization: "Bearer ${test_token}"}, expect: ['^\[']}
+doctor:
+  - the parameters are valid
+  - the running release and the free space are as expected
+  - the database can be dumped
+  - the token can read the cluster status
 installed: "${root}"
 while_stopped: [drain]
 phases:

@@ -36,6 +36,7 @@ parameters:
   database_name: {default: nextcloud, about: "What to dump: for MySQL a name, for PostgreSQL a connection string without the password, such as 'host=127.0.0.1 user=nextcloud dbname=nextcloud', for SQLite the file."}
   database_password: {secret: false, default: "${root}/config/rota-dump.secret", about: "Option file of MySQL (a section [client] with user and password), or password file of PostgreSQL."}
   keep_apps: {default: "", about: "Third-party apps that stay enabled during an upgrade, separated by spaces, such as an authentication app."}
+  test_authorization: {secret: true, default: "", about: "Authorization header of an account with which the smoke test logs in, such as 'Basic cm90YTpzZWNyZXQ='."}
   releases: {default: "/var/lib/rota-nextcloud/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "/var/lib/rota-nextcloud/reloads", about: "Where apps and backups are unpacked and copied; not shared with other nodes, and writable for the owner."}
   dump: {default: "${reloads}/rota-dump", about: "Where the database is dumped to; app servers must not share it."}
@@ -52,6 +53,18 @@ environment:
 health:
   # Health must hold in maintenance mode, so undrain checks the login page.
   - {http: {get: "${url}/status.php", expect: ['"installed": ?true']}}
+smoke:
+  - title: login page
+    run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", smoke, "${script.login-probe}", "${url}", "${state.dir}"]
+  - title: storage of the test account
+    when: {test_authorization: .+}
+    http: {get: "${url}/ocs/v2.php/cloud/user", headers: {Authorization: "${test_authorization}", OCS-APIRequest: "true"}, expect: [<quota>]}
+doctor:
+  - the expected release runs, and there is enough disk space
+  - occ runs as the owner of the configuration
+  - the files and the database to back up are those of this installation
+  - the database can be dumped
+  - the owner of the installation has write access
 installed: "${root}/updater"            # Nextcloud's own updater refuses to work beside unknown files
 survey:
   run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.login-probe}", "${script.web-config}",

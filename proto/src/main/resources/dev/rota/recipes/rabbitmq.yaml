@@ -62,6 +62,9 @@ health:
 ok_to_stop:
   - run: [sh, "${script.node}", quorum-safe]
   - run: [sh, "${script.node}", mirrors-safe]
+smoke:
+  - title: alarms, plugins and queues
+    run: [sh, "${script.node}", smoke]
 installed: "${root}/current"
 phases:
   stage:

@@ -19,6 +19,10 @@ members:   {http: {get: "${url}/members"}, each: '^(?<member>\S+)$'}
 replicas:  {http: {get: "${url}/replicas"}, each: '^(?<name>\S+) (?<value>\d+)$'}
 health:
   - http: {get: "${url}/ready"}
+smoke:
+  - title: read a key
+    http: {get: "${url}/kv/rota-smoke", status: [200, 404]}
+doctor: [room for another release, the node passes its self-check]
 installed: "${root}/current"
 while_stopped: [backup, drain]
 phases:

@@ -97,6 +97,7 @@ parameters:
   client: {default: mysql, about: "mysql or mariadb, which reads the schema and restores dumps."}
   dump_options: {default: "${top}/conf/rota-dump.cnf", about: "Option file of both: a section [client] with user and password."}
   releases: {default: "/var/lib/rota-seafile/releases", about: Where releases are unpacked before they are installed.}
+  test_token: {secret: true, default: "", about: "API token of an account whose libraries the smoke test lists."}
   balancer: {default: "", about: "URL of haproxy's statistics page with administration enabled, or its admin socket; empty: the node is not drained."}
   balancer_authorization: {secret: true, default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
   balancer_backend: {default: seafile, about: haproxy's backend with the frontend nodes.}
@@ -125,6 +126,16 @@ health:
   - {process: {command: '(^|/)seaf-server( |$)'}}
   - {process: {command: 'gunicorn.*seahub|background_tasks'}}
   - {run: [sh, -c, '[ -z "$0" ] || exec curl -fsS --max-time 10 -o /dev/null "$0/api2/ping/"', "${url}"]}
+smoke:
+  - title: login page
+    when: {url: .+}
+    run: [curl, -fsS, --max-time, "9", -o, /dev/null, "${url}/accounts/login/"]
+  - title: libraries of the test account
+    when: {url: .+, test_token: .+}
+    http: {get: "${url}/api2/repos/", headers: {Authorization: "Token ${test_token}"}, expect: ['^\[']}
+doctor:
+  - the running release is as expected, and there is room
+  - the databases can be dumped
 installed: "${top}/seafile-server-latest"
 while_stopped: refuse                   # the upgrade SQL must be checked before it runs
 phases:

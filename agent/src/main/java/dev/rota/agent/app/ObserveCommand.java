@@ -1,6 +1,7 @@
 package dev.rota.agent.app;
 
 import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
@@ -29,6 +30,9 @@ final class ObserveCommand implements Callable<Integer> {
 
     @Option(names = "--replicas", description = "Also run the recipe's replica query.")
     private boolean replicas;
+
+    @Option(names = "--smoke", description = "Also run the smoke tests.")
+    private boolean smoke;
 
     @Spec
     private CommandSpec spec;
@@ -69,6 +73,15 @@ final class ObserveCommand implements Callable<Integer> {
             survey.warnings().forEach(warning -> out.println("warning: " + warning));
             if (!survey.error().isEmpty()) {
                 out.println("survey failed: " + survey.error());
+            }
+            if (smoke) {
+                SmokeRun run = SmokeRun.of(contexts.observation(), pool, true);
+                out.println("smoke tests: "
+                        + (run.tests().isEmpty()
+                                ? "none"
+                                : String.join(", ", run.tests())
+                                        + (run.failures().isEmpty() ? "; all pass" : "")));
+                run.failures().forEach((test, cause) -> out.println("failed " + test + ": " + cause));
             }
         } finally {
             pool.shutdownNow();

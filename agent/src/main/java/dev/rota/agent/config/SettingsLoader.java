@@ -82,6 +82,7 @@ public final class SettingsLoader {
                 "system",
                 "limits",
                 "backups",
+                "smoke",
                 "rehearsal");
         String node = node(map.require("node"));
         List<String> coordinators = coordinators(map.require("coordinators"));
@@ -95,7 +96,9 @@ public final class SettingsLoader {
         ParameterValues own = new ParameterValues(map.get("parameters"), base);
         ParameterValues ofSystem = new ParameterValues(map.get("system"), base);
         Optional<Recipe> named = recipes.flatMap(all -> recipe(all, map));
-        Optional<Recipe> recipe = named.map(own::mark);
+        List<Recipe.SmokeTest> smoke =
+                named.flatMap(r -> map.get("smoke").map(r::readSmokeTests)).orElse(List.of());
+        Optional<Recipe> recipe = named.map(r -> own.mark(r).withSmokeTests(smoke));
         Map<String, String> parameters =
                 recipe.map(r -> resolve(r, node, own, "parameters", map)).orElse(Map.of());
         boolean onlySystem = named.isPresent() && named.equals(recipes.map(Recipes::system));
@@ -112,6 +115,7 @@ public final class SettingsLoader {
         Map<String, String> configured = configured(recipe.orElseThrow(), node, own, "parameters", map);
         List<Handling> earlier =
                 earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured);
+        earlier.replaceAll(h -> new Handling(h.recipe().withSmokeTests(smoke), h.parameters()));
         if (!recipe.orElseThrow().name().equals(Recipes.SYSTEM)) {
             earlier.addAll(earlier(
                     recipes.orElseThrow(),

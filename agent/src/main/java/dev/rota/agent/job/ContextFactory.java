@@ -120,6 +120,25 @@ public record ContextFactory(
         return observation(parameters.values());
     }
 
+    /** The context of a check outside a rollout: as in a plan that backs up, and keeps the running release. */
+    public StepContext earlyCheck(String running) {
+        Map<String, String> values = new TreeMap<>(parameters.values());
+        values.putAll(Map.of(
+                Values.RELEASE_VERSION,
+                running,
+                Values.RELEASE_PREVIOUS,
+                running,
+                Values.HOP_MIGRATIONS,
+                "",
+                Values.HOP_BACKUP,
+                "yes",
+                Values.BACKUP_SHARED,
+                "yes",
+                Values.BACKUP_DIR,
+                (Files.isDirectory(places.backups()) ? places.backups() : places.data()).toString()));
+        return observation(values);
+    }
+
     private StepContext observation(Map<String, String> parameterValues) {
         Map<String, String> values = withFiles(parameterValues);
         values.put(Values.NODE_NAME, node);

@@ -7,6 +7,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.action.observe.SystemdUnits;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class JobManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobManager.class);
+    private static final Set<Phase> BEGIN_A_TURN =
+            Set.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.RELOAD);
     /** A node's turn is one step at a time; the rest is helping peers. */
     private static final int MAX_RUNNING = 16;
 
@@ -310,6 +314,9 @@ public final class JobManager implements AutoCloseable {
             Verdict unfit = Verdict.failed(e.code(), e.message(), "verify the backup", "");
             return new JobState.Finished(
                     unfit, StepMeasurements.begin(contexts.clock().instant()));
+        }
+        if (BEGIN_A_TURN.contains(id.phase()) && order.getId().getNode().equals(about.node())) {
+            new SystemdUnits(about.places()).remember(order.getId().getRolloutId());
         }
         Optional<JobState.Finished> runsOn =
                 StoppedNodeGuard.ensure(directory, order, phase, context, actions, reporter);

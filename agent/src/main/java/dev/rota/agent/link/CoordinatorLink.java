@@ -293,7 +293,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                                 message.getObserve().getMaster(),
                                 message.getObserve().getSurvey(),
                                 message.getObserve().getVoters(),
-                                message.getObserve().getOkToStop()));
+                                message.getObserve().getOkToStop(),
+                                message.getObserve().getSmoke(),
+                                message.getObserve().getChecks()));
             }
             case LIST_BACKUPS -> {
                 long requestId = message.getListBackups().getRequestId();

@@ -2,8 +2,10 @@ package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.EarlyChecks;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.RollbackSurvey;
+import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.job.ContextFactory;
@@ -58,8 +60,15 @@ final class ObservationQueue {
     }
 
     /** What to ask beside the usual. */
-    record Questions(boolean replicas, boolean master, boolean survey, boolean voters, boolean okToStop) {
-        static final Questions NONE = new Questions(false, false, false, false, false);
+    record Questions(
+            boolean replicas,
+            boolean master,
+            boolean survey,
+            boolean voters,
+            boolean okToStop,
+            boolean smoke,
+            boolean checks) {
+        static final Questions NONE = new Questions(false, false, false, false, false, false, false);
     }
 
     /** Sets the revision of the recipe for all observations that begin after this call. */
@@ -137,6 +146,18 @@ final class ObservationQueue {
         Optional<Future<String>> objection =
                 also.okToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
         Observation.Builder b = encode(new ProductObserver(context, pool).observe(also.replicas(), also.master()));
+        if (also.smoke()) {
+            boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
+            String version = b.getRunningVersion();
+            Future<List<String>> checks = pool.submit(() -> also.checks() && !version.isEmpty()
+                    ? EarlyChecks.failures(contexts.earlyCheck(version), pool)
+                    : List.of());
+            SmokeRun smoke = SmokeRun.of(context, pool, answers);
+            b.getSmokeBuilder()
+                    .addAllTests(smoke.tests())
+                    .putAllFailures(smoke.failures())
+                    .addAllFailedChecks(checks.get());
+        }
         if (voters.isPresent()) {
             StopChecks.Voters found = voters.get().get();
             found.names().ifPresent(names -> b.addAllVoters(names).setVotersKnown(true));

@@ -120,6 +120,15 @@ public final class MessageRedactor {
                 .putAllReplicas(entries(o.getReplicasMap(), (key, value) -> secrets.name(value)))
                 .clearFacts()
                 .putAllFacts(entries(o.getFactsMap(), (key, value) -> value(value, WORDS, value)));
+        if (o.hasSmoke()) {
+            b.getSmokeBuilder()
+                    .clearTests()
+                    .addAllTests(names(o.getSmoke().getTestsList()))
+                    .clearFailedChecks()
+                    .addAllFailedChecks(texts(o.getSmoke().getFailedChecksList()))
+                    .clearFailures()
+                    .putAllFailures(entries(o.getSmoke().getFailuresMap(), (test, cause) -> secrets.text(cause)));
+        }
         if (o.hasNotStopped()) {
             b.setNotStopped(secrets.text(o.getNotStopped()));
         }

@@ -225,7 +225,7 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public Diagnosis diagnose(DiagnoseRequest request) {
-        return call(stub -> stub.diagnose(request));
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.diagnose(request));
     }
 
     @Override
@@ -240,7 +240,7 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public RepairResult repair(RepairRequest request) {
-        return call(stub -> stub.repair(request));
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.repair(request));
     }
 
     @Override

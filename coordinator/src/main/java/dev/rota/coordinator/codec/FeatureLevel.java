@@ -11,6 +11,9 @@ public final class FeatureLevel {
     /** The first level that stores the record of each cluster's data. */
     public static final int DATA_RECORD = 8;
 
+    /** The first level that stores smoke gates. */
+    public static final int SMOKE_TESTS = 8;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = DATA_RECORD;
 

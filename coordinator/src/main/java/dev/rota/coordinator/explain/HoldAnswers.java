@@ -8,13 +8,13 @@ import dev.rota.coordinator.rollout.engine.FailedMigrations;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.SkipRules;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +111,7 @@ public final class HoldAnswers {
 
     private static String andTheOthers(RolloutState s, boolean all) {
         List<String> others = othersToGoBack(s).stream()
-                .filter(n -> all || alreadyAll(s) || MetricRules.rejected(s, n))
+                .filter(n -> all || alreadyAll(s) || TurnGates.rejected(s, n))
                 .toList();
         return others.isEmpty()
                 ? "; then end the rollout"

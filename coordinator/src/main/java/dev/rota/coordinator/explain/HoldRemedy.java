@@ -54,6 +54,8 @@ final class HoldRemedy {
             case PROBE_FAILS -> "check the service and the probe's target, then retry";
             case BLOCKED -> "clear what the blocker reports, then retry";
             case METRICS_FAILED -> "check the service and Prometheus, then observe and evaluate again";
+            case SMOKE_FAILED ->
+                "fix the cause on " + atFault(s, h) + " (try 'rota-agent observe --smoke' there), then test again";
             case SAFETY_RULE -> "remove the cause, then retry; otherwise roll back or abort";
             case BUDGET_EXCEEDED -> "review 'rota rollouts report " + s.id() + "', then continue with a fresh budget";
             case WINDOW_CLOSED -> "finish the turn of " + h.node() + " despite the closed window or freeze";

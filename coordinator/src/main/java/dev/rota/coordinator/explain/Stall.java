@@ -4,12 +4,12 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.engine.GateHandler;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -62,7 +62,7 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
         }
         return state instanceof NodeState.Gating g
                 ? Optional.of(new Stall(
-                        (MetricRules.holds(g) ? MetricRules.deadline(s, g) : g.since())
+                        (TurnGates.holds(g) ? TurnGates.deadline(s, g) : g.since())
                                 .plus(longest(s.plan(), g.purpose())),
                         Optional.of(node),
                         Optional.of(g.phase()),

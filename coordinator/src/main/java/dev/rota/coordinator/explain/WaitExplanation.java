@@ -14,8 +14,7 @@ import dev.rota.coordinator.rollout.engine.ParallelTurnRules;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
-import dev.rota.coordinator.rollout.metrics.MetricCheck;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeState;
@@ -23,6 +22,8 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
+import dev.rota.coordinator.rollout.turn.MetricCheck;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -342,8 +343,8 @@ public record WaitExplanation(
 
     /** What an open metric gate waits for. */
     public static String observing(RolloutState s, NodeState.Gating gate) {
-        return "observing " + String.join(", ", MetricRules.checkpoint(s).names()) + " until "
-                + Instant.ofEpochSecond(MetricRules.deadline(s, gate).getEpochSecond());
+        return "observing " + String.join(", ", TurnGates.checkpoint(s).names()) + " until "
+                + Instant.ofEpochSecond(TurnGates.deadline(s, gate).getEpochSecond());
     }
 
     private static Optional<WaitExplanation> busy(
@@ -368,7 +369,7 @@ public record WaitExplanation(
                                     .distinct()
                                     .toList()));
         } else if (e.getValue() instanceof NodeState.Gating g
-                && MetricRules.holds(g)
+                && g.purpose() == GatePurpose.METRICS
                 && g.evidence().isEmpty()) {
             List<String> evidence = MetricCheck.of(s).stream()
                     .flatMap(c -> Stream.of(
@@ -379,7 +380,7 @@ public record WaitExplanation(
                     "",
                     s.status().label(),
                     "the metrics gate of "
-                            + NameLists.text(MetricRules.checkpoint(s).nodes()) + ": " + observing(s, g),
+                            + NameLists.text(TurnGates.checkpoint(s).nodes()) + ": " + observing(s, g),
                     Optional.of(g.since()),
                     Optional.of(node),
                     Optional.of(g.phase()),
@@ -417,9 +418,8 @@ public record WaitExplanation(
                     DiagnosticCode.RETRYING.name(),
                     s.status().label(),
                     "the retry of the "
-                            + (MetricRules.retries(r)
-                                    ? "metrics gate"
-                                    : r.phase().label() + " step") + " of " + node + " at " + r.until(),
+                            + (TurnGates.retries(r) ? "metrics gate" : r.phase().label() + " step") + " of " + node
+                            + " at " + r.until(),
                     Optional.empty(),
                     Optional.of(node),
                     Optional.of(r.phase()),

@@ -5,11 +5,11 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,7 +36,7 @@ public final class RemainingTime {
         this.now = now;
         Map<Phase, Map<String, Long>> byTurn = new EnumMap<>(Phase.class);
         for (StepRecord r : rollout.history()) {
-            boolean observation = r.gate().equals(Optional.of(GatePurpose.METRICS));
+            boolean observation = r.gate().filter(GatePurpose::followsTurn).isPresent();
             if (r.outcome() == StepReport.Outcome.DONE && !observation && !r.back() && !r.undo() && !inProgress(r)) {
                 byTurn.computeIfAbsent(r.phase(), phase -> new TreeMap<>())
                         .merge(r.batch() + "/" + r.node(), r.tookMs(), Long::sum);
@@ -79,12 +79,12 @@ public final class RemainingTime {
 
     /** Of the current batch's metric gates. */
     private Duration observationLeft() {
-        Optional<NodeState> holder = MetricRules.pending(rollout).map(rollout::node);
-        if (holder.isPresent() && holder.get() instanceof NodeState.Gating g && MetricRules.holds(g)) {
-            Duration left = Duration.between(now, MetricRules.deadline(rollout, g));
+        Optional<NodeState> holder = TurnGates.pending(rollout).map(rollout::node);
+        if (holder.isPresent() && holder.get() instanceof NodeState.Gating g && g.purpose() == GatePurpose.METRICS) {
+            Duration left = Duration.between(now, TurnGates.deadline(rollout, g));
             return left.isNegative() ? Duration.ZERO : left;
         }
-        return holder.isPresent() ? MetricRules.checkpoint(rollout).observation() : Duration.ZERO;
+        return holder.isPresent() ? TurnGates.checkpoint(rollout).observation() : Duration.ZERO;
     }
 
     private Duration rest(Plan.Lane lane) {

@@ -96,7 +96,7 @@ public final class ClusterSurvey {
     }
 
     /** The first node whose installation the recipe cannot manage, with the reason. */
-    Optional<String> unsupportedInstallation() {
+    public Optional<String> unsupportedInstallation() {
         return reported("unsupported_installation").entrySet().stream()
                 .map(e -> e.getKey() + ": " + e.getValue())
                 .findFirst();

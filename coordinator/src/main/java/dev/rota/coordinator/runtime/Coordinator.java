@@ -45,6 +45,7 @@ import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
+import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.inventory.AgentRoster;
@@ -404,6 +405,11 @@ public final class Coordinator implements AutoCloseable {
     public Doctor newDoctor() {
         ConfigurationDoctor configuration = new ConfigurationDoctor(config, members);
         return new Doctor(state, config, agents, silentAgents, moduleWatch, repairs, configuration, clock);
+    }
+
+    /** Builds the diagnosis that surveys the nodes. */
+    public ServiceDoctor newServiceDoctor() {
+        return new ServiceDoctor(state, agents, observer);
     }
 
     /** Builds the diagnosis of the calendar and the clocks. */

@@ -16,6 +16,7 @@ import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
+import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -49,6 +50,7 @@ public final class DoctorService {
     private final AgentRegistry agents;
     private final Repairs repairs;
     private final Doctor doctor;
+    private final ServiceDoctor service;
     private final CalendarDoctor calendar;
     private final CertificateExpiry certificates;
     private final DriftAcceptance acceptance;
@@ -65,6 +67,7 @@ public final class DoctorService {
             AgentRegistry agents,
             Repairs repairs,
             Doctor doctor,
+            ServiceDoctor service,
             CalendarDoctor calendar,
             CertificateExpiry certificates,
             DriftAcceptance acceptance,
@@ -79,6 +82,7 @@ public final class DoctorService {
         this.agents = agents;
         this.repairs = repairs;
         this.doctor = doctor;
+        this.service = service;
         this.calendar = calendar;
         this.certificates = certificates;
         this.acceptance = acceptance;
@@ -91,14 +95,36 @@ public final class DoctorService {
 
     /** Lists the problems of one cluster or of the installation. */
     public CompletableFuture<Diagnosis> diagnose(Identity caller, DiagnoseRequest q) {
+        return gate.read(caller, q::getCluster).thenCompose(this::examine);
+    }
+
+    /** The same without asking the nodes, for pages that refresh themselves. */
+    public CompletableFuture<Diagnosis> knownProblems(Identity caller, DiagnoseRequest q) {
         return gate.read(caller, () -> diagnose(q.getCluster()));
     }
 
+    private List<Inventory.Cluster> clusters(String name) throws Refusal {
+        return name.isEmpty() ? config.inventory().clusters() : List.of(config.cluster(name));
+    }
+
+    /** Surveys first, so that the other findings rest on fresh observations too. */
+    private CompletableFuture<Diagnosis> examine(String cluster) {
+        List<CompletableFuture<ServiceDoctor.Result>> surveys = Futures.unchecked(() -> clusters(cluster)).stream()
+                .map(service::examine)
+                .toList();
+        return gate.respond(CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new)), done -> {
+            Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
+            surveys.stream().map(CompletableFuture::join).forEach(result -> {
+                result.findings().forEach(f -> b.addProblems(problem(f)));
+                b.addAllWarnings(result.warnings());
+            });
+            return b.build();
+        });
+    }
+
     private Diagnosis diagnose(String cluster) throws Refusal {
-        List<Inventory.Cluster> clusters =
-                cluster.isEmpty() ? config.inventory().clusters() : List.of(config.cluster(cluster));
         Diagnosis.Builder b = Diagnosis.newBuilder();
-        clusters.forEach(c -> {
+        clusters(cluster).forEach(c -> {
             doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
             calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
         });
@@ -126,9 +152,9 @@ public final class DoctorService {
             if (!q.getByHand().isEmpty()) {
                 return byHand(q, by);
             }
-            return gate.respond(
-                    repairs.repair(q.getRequestId(), q.getCluster(), q.getIdsList(), by),
-                    done -> result(q.getCluster(), done));
+            return repairs.repair(q.getRequestId(), q.getCluster(), q.getIdsList(), by)
+                    .thenCompose(
+                            done -> examine(q.getCluster()).thenApply(found -> result(q.getCluster(), done, found)));
         });
     }
 
@@ -164,14 +190,13 @@ public final class DoctorService {
         });
     }
 
-    private RepairResult result(String cluster, Repairs.Outcome done) {
+    private RepairResult result(String cluster, Repairs.Outcome done, Diagnosis found) {
         RepairResult.Builder b = RepairResult.newBuilder();
         done.rollout().ifPresent(r -> b.setRollout(RolloutViews.rollout(r, clock.now(), agents)));
         for (RepairPlanner.Kept k : done.kept()) {
             b.addLeft(problem(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
         }
-        List<Problem> others =
-                new ArrayList<>(Futures.unchecked(() -> diagnose(cluster)).getProblemsList());
+        List<Problem> others = new ArrayList<>(found.getProblemsList());
         done.rollout().ifPresent(r -> doctor.beyond(r).forEach(f -> others.add(problem(f))));
         for (Problem p : others) {
             boolean listed = b.getLeftList().stream()

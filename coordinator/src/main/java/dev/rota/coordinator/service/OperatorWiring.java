@@ -101,6 +101,7 @@ public final class OperatorWiring {
                         c.agents(),
                         c.repairs(),
                         c.newDoctor(),
+                        c.newServiceDoctor(),
                         c.newCalendarDoctor(),
                         new CertificateExpiry(state, c.members(), c.announcements(), clock),
                         c.newAcceptance(),

@@ -40,7 +40,7 @@ final class ClusterPages {
         Status status = visit.read(api.status()::getStatus, GetStatusRequest.getDefaultInstance());
         // A status can be stale. These reads fail unless a majority confirms the leader.
         List<Summary> plans = visit.read(queries::openPlans);
-        Diagnosis diagnosis = visit.read(api.doctor()::diagnose, DiagnoseRequest.getDefaultInstance());
+        Diagnosis diagnosis = visit.read(api.doctor()::knownProblems, DiagnoseRequest.getDefaultInstance());
         Map<String, Explanation> waits = new HashMap<>();
         for (Cluster cluster : status.getClustersList()) {
             if (!cluster.getActiveRollout().isEmpty()) {

@@ -10,12 +10,12 @@ import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,7 +83,7 @@ final class MetricSource {
         after.history().subList(before.history().size(), after.history().size()).forEach(r -> recorded(before, r));
         if (event instanceof Event.Controlled c
                 && c.control() == Event.Control.SKIP
-                && before.nodes().values().stream().anyMatch(MetricRules::holds)) {
+                && before.nodes().values().stream().anyMatch(TurnGates::holds)) {
             unjudged.clear();
         }
         boolean laterTurn = after.rollbacks().isEmpty()

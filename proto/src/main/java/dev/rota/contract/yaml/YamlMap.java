@@ -1,6 +1,7 @@
 package dev.rota.contract.yaml;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,5 +79,12 @@ public final class YamlMap {
                                 "unknown key '" + key + "'" + hint + " allowed: " + String.join(", ", allowed));
             }
         });
+    }
+
+    /** The same without keys that the caller has read. */
+    public YamlMap without(String... keys) {
+        Map<String, YamlNode.Entry> rest = new LinkedHashMap<>(entries);
+        rest.keySet().removeAll(List.of(keys));
+        return new YamlMap(node, rest);
     }
 }

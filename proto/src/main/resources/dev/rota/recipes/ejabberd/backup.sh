@@ -6,7 +6,8 @@ set -eu
 directory=$2
 # ejabberd's unit may not be able to write anywhere else.
 dump=${ROTA_DUMP_DIRECTORY:-$ROTA_SPOOL}/rota.backup
-trap 'as_user rm -f "$dump" "$dump.read"' EXIT
+# The doctor may run check while a rehearsal makes its dump.
+[ "$1" = check ] || trap 'as_user rm -f "$dump" "$dump.read"' EXIT
 trap 'exit 143' INT TERM
 
 free_kb() { df -Pk "$1" | awk 'NR == 2 { print $4 }'; }

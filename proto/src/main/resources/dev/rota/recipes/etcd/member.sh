@@ -42,6 +42,17 @@ health() {
   return 1
 }
 
+alarms() {
+  active=$(ctl --command-timeout "$query_timeout" alarm list)
+  echo "$active" | sed -n 's/^memberID:\([0-9]*\) alarm:\([A-Z]*\).*/failed: \2 of member \1: the alarm is active, so etcd refuses writes/p'
+  [ -z "$active" ]
+}
+
+round_trip() {
+  ctl put -- "$1" smoke
+  [ "$(ctl get --print-value-only -- "$1")" = smoke ] || fail "$1 does not have the value that was written"
+}
+
 leads() { answers 2>/dev/null | grep -q ' true$'; }
 
 term() { answers | cut -d ' ' -f 3; }
@@ -63,6 +74,8 @@ case $1 in
   survey) survey ;;
   version) answers ;;
   health) health ;;
+  alarms) alarms ;;
+  round-trip) round_trip "$2" ;;
   voters) voters ;;
   members) running ;;
   flatten) flatten "$2" etcd ;;

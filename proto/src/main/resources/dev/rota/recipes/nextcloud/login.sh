@@ -3,6 +3,7 @@
 # Verifies the login page, because status.php answers even when an app breaks every other page: login COMMAND PROBE URL STATE [APPS-SCRIPT [LOG]]
 #   note      records whether the web server lets this node request the page
 #   verify    fails unless the page works, or was already blocked
+#   smoke     fails unless the first request works
 #   open      ends maintenance mode, which hides the page, and verifies it
 #   rehearse  the same for a rehearsal's copy, where no web server can block the page
 command=$1 probe=$2 url=$3 reachable=$4/login-reachable apps=${5:-} log=${6:-}
@@ -52,6 +53,10 @@ case $command in
     esac
     ;;
   verify) verify || fail "$text. See nextcloud.log" ;;
+  smoke)
+    request
+    [ "$kind" = works ] || { echo "failed: $kind: $text" && exit 1; }
+    ;;
   open)
     occ maintenance:mode --off || fail_in_maintenance "occ cannot end maintenance mode"
     verify || fail_in_maintenance "$text"

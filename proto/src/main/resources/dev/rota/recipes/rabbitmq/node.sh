@@ -25,6 +25,17 @@ problems() {
     ++ [network_partition || lists:member({partitions, 0}, rabbit_node_monitor:module_info(exports)), rabbit_node_monitor:partitions() =/= []]"
 }
 
+# RabbitMQ starts without an enabled plugin that its release lacks, and only logs a warning.
+smoke() {
+  found=$(ask '{ok, File} = application:get_env(rabbit, enabled_plugins_file),
+    [["plugin:", atom_to_list(Plugin)] || Plugin <- rabbit_plugins:read_enabled(File), not lists:keymember(Plugin, 1, application:which_applications())]
+    ++ [["alarm:", atom_to_list(Resource)] || {{resource_limit, Resource, _}, _} <- rabbit_alarm:get_alarms()]
+    ++ [queues || lists:any(fun(Queue) -> amqqueue:get_state(Queue) =:= crashed end, rabbit_amqqueue:list())]')
+  echo "$found" | sed -e 's/^plugin:\(.*\)/failed: \1: the plugin is enabled, but does not run/' \
+    -e 's/^alarm:\(.*\)/failed: \1 alarm: it blocks the publishers of the whole cluster/' -e 's/^queues$/failed: queues: a queue has crashed/'
+  [ -z "$found" ]
+}
+
 survey() {
   survey_service
   [ "$ROTA_LAYOUT" != other ] ||
@@ -84,6 +95,7 @@ drain() {
 
 case $1 in
   survey) survey ;;
+  smoke) smoke ;;
   version) answers ;;
   health) none "the node does not serve" problems ;;
   voters) ask 'try rabbit_nodes:list_members() catch error:undef -> rabbit_nodes:all() end' ;;

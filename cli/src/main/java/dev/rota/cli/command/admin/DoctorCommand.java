@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List the leftovers of rollouts: nodes that are still drained, stopped or outside the cluster,"
                     + " and announcements and package holds that were not reverted. Also list drift and coordinators"
-                    + " that are out of sync. Exits with 7 if it finds a problem.",
+                    + " that are out of sync. Survey every node and run its smoke tests. Exits with 7 if it finds a problem.",
             "With --fix, start a rollout that undoes what is safe to undo. A node returns to service only"
                     + " after its health gate passes. Repairs that a safety rule forbids are skipped, with the reason."
         },

@@ -16,10 +16,15 @@ public final class DoctorView {
     private DoctorView() {}
 
     public static String text(Diagnosis diagnosis, Page page) {
-        if (diagnosis.getProblemsList().isEmpty()) {
-            return "No problems found.\n";
-        }
         Text text = new Text(page);
+        diagnosis.getWarningsList().forEach(warning -> text.field("warning", warning));
+        if (diagnosis.getProblemsList().isEmpty()) {
+            return text.lines().isEmpty()
+                    ? "No problems found.\n"
+                    : text.line("")
+                            .line("Nothing to repair, but see the warnings.")
+                            .toString();
+        }
         add(diagnosis.getProblemsList(), text);
         long repairable = diagnosis.getProblemsList().stream()
                 .filter(Problem::getRepairable)

@@ -37,7 +37,9 @@ public final class MonitoringPolicyCodec {
                         BlockerPlanRecord.newBuilder().setName(x.name()).setWhat(x.what())));
         o.between().ifPresent(d -> b.setBetweenMs(d.toMillis()));
         o.metrics().ifPresent(m -> b.setMetrics(encode(m)));
-        return b.addAllKnown(encodeKnown(o.known())).build();
+        return b.addAllSmokeTests(o.smokeTests())
+                .addAllKnown(encodeKnown(o.known()))
+                .build();
     }
 
     static MonitoringPolicy decode(OversightRecord r) {
@@ -54,7 +56,8 @@ public final class MonitoringPolicyCodec {
                 Duration.ofMillis(r.getBlockedLimitMs()),
                 r.hasBetweenMs() ? Optional.of(Duration.ofMillis(r.getBetweenMs())) : Optional.empty(),
                 decodeKnown(r.getKnownList()),
-                r.hasMetrics() ? Optional.of(decode(r.getMetrics())) : Optional.empty());
+                r.hasMetrics() ? Optional.of(decode(r.getMetrics())) : Optional.empty(),
+                r.getSmokeTestsList());
     }
 
     private static MetricPolicyRecord encode(MetricPolicy policy) {
@@ -112,13 +115,14 @@ public final class MonitoringPolicyCodec {
                         .setNode(k.node())
                         .setCode(k.code())
                         .setSentence(k.sentence())
+                        .setTest(k.test())
                         .build())
                 .toList();
     }
 
     public static List<BaselineProblem> decodeKnown(List<KnownRecord> known) {
         return known.stream()
-                .map(k -> new BaselineProblem(k.getNode(), k.getCode(), k.getSentence()))
+                .map(k -> new BaselineProblem(k.getNode(), k.getCode(), k.getSentence(), k.getTest()))
                 .toList();
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.journal.v1.ObservationRecord;
@@ -57,7 +58,13 @@ public final class ObservationCodec {
                 survey(o),
                 voters,
                 o.hasStopObjection() ? Optional.of(o.getStopObjection()) : Optional.empty(),
-                o.hasNotStopped() ? Optional.of(o.getNotStopped()) : Optional.empty());
+                o.hasNotStopped() ? Optional.of(o.getNotStopped()) : Optional.empty(),
+                Optional.of(o.getSmoke())
+                        .filter(s -> o.hasSmoke())
+                        .map(s -> new SmokeReport(
+                                List.copyOf(s.getTestsList()),
+                                sorted(s.getFailuresMap()),
+                                List.copyOf(s.getFailedChecksList()))));
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param voters the configured voting members, if they were requested and reported; not stored in the journal
  * @param stopObjection why the product must not be stopped here, or "" if it may; empty unless requested; not stored in the journal
  * @param notStopped the conditions of {@code stop} that fail, or "" if all hold; empty unless evaluated; not stored in the journal
+ * @param smoke empty unless requested, and from an agent that is too old; not stored in the journal
  */
 public record NodeObservation(
         String node,
@@ -39,7 +40,8 @@ public record NodeObservation(
         Optional<Survey> survey,
         Optional<List<String>> voters,
         Optional<String> stopObjection,
-        Optional<String> notStopped) {
+        Optional<String> notStopped,
+        Optional<SmokeReport> smoke) {
     /** Copies the lists. */
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -111,6 +113,7 @@ public record NodeObservation(
                 survey,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -138,6 +141,7 @@ public record NodeObservation(
                 survey,
                 voters,
                 stopObjection,
-                notStopped);
+                notStopped,
+                smoke);
     }
 }

@@ -12,8 +12,12 @@ import java.util.Optional;
  * @param node the affected node; empty for the external probe
  * @param code stable word, as of a gate's problem
  * @param sentence for an operator, naming the node
+ * @param test the smoke test that fails; empty for other problems
  */
-public record BaselineProblem(String node, String code, String sentence) {
+public record BaselineProblem(String node, String code, String sentence, String test) {
+    /** A smoke test fails. */
+    public static final String SMOKE_FAILED = "SMOKE_FAILED";
+
     /** A node does not serve. */
     public static final String NODE_UNHEALTHY = "NODE_UNHEALTHY";
     /** The service does not answer the external probe as it should. */
@@ -24,6 +28,26 @@ public record BaselineProblem(String node, String code, String sentence) {
     private static final int PROBLEMS_OF_NODE = 5;
     private static final int PROBLEMS = 100;
     private static final int LONGEST = 300;
+
+    /** A problem other than a smoke test. */
+    public BaselineProblem(String node, String code, String sentence) {
+        this(node, code, sentence, "");
+    }
+
+    /** The smoke tests that fail on a node that was asked to run them. An agent that cannot run them has passed none. */
+    public static List<BaselineProblem> smoke(NodeObservation o) {
+        String node = o.node();
+        return o.smoke()
+                .map(report -> report.failures().entrySet().stream()
+                        .map(e -> new BaselineProblem(
+                                node,
+                                SMOKE_FAILED,
+                                oneLine(node + " fails the smoke test '" + e.getKey() + "': " + e.getValue()),
+                                e.getKey()))
+                        .toList())
+                .orElseGet(() -> List.of(new BaselineProblem(
+                        node, SMOKE_FAILED, "the agent of " + node + " is too old to run smoke tests", "*")));
+    }
 
     /**
      * What is broken now: every node that does not serve, and the first hundred things agents could not find out.
@@ -54,7 +78,11 @@ public record BaselineProblem(String node, String code, String sentence) {
     }
 
     private static BaselineProblem known(String node, String code, String sentence) {
-        String line = sentence.strip().replaceAll("\\p{Cntrl}+", " ");
+        String line = oneLine(sentence);
         return new BaselineProblem(node, code, line.length() > LONGEST ? line.substring(0, LONGEST) + "..." : line);
+    }
+
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\p{Cntrl}+", " ");
     }
 }

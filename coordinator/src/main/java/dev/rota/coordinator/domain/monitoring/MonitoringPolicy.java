@@ -3,6 +3,7 @@ package dev.rota.coordinator.domain.monitoring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The external probe, budget, blockers and stability period of a rollout.
@@ -15,6 +16,7 @@ import java.util.Optional;
  *     value in a request, and no wait in a plan
  * @param known what was broken when the plan was made
  * @param metrics the metric gates, if any
+ * @param smokeTests the names of the nodes' tests at planning; without any, the rollout has no smoke gates
  */
 public record MonitoringPolicy(
         Optional<ProbePlan> probe,
@@ -23,7 +25,8 @@ public record MonitoringPolicy(
         Duration blockedLimit,
         Optional<Duration> between,
         List<BaselineProblem> known,
-        Optional<MetricPolicy> metrics) {
+        Optional<MetricPolicy> metrics,
+        List<String> smokeTests) {
     /** How long blockers may block unless the plan says otherwise. */
     public static final Duration BLOCKED_LIMIT = Duration.ofHours(1);
 
@@ -31,9 +34,10 @@ public record MonitoringPolicy(
     public MonitoringPolicy {
         blockers = List.copyOf(blockers);
         known = List.copyOf(known);
+        smokeTests = List.copyOf(smokeTests);
     }
 
-    /** Without metric gates. */
+    /** Without metric gates and smoke tests. */
     public MonitoringPolicy(
             Optional<ProbePlan> probe,
             Budget budget,
@@ -41,12 +45,23 @@ public record MonitoringPolicy(
             Duration blockedLimit,
             Optional<Duration> between,
             List<BaselineProblem> known) {
-        this(probe, budget, blockers, blockedLimit, between, known, Optional.empty());
+        this(probe, budget, blockers, blockedLimit, between, known, Optional.empty(), List.of());
     }
 
     /** With these metric gates. */
     public MonitoringPolicy withMetrics(Optional<MetricPolicy> gates) {
-        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, gates);
+        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, gates, smokeTests);
+    }
+
+    /** With smoke gates for these tests, of which some fail already. */
+    public MonitoringPolicy withSmokeTests(List<String> tests, List<BaselineProblem> failing) {
+        List<BaselineProblem> all =
+                Stream.concat(known.stream(), failing.stream()).toList();
+        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, all, metrics, tests);
+    }
+
+    public boolean runsSmokeTests() {
+        return !smokeTests.isEmpty();
     }
 
     /** How long the whole cluster must keep being well between two nodes. */

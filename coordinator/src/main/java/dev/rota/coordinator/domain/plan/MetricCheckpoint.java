@@ -35,16 +35,13 @@ public record MetricCheckpoint(List<Check> checks) {
     public static MetricCheckpoint after(Plan plan, int batch, Predicate<String> skipped) {
         List<MetricGate> gates =
                 plan.oversight().metrics().map(MetricPolicy::gates).orElse(List.of());
-        if (gates.isEmpty()
-                || batch < 0
-                || batch >= plan.batches().size()
-                || !returnsNodes(plan.batches().get(batch))) {
+        if (gates.isEmpty() || !returnsNodes(plan, batch)) {
             return new MetricCheckpoint(List.of());
         }
         PlannedHop hop = plan.hopOf(batch);
         int first = hop.firstBatch();
-        List<String> turn;
-        List<String> canaries;
+        List<String> turn = turn(plan, batch, skipped);
+        List<String> canaries = turn;
         if (hop.mode() == Mode.SOFT) {
             // Without canaries, or if all were skipped, the first nodes that change take their place.
             int lastCanary = plan.turns().order().stream()
@@ -57,18 +54,41 @@ public record MetricCheckpoint(List<Check> checks) {
                             && IntStream.range(first, batch)
                                     .allMatch(
                                             i -> nodes(plan, i, i + 1, skipped).isEmpty()));
-            turn = nodes(plan, batch, batch + 1, skipped);
             canaries = due ? nodes(plan, first, batch + 1, skipped) : List.of();
-        } else {
-            boolean last = plan.batches().subList(batch + 1, plan.endOf(hop)).stream()
-                    .noneMatch(MetricCheckpoint::returnsNodes);
-            turn = last ? nodes(plan, first, batch + 1, skipped) : List.of();
-            canaries = turn;
         }
         List<Check> checks = new ArrayList<>();
-        gates.forEach(gate -> checks.add(new Check(gate, gate.canariesOnly() ? canaries : turn)));
+        for (MetricGate gate : gates) {
+            checks.add(new Check(gate, gate.canariesOnly() ? canaries : turn));
+        }
         checks.removeIf(check -> check.nodes().isEmpty());
         return new MetricCheckpoint(checks);
+    }
+
+    /** The nodes whose turn ends with a batch. */
+    public static List<String> turn(Plan plan, int batch, Predicate<String> skipped) {
+        if (!returnsNodes(plan, batch)) {
+            return List.of();
+        }
+        return plan.hopOf(batch).mode() == Mode.SOFT
+                ? nodes(plan, batch, batch + 1, skipped)
+                : wholeHop(plan, batch, skipped);
+    }
+
+    /** All nodes that had a turn in the hop, if this batch returns the last of them to service. */
+    public static List<String> wholeHop(Plan plan, int batch, Predicate<String> skipped) {
+        if (!returnsNodes(plan, batch)) {
+            return List.of();
+        }
+        PlannedHop hop = plan.hopOf(batch);
+        boolean last =
+                plan.batches().subList(batch + 1, plan.endOf(hop)).stream().noneMatch(MetricCheckpoint::returnsNodes);
+        return last ? nodes(plan, hop.firstBatch(), batch + 1, skipped) : List.of();
+    }
+
+    private static boolean returnsNodes(Plan plan, int batch) {
+        return batch >= 0
+                && batch < plan.batches().size()
+                && returnsNodes(plan.batches().get(batch));
     }
 
     private static boolean returnsNodes(Plan.Batch batch) {

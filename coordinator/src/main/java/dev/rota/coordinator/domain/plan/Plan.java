@@ -303,6 +303,11 @@ public record Plan(
         return copy("", recipeDigest, batches, gate, turns, safeguards, evidence.warning(more), options);
     }
 
+    /** With other monitoring, and without its id. */
+    public Plan withOversight(MonitoringPolicy policy) {
+        return copy("", recipeDigest, batches, gate, turns, safeguards, evidence, options.with(policy));
+    }
+
     /** With the turns in another order. An amended plan keeps the id of the plan that was approved. */
     public Plan reordered(List<Batch> newBatches, Turns newTurns) {
         return copy(id, recipeDigest, newBatches, gate, newTurns, safeguards, evidence, options);

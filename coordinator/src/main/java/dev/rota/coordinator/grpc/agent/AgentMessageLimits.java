@@ -87,6 +87,9 @@ final class AgentMessageLimits {
         texts("observation.voters", o.getVotersList(), ClusterLimits.MAX_MEMBERS, ClusterLimits.MAX_MEMBER_NAME);
         texts("observation.stop_objection", List.of(o.getStopObjection()), 1, 2_000);
         texts("observation.not_stopped", List.of(o.getNotStopped()), 1, 2_000);
+        texts("observation.smoke.tests", o.getSmoke().getTestsList(), 64, NAME);
+        texts("observation.smoke.failed_checks", o.getSmoke().getFailedChecksList(), 32, VALUE);
+        entries("observation.smoke.failures", o.getSmoke().getFailuresMap(), 200);
         texts("observation.installed_version", List.of(o.getInstalledVersion()), 1, 255);
         texts("observation.problems", o.getProblemsList(), 20, 500);
         texts("observation.stale_modules", o.getStaleModulesList(), 100, NAME);

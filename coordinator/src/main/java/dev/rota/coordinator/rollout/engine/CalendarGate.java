@@ -9,7 +9,6 @@ import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.plan.layout.PlanSegment;
 import dev.rota.coordinator.rollout.engine.SafetyRules.Violation;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
@@ -21,6 +20,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus.Paused;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Running;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Stopping;
 import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -115,7 +115,7 @@ final class CalendarGate {
                 ? tooShort(
                         "the turn of " + node,
                         PlanSegment.turn(s.plan(), lane, step)
-                                .plus(MetricRules.checkpoint(s).observation()),
+                                .plus(TurnGates.checkpoint(s).observation()),
                         s.admission(),
                         now)
                 : Optional.of(closed(s.admission(), now));
@@ -247,9 +247,7 @@ final class CalendarGate {
     private static Optional<Instant> begun(RolloutState s) {
         return lanes(s).flatMap(n -> s.node(n) instanceof Working w
                         ? Stream.of(w.since())
-                        : s.node(n) instanceof Gating g && !MetricRules.holds(g)
-                                ? Stream.of(g.since())
-                                : Stream.empty())
+                        : s.node(n) instanceof Gating g && !TurnGates.holds(g) ? Stream.of(g.since()) : Stream.empty())
                 .min(Comparator.naturalOrder());
     }
 

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.coordinator.domain.plan.FailurePolicy;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,8 +28,8 @@ final class FailureHandler {
         if (s.rollbacks().containsKey(node)) {
             return hold(s.with(node, stuck), held);
         }
-        int tries = MetricRules.holds(stuck)
-                ? MetricRules.failures(s, node)
+        int tries = TurnGates.holds(stuck)
+                ? TurnGates.failures(s, node)
                 : s.attempts(node, stuck.phase()) - s.attemptsBefore(s.batch(), node, stuck.phase());
         int used = Math.max(0, tries - 1);
         if (mayPass && used < policy.retries()) {

@@ -28,6 +28,7 @@ final class FailureText {
             case VERIFY -> " failed its health check";
             case STOP -> " cannot be stopped";
             case FINALIZE -> " cannot finalize the upgrade";
+            case SMOKE -> " failed its smoke gate";
             case METRICS -> " failed a metric gate";
         };
         return node + what + during(rollback) + ": " + problem;

@@ -8,8 +8,6 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
 import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
-import dev.rota.coordinator.rollout.metrics.MetricEvaluation;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -23,6 +21,9 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.Transition;
 import dev.rota.coordinator.rollout.state.Transition.Accepted;
 import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import dev.rota.coordinator.rollout.turn.MetricEvaluation;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,6 +41,9 @@ public final class GateHandler {
         }
         if (g.purpose() == GatePurpose.METRICS) {
             return new Accepted(metrics(s, g, e));
+        }
+        if (g.purpose() == GatePurpose.SMOKE) {
+            return new Accepted(smoke(s, g, e));
         }
         boolean health = g.purpose() == GatePurpose.VERIFY;
         Instant from = health ? g.since().plus(s.plan().gate().initial()) : g.since();
@@ -79,7 +83,7 @@ public final class GateHandler {
 
     /** A breach is final. Missing data is queried again for as long as other gates may fail, and then uses the plan's retries. */
     private static RolloutState metrics(RolloutState s, Gating g, Event.GateObserved e) {
-        if (e.at().isBefore(MetricRules.deadline(s, g))) {
+        if (e.at().isBefore(TurnGates.deadline(s, g))) {
             return s;
         }
         MetricEvaluation result = new MetricEvaluation(s, e.checkResults().metrics());
@@ -98,6 +102,23 @@ public final class GateHandler {
                 result.hold(e.node(), g, e.at()),
                 !result.breached(),
                 e.at());
+    }
+
+    /** The failure policy of a recovery would return nodes to what they were to be recovered from, so it does not apply. */
+    private static RolloutState smoke(RolloutState s, Gating g, Event.GateObserved e) {
+        SmokeEvaluation result = new SmokeEvaluation(s, e.view());
+        if (result.problems().isEmpty()) {
+            return result.recorded(e.node(), g.passing(e.at()), e.at()).with(e.node(), new NodeState.Waiting());
+        }
+        Gating failing = g.failing(e.at(), result.problems());
+        if (e.at().isBefore(failing.trace().sickSince().orElseThrow().plus(longestFailure(s.plan(), g.purpose())))) {
+            return s.with(e.node(), failing);
+        }
+        RolloutState recorded = result.recorded(e.node(), failing, e.at());
+        Held held = result.hold(e.node(), failing, e.at());
+        return result.failed() && !s.plan().operation().recovers()
+                ? FailureHandler.failed(recorded, e.node(), g.stuck(), held, false, e.at())
+                : FailureHandler.hold(recorded.with(e.node(), g.stuck()), held);
     }
 
     private static RolloutState gateHeld(
@@ -144,7 +165,7 @@ public final class GateHandler {
                         ? r.with(node, g.done())
                         : StepScheduler.work(r, node, g.step(), step, now);
             case VERIFY -> verified(r, node, g, now);
-            case METRICS -> throw new IllegalArgumentException("a metric gate guards no step");
+            case SMOKE, METRICS -> throw new IllegalArgumentException("a gate after a turn guards no step");
         };
     }
 
@@ -200,13 +221,14 @@ public final class GateHandler {
         return switch (purpose) {
             case VERIFY -> plan.gate().stable();
             case TAKE_OUT -> plan.oversight().betweenStable();
-            case LEAVE, JOIN, STOP, FINALIZE, METRICS -> Duration.ZERO;
+            case LEAVE, JOIN, STOP, FINALIZE, SMOKE, METRICS -> Duration.ZERO;
         };
     }
 
     /** The longest it may fail without a break, whatever the reason. */
     public static Duration longestFailure(Plan plan, GatePurpose purpose) {
-        if (purpose == GatePurpose.VERIFY || plan.upgradesRota()) {
+        boolean impatient = purpose == GatePurpose.SMOKE && plan.gate().retry().compareTo(Engine.PERMIT_RETRY) < 0;
+        if (purpose == GatePurpose.VERIFY || impatient || plan.upgradesRota()) {
             return plan.gate().retry();
         }
         Duration blocked = plan.oversight().blockedLimit();

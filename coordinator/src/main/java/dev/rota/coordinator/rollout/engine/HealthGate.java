@@ -21,6 +21,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -87,8 +88,13 @@ final class HealthGate {
                     h.quorum();
                 }
             }
-            case METRICS -> throw new IllegalArgumentException("a metric gate does not observe nodes");
-            case FINALIZE -> h.problems.addAll(FinalizeRules.problems(state, e.view()));
+            case SMOKE, METRICS -> throw new IllegalArgumentException("a gate after a turn has its own evaluation");
+            case FINALIZE -> {
+                h.problems.addAll(FinalizeRules.problems(state, e.view()));
+                if (h.problems.isEmpty() && h.plan.oversight().runsSmokeTests()) {
+                    h.problems.addAll(new SmokeEvaluation(state, e.view()).problems());
+                }
+            }
             case VERIFY -> {
                 h.verify();
                 if (!h.cures() && h.reachable()) {

@@ -14,13 +14,13 @@ import dev.rota.coordinator.plan.upgrade.HopProgress;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -60,10 +60,12 @@ public final class NodeRollbackSteps {
         return new NodeRollbackSteps(state, node).steps();
     }
 
-    /** The node that goes back next, of those that were upgraded before and are to go back as well: the last one upgraded first. Nodes that failed a metric gate together are all rolled back. */
+    /** The node that goes back next, of those that were upgraded before and are to go back as well: the last one upgraded first. Nodes that failed a gate together after their turn are all rolled back. */
     static Optional<String> next(RolloutState state) {
         boolean all = state.rollbacks().values().stream().anyMatch(NodeRollback::all);
-        if (!all && state.plan().oversight().metrics().isEmpty()) {
+        if (!all
+                && state.plan().oversight().metrics().isEmpty()
+                && !state.plan().oversight().runsSmokeTests()) {
             return Optional.empty();
         }
         List<String> upgraded = new ArrayList<>();
@@ -74,7 +76,7 @@ public final class NodeRollbackSteps {
             }
         }
         return upgraded.stream()
-                .filter(n -> all || MetricRules.rejected(state, n))
+                .filter(n -> all || TurnGates.rejected(state, n))
                 .filter(n -> obstacle(state, n).isEmpty())
                 .findFirst();
     }
@@ -115,9 +117,12 @@ public final class NodeRollbackSteps {
             return Optional.of(
                     "the recipe does not define how " + node + " reloads its previous modules (modules: rollback)");
         }
+        if (state.plan().operation().recovers() && TurnGates.holds(state.node(node))) {
+            return Optional.of("this rollout has already recovered every node");
+        }
         boolean inService =
                 facts.upgraded().contains(node) && !facts.outOfService().contains(node);
-        boolean judged = MetricRules.holds(state.node(node)) || MetricRules.rejected(state, node);
+        boolean judged = TurnGates.holds(state.node(node)) || TurnGates.rejected(state, node);
         if (inService
                 && !judged
                 && !finalizing()

@@ -3,11 +3,11 @@ package dev.rota.coordinator.rollout.engine;
 import dev.rota.contract.Recipe.On;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class PendingEffects {
     private static Effect.ObserveGate look(RolloutState state, String node, NodeState.Gating g) {
         if (g.purpose() == GatePurpose.METRICS) {
             return new Effect.ObserveGate(
-                    state.id(), node, g.purpose(), g.attempt(), false, MetricRules.deadline(state, g));
+                    state.id(), node, g.purpose(), g.attempt(), false, TurnGates.deadline(state, g));
         }
         Duration initial =
                 g.purpose() == GatePurpose.VERIFY ? state.plan().gate().initial() : Duration.ZERO;

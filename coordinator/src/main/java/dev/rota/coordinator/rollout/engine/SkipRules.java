@@ -5,13 +5,14 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.Skip;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class SkipRules {
     private static boolean stepOnly(RolloutState s, String node, Stuck stuck) {
         return WITHOUT_BEARING.contains(stuck.phase())
                 || drainsBrokenNode(s, node, stuck)
-                || MetricRules.holds(stuck)
+                || TurnGates.holds(stuck)
                 || stuck.phase().runsSql()
                 || PendingEffects.undoes(s, node, stuck.step());
     }
@@ -149,8 +150,8 @@ public final class SkipRules {
     /** Goes on without. */
     static RolloutState skip(
             RolloutState state, String node, Stuck stuck, List<String> faulty, String by, Instant now) {
-        if (MetricRules.holds(stuck)) {
-            return MetricRules.skip(state, node, by);
+        if (TurnGates.holds(stuck)) {
+            return TurnGates.skip(state, node, by);
         }
         RolloutState s = state;
         if (!faulty.isEmpty()) {
@@ -167,8 +168,10 @@ public final class SkipRules {
 
     /** What is left out, for an operator. */
     public static String effect(RolloutState s, String node, Stuck stuck) {
-        if (MetricRules.holds(stuck)) {
-            return "accept these metrics and continue; later turns are still checked";
+        if (TurnGates.holds(stuck)) {
+            return stuck.gate().equals(Optional.of(GatePurpose.SMOKE))
+                    ? "accept these failures for the rest of the rollout; other failures still hold it"
+                    : "accept these metrics and continue; later turns are still checked";
         }
         List<String> faulty = faultyOthers(s, node, stuck);
         if (!faulty.isEmpty()) {

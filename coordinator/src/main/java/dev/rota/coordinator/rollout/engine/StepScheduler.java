@@ -8,13 +8,13 @@ import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class StepScheduler {
         }
         boolean onward = false;
         if (aborting(s)) {
-            s = MetricRules.abandon(s);
+            s = TurnGates.abandon(s);
         }
         if (s.status() instanceof RolloutStatus.WaitingForCalendar
                 && !s.unconfirmed().isEmpty()) {
@@ -69,12 +69,12 @@ final class StepScheduler {
             if (!mayStart(s.status()) || !finished(s, batch.get())) {
                 return s;
             }
-            Optional<String> unjudged = MetricRules.pending(s);
+            Optional<String> unjudged = TurnGates.pending(s);
             if (unjudged.isPresent() && s.status() instanceof RolloutStatus.Stopping st && st.abort()) {
                 s = abort(s, st.by(), now);
                 continue;
             } else if (unjudged.isPresent()) {
-                return MetricRules.open(s, unjudged.get(), now);
+                return TurnGates.open(s, unjudged.get(), now);
             }
             if (s.rollbacks().isEmpty()) {
                 s = openNext(s, now);

@@ -17,6 +17,8 @@ public enum GatePurpose {
     STOP("stop"),
     /** Before irreversible work: every node runs the target. */
     FINALIZE("finalize"),
+    /** After a turn: no smoke test has begun to fail on any serving node. */
+    SMOKE("smoke"),
     /** After a turn, before the rollout continues: the metric gates pass. */
     METRICS("metrics");
 
@@ -29,6 +31,11 @@ public enum GatePurpose {
     /** The word in the journal and in reports. */
     public String label() {
         return label;
+    }
+
+    /** Whether it judges a turn that has ended, instead of guarding a step. */
+    public boolean followsTurn() {
+        return this == SMOKE || this == METRICS;
     }
 
     /** The purpose with that label. */

@@ -28,6 +28,7 @@ public enum HoldCode {
     PROBE_FAILS,
     BLOCKED,
     METRICS_FAILED,
+    SMOKE_FAILED,
 
     // A limit stops the rollout.
     SAFETY_RULE,

@@ -40,9 +40,14 @@ public final class ClusterObserver {
 
     /** Probes the cluster's service, then surveys its nodes as planning requires. */
     public CompletableFuture<Report> survey(Inventory.Cluster cluster) {
+        return survey(cluster, false);
+    }
+
+    /** The same, and optionally with the checks that the recipe lists for the doctor. */
+    public CompletableFuture<Report> survey(Inventory.Cluster cluster, boolean withChecks) {
         CompletableFuture<Report> result = new CompletableFuture<>();
-        Consumer<Optional<String>> survey =
-                failure -> looks.survey(cluster.nodeNames(), nodes -> result.complete(new Report(nodes, failure)));
+        Consumer<Optional<String>> survey = failure ->
+                looks.survey(cluster.nodeNames(), withChecks, nodes -> result.complete(new Report(nodes, failure)));
         return CompletableFuture.runAsync(() -> probe(cluster, survey), loop).thenCompose(started -> result);
     }
 

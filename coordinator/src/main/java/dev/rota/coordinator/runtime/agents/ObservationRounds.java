@@ -64,8 +64,17 @@ public final class ObservationRounds {
     }
 
     /** Asks the nodes what is asked before a plan is made: also which of them leads the others, and how they are installed. */
-    void survey(Collection<String> nodes, Consumer<SortedMap<String, NodeObservation>> done) {
-        start(nodes, Observe.newBuilder().setMaster(true).setVoters(true).setSurvey(true), "", done);
+    void survey(Collection<String> nodes, boolean checks, Consumer<SortedMap<String, NodeObservation>> done) {
+        start(
+                nodes,
+                Observe.newBuilder()
+                        .setMaster(true)
+                        .setVoters(true)
+                        .setSurvey(true)
+                        .setSmoke(true)
+                        .setChecks(checks),
+                "",
+                done);
     }
 
     /** Asks the nodes; {@code done} gets the answers of those that answered in time, on the loop's thread. */
@@ -84,7 +93,7 @@ public final class ObservationRounds {
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
                 .setObserve(what.setRequestId(id))
                 .build();
-        Duration limit = what.getSurvey() ? SURVEY_TIMEOUT : ANSWER_TIMEOUT;
+        Duration limit = what.getSurvey() || what.getSmoke() ? SURVEY_TIMEOUT : ANSWER_TIMEOUT;
         ScheduledFuture<?> timeout = loop.schedule(() -> finish(id), limit.toMillis(), TimeUnit.MILLISECONDS);
         Round round = new Round(nodes, done, timeout);
         open.put(id, round);

@@ -570,6 +570,8 @@ public final class Dispatcher {
                 .setMaster(look.purpose() == GatePurpose.TAKE_OUT
                         || look.purpose() == GatePurpose.VERIFY
                         || look.purpose() == GatePurpose.STOP)
+                .setSmoke(rollout.plan().oversight().runsSmokeTests()
+                        && (look.purpose() == GatePurpose.SMOKE || look.purpose() == GatePurpose.FINALIZE))
                 .setVoters(rollout.plan().safeguards().votersListed());
     }
 

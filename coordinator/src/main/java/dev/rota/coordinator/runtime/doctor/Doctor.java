@@ -115,6 +115,10 @@ public final class Doctor {
             all.addAll(modules(cluster));
             all.addAll(data(cluster));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
+        }
+        // A rollout that waits for the calendar is no finding, and must not hide a node that is down.
+        if (active.filter(r -> !(r.status() instanceof RolloutStatus.WaitingForCalendar))
+                .isEmpty()) {
             cluster.nodeNames().stream()
                     .filter(n ->
                             all.stream().noneMatch(f -> f.node().equals(n) && !RefusalCode.DRIFT.matches(f.code())))

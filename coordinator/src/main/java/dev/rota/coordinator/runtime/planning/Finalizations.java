@@ -64,7 +64,8 @@ public final class Finalizations {
                     .thenCompose(seen -> proposer.submit(() -> rollouts.repeated(requestId), () -> {
                         Plan plan = plan(cluster, pending(upgrade.id()), seen.nodes(), by);
                         proposer.propose(new Entry.PlanMade("", plan));
-                        return rollouts.start(requestId, plan, List.of(), by);
+                        return rollouts.start(
+                                requestId, plan, SmokeBaseline.of(plan, seen.nodes(), Optional.of(upgrade)), by);
                     }));
         });
     }
@@ -105,6 +106,8 @@ public final class Finalizations {
         if (result instanceof PlanResult.Refused refused) {
             throw Refusal.of(refused);
         }
-        return PlanCodec.address(((PlanResult.Planned) result).plan());
+        Plan plan = ((PlanResult.Planned) result).plan();
+        return PlanCodec.address(plan.withOversight(
+                plan.oversight().withSmokeTests(upgrade.plan().oversight().smokeTests(), List.of())));
     }
 }

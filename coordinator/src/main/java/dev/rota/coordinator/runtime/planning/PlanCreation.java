@@ -179,7 +179,9 @@ public final class PlanCreation {
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);
         }
-        Plan plan = PlanCodec.address(bindings.bound(((PlanResult.Planned) result).plan(), cluster));
+        Plan tested =
+                SmokeBaseline.planned(((PlanResult.Planned) result).plan(), seen.nodes(), featureLevel.getAsInt());
+        Plan plan = PlanCodec.address(bindings.bound(tested, cluster));
         if (plan.oversight().metrics().isPresent() && featureLevel.getAsInt() < FeatureLevel.OUTCOMES) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

@@ -22,6 +22,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,11 +90,11 @@ public final class RolloutCommands {
                             WindowBindings.atOnce(plan, admissions.of(plan), clock.now());
                         }
                         ClusterObserver.Report seen = survey.report();
-                        return propose(
-                                requestId,
-                                plan,
-                                BaselineProblem.of(cluster.nodeNames(), seen.nodes(), seen.probeFailure()),
-                                by);
+                        List<BaselineProblem> known = new ArrayList<>(
+                                BaselineProblem.of(cluster.nodeNames(), seen.nodes(), seen.probeFailure()));
+                        known.addAll(SmokeBaseline.of(
+                                plan, seen.nodes(), plan.rollbackOf().flatMap(state.get()::rollout)));
+                        return propose(requestId, plan, known, by);
                     }));
         });
     }

@@ -12,13 +12,13 @@ import dev.rota.coordinator.history.TimeBreakdown;
 import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.rollout.engine.CanaryPause;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.wire.operator.v1.Answer;
@@ -121,11 +121,11 @@ public final class RolloutViews {
                         .setBy(a.by())
                         .setAt(TimeCodec.timestamp(a.at()))
                         .setSentence(a.sentence()));
-        // Nodes that are judged together all show the state of the one that holds their metric gate.
-        Optional<NodeState> gate = MetricRules.pending(s)
+        // Nodes that are judged together all show the state of the one that holds their gate.
+        Optional<NodeState> gate = TurnGates.pending(s)
                 .map(s::node)
-                .filter(n -> MetricRules.holds(n) || (n instanceof NodeState.Retrying r && MetricRules.retries(r)));
-        Set<String> judged = Set.copyOf(MetricRules.checkpoint(s).nodes());
+                .filter(n -> TurnGates.holds(n) || (n instanceof NodeState.Retrying r && TurnGates.retries(r)));
+        Set<String> judged = Set.copyOf(TurnGates.judged(s));
         p.members()
                 .forEach(m -> b.addNodes(node(
                         s, m.node(), gate.filter(g -> judged.contains(m.node())).orElseGet(() -> s.node(m.node())))));
@@ -236,7 +236,7 @@ public final class RolloutViews {
 
             @Override
             public NodeProgress.Builder gating(NodeState.Gating g) {
-                String idle = MetricRules.holds(g) ? ": " + WaitExplanation.observing(s, g) : "";
+                String idle = g.purpose() == GatePurpose.METRICS ? ": " + WaitExplanation.observing(s, g) : "";
                 String why = g.evidence().isEmpty() ? idle : ": " + g.evidence().get(0);
                 return b.setState("gate")
                         .putAllGateFacts(g.trace().facts())
@@ -249,7 +249,7 @@ public final class RolloutViews {
             public NodeProgress.Builder retrying(NodeState.Retrying r) {
                 return b.setState("retrying")
                         .setAttempt(s.tryOf(node, r.phase(), r.attempt()))
-                        .setDetail((MetricRules.retries(r)
+                        .setDetail((TurnGates.retries(r)
                                         ? "metrics gate"
                                         : r.phase().label()) + " again at " + r.until());
             }
@@ -259,8 +259,8 @@ public final class RolloutViews {
                 return b.setState("held")
                         .setAttempt(s.tryOf(node, st.phase(), st.attempt()))
                         .setDetail(
-                                MetricRules.holds(st)
-                                        ? "metrics gate"
+                                TurnGates.holds(st)
+                                        ? st.gate().orElseThrow().label() + " gate"
                                         : st.phase().label());
             }
         });

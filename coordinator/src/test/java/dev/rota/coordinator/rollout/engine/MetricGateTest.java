@@ -20,7 +20,6 @@ import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Watched;
 import dev.rota.coordinator.history.RemainingTime;
 import dev.rota.coordinator.plan.layout.PlanSegment;
-import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
@@ -29,6 +28,7 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.service.view.PlanViews;
 import java.time.Duration;
 import java.time.Instant;
@@ -295,9 +295,9 @@ class MetricGateTest {
     @Test
     void aFullStopIsJudgedOnceWhenAllServeAgainAndOnlyHeld() {
         Drive d = drive(shop().mode(Mode.FULL_STOP), 0, Then.ROLLBACK_ALL, Watched.ERRORS, Watched.LATENCY);
-        d.until(r -> r.nodes().values().stream().anyMatch(MetricRules::holds));
+        d.until(r -> r.nodes().values().stream().anyMatch(TurnGates::holds));
 
-        d.measure(MetricRules.pending(d.rollout()).orElseThrow(), MetricGateTest::bad);
+        d.measure(TurnGates.pending(d.rollout()).orElseThrow(), MetricGateTest::bad);
 
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         assertThat(verdicts(d.rollout()))

@@ -44,6 +44,7 @@ final class Events {
             case "stop-agent" -> agent.stop();
             case "lose-jobs" -> agent.loseJobs();
             case "sicken" -> s.sick = s.runs();
+            case "break-on-start" -> s.fragile = true;
             case "mute" -> s.mute = s.runs();
             case "crash" -> crash(s);
             case "power-off" -> {
@@ -71,6 +72,8 @@ final class Events {
         for (Server s : shop.servers()) {
             s.sick = false;
             s.mute = false;
+            s.fragile = false;
+            s.brokenIn = "";
             if (!s.destroyed) {
                 world.agent(s.name).start();
             }

@@ -48,6 +48,7 @@ final class Generator {
                 waitingOperation();
             } else {
                 maybe(45, this::stepFault);
+                maybe(12, () -> line("break-on-start " + node()));
                 operation("");
                 for (int n = random.nextInt(3); n > 0 && world.active().isPresent(); n--) {
                     interrupt();

@@ -87,6 +87,9 @@ final class RolloutOracle {
         if (CHANGES.contains(step.phase()) && changing.add(r.id())) {
             world.requirements().check(r.plan());
         }
+        if (step.phase() == Phase.FINALIZE && r.attempts(step.node(), Phase.FINALIZE) == 1) {
+            requireWorking(r, "a rollout finalizes although it has broken a node");
+        }
         int since = aborted.getOrDefault(r.id(), r.batch());
         if (CHANGES.contains(step.phase())
                 && IntStream.rangeClosed(since + 1, r.batch())
@@ -95,7 +98,24 @@ final class RolloutOracle {
         }
     }
 
+    /** A repair has no smoke gate, and nothing is expected of a node that was left out or failing before. */
+    private void requireWorking(RolloutState r, String rule) {
+        boolean skipped = r.history().stream().anyMatch(record -> record.facts().containsKey("skipped"));
+        for (Server s : world.shop().running()) {
+            if (s.brokenIn.equals(r.id())
+                    && !skipped
+                    && !r.plan().operation().onlyCompensates()
+                    && r.nodes().containsKey(s.name)
+                    && !r.passedOver(s.name)
+                    && world.shop().serves(s)
+                    && r.monitoring().known().stream().noneMatch(k -> k.node().equals(s.name))) {
+                throw new Breach(rule, r.id() + ", " + s.name);
+            }
+        }
+    }
+
     private void succeeded(RolloutState r) {
+        requireWorking(r, "a rollout succeeds although it has broken a node");
         Plan plan = r.plan();
         Shop shop = world.shop();
         OperationKind kind = plan.operation().kind();

@@ -31,6 +31,11 @@ final class Server {
     /** A fault has stopped it since the last rollout began. */
     boolean disturbed;
 
+    /** The next start of any node makes this one fail its users, although it stays healthy. */
+    boolean fragile;
+    /** The rollout in which that happened; empty while it works. */
+    String brokenIn = "";
+
     boolean moduleLoaded;
 
     Server(String name, int release, Store store) {

@@ -64,6 +64,12 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (ask.getSurvey()) {
             b.setSurveyKnown(true).setInstalledVersion(version(server.installed));
         }
+        if (ask.getSmoke()) {
+            b.getSmokeBuilder().addTests("checkout");
+        }
+        if (ask.getSmoke() && answers && !server.brokenIn.isEmpty()) {
+            b.getSmokeBuilder().putFailures("checkout", "the cart is empty");
+        }
         if (answers) {
             b.setRunningVersion(version(server.running))
                     .setMembersKnown(true)

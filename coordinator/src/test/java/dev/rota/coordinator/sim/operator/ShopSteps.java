@@ -176,6 +176,9 @@ final class ShopSteps {
                         server.store.erase();
                     }
                     shop.start(server);
+                    shop.running().stream()
+                            .filter(s -> s.fragile && s.brokenIn.isEmpty())
+                            .forEach(s -> s.brokenIn = rollout);
                     unfinalized = upgrades() && shop.has(Trait.FINALIZE) && server.store.floor < to ? to : unfinalized;
                 }
                 case JOIN -> {

@@ -1,4 +1,4 @@
-package dev.rota.coordinator.rollout.metrics;
+package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport.Outcome;
@@ -11,34 +11,59 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Opens the metric gate once all lanes of a batch have ended. The last of the judged nodes holds the gate for all of them, so that they
- * have one verdict and are rolled back one at a time. The verdicts are in the history, one record per node.
+ * Opens the smoke gate, and then the metric gate, once all lanes of a batch have ended. The last of the judged nodes holds a gate for all
+ * of them, so that they have one verdict and are rolled back one at a time. The verdicts are in the history, one record per node.
  */
-public final class MetricRules {
+public final class TurnGates {
     /** The fact of a failed gate that names who skipped it. */
-    private static final String SKIPPED = "skipped";
+    static final String SKIPPED = "skipped";
 
     /** The gate's position in its lane: after every step. */
     private static final int LAST = Integer.MAX_VALUE;
 
-    private MetricRules() {}
+    private TurnGates() {}
 
-    /** What is due at the end of the current batch. */
+    /** The metric gates that are due at the end of the current batch. */
     public static MetricCheckpoint checkpoint(RolloutState s) {
         return MetricCheckpoint.after(s.plan(), s.batch(), s::leftOut);
     }
 
-    /** The node that holds the gate of the current batch, until that has passed or was skipped. A rollback is not gated. */
+    /** The first gate of the current batch that has neither passed nor been skipped. The rollback of a node is not gated. */
+    public static Optional<GatePurpose> due(RolloutState s) {
+        return Stream.of(GatePurpose.SMOKE, GatePurpose.METRICS)
+                .filter(gate -> s.rollbacks().isEmpty()
+                        && holder(judged(s, gate))
+                                .filter(node -> verdicts(s, node, gate).allMatch(TurnGates::rejects))
+                                .isPresent())
+                .findFirst();
+    }
+
+    /** The nodes whose turn the gate that is due judges. */
+    public static List<String> judged(RolloutState s) {
+        return due(s).map(gate -> judged(s, gate)).orElse(List.of());
+    }
+
+    private static List<String> judged(RolloutState s, GatePurpose gate) {
+        return gate == GatePurpose.SMOKE
+                ? SmokeEvaluation.judged(s)
+                : checkpoint(s).nodes();
+    }
+
+    /** The node that holds the gate that is due. */
     public static Optional<String> pending(RolloutState s) {
-        List<String> nodes = s.rollbacks().isEmpty() ? checkpoint(s).nodes() : List.of();
-        if (nodes.isEmpty()) {
-            return Optional.empty();
-        }
-        String node = nodes.get(nodes.size() - 1);
-        boolean cleared = records(s, node).stream().anyMatch(r -> r.batch() == s.batch() && !rejects(r));
-        return cleared ? Optional.empty() : Optional.of(node);
+        return holder(judged(s));
+    }
+
+    private static Optional<String> holder(List<String> judged) {
+        return judged.stream().reduce((earlier, later) -> later);
+    }
+
+    private static Stream<StepRecord> verdicts(RolloutState s, String node, GatePurpose gate) {
+        return records(s, node).stream()
+                .filter(r -> r.batch() == s.batch() && r.gate().equals(Optional.of(gate)));
     }
 
     /** Starts the observation, unless the gate is open already or waits for a retry. */
@@ -47,7 +72,7 @@ public final class MetricRules {
             return s;
         }
         int attempt = s.attemptsBefore(s.hop().firstBatch(), node, Phase.VERIFY) + failures(s, node) + 1;
-        return s.with(node, new NodeState.Ready(LAST).gate(Phase.VERIFY, GatePurpose.METRICS, attempt, now));
+        return s.with(node, new NodeState.Ready(LAST).gate(Phase.VERIFY, due(s).orElseThrow(), attempt, now));
     }
 
     /** Ends the observation without a verdict. Every node serves, so an abort need not wait for it. */
@@ -58,10 +83,11 @@ public final class MetricRules {
                 .orElse(s);
     }
 
-    /** Whether the node holds a metric gate that is open or has failed. */
+    /** Whether the node holds one of these gates, open or failed. */
     public static boolean holds(NodeState state) {
-        return (state instanceof Gating g && g.purpose() == GatePurpose.METRICS)
-                || (state instanceof NodeState.Stuck st && st.gate().equals(Optional.of(GatePurpose.METRICS)));
+        return (state instanceof Gating g && g.purpose().followsTurn())
+                || (state instanceof NodeState.Stuck st
+                        && st.gate().filter(GatePurpose::followsTurn).isPresent());
     }
 
     /** Whether it is the metric gate that is retried. */
@@ -71,16 +97,17 @@ public final class MetricRules {
 
     /** When the observation ends and the queries are evaluated. */
     public static Instant deadline(RolloutState s, Gating gate) {
-        return gate.since().plus(checkpoint(s).observation());
+        return gate.purpose() == GatePurpose.METRICS
+                ? gate.since().plus(checkpoint(s).observation())
+                : gate.since();
     }
 
-    /** How often the gate of the current batch has failed. */
+    /** How often the gate that is due has failed. */
     public static int failures(RolloutState s, String node) {
-        return (int)
-                records(s, node).stream().filter(r -> r.batch() == s.batch()).count();
+        return (int) due(s).stream().flatMap(gate -> verdicts(s, node, gate)).count();
     }
 
-    /** Whether the node's last metric gate failed and was not skipped. */
+    /** Whether the node's last gate failed and was not skipped. */
     public static boolean rejected(RolloutState s, String node) {
         return rejection(s, node).isPresent();
     }
@@ -88,7 +115,7 @@ public final class MetricRules {
     /** Accepts the failed gate that this node holds. The records stay failed, and name the operator. */
     public static RolloutState skip(RolloutState state, String holder, String by) {
         RolloutState s = state;
-        for (String node : checkpoint(state).nodes()) {
+        for (String node : judged(state)) {
             Optional<StepRecord> failed = rejection(s, node);
             s = failed.isPresent() ? s.withFact(failed.get(), SKIPPED, by) : s;
         }
@@ -96,7 +123,7 @@ public final class MetricRules {
     }
 
     private static Optional<StepRecord> rejection(RolloutState s, String node) {
-        return records(s, node).stream().reduce((earlier, later) -> later).filter(MetricRules::rejects);
+        return records(s, node).stream().reduce((earlier, later) -> later).filter(TurnGates::rejects);
     }
 
     private static boolean rejects(StepRecord r) {
@@ -105,7 +132,7 @@ public final class MetricRules {
 
     private static List<StepRecord> records(RolloutState s, String node) {
         return s.historyOf(node).stream()
-                .filter(r -> r.gate().equals(Optional.of(GatePurpose.METRICS)))
+                .filter(r -> r.gate().filter(GatePurpose::followsTurn).isPresent())
                 .toList();
     }
 }

@@ -1,4 +1,4 @@
-package dev.rota.coordinator.rollout.metrics;
+package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.coordinator.domain.monitoring.MetricGate;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
@@ -24,7 +24,7 @@ public record MetricCheck(MetricGate gate, List<String> nodes, MetricQuery query
     /** Those that are due. */
     public static List<MetricCheck> of(RolloutState s) {
         MetricPolicy policy = s.plan().oversight().metrics().orElseThrow();
-        return MetricRules.checkpoint(s).checks().stream()
+        return TurnGates.checkpoint(s).checks().stream()
                 .map(c -> new MetricCheck(
                         c.gate(),
                         c.nodes(),

@@ -1,4 +1,4 @@
-package dev.rota.coordinator.rollout.metrics;
+package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.StepReport.Outcome;
@@ -75,7 +75,7 @@ public final class MetricEvaluation {
     /** Adds a record for each judged node. Only the holder's has the queries, because they grow with the number of nodes. */
     public RolloutState recorded(RolloutState state, String holder, Gating gate, Instant now) {
         RolloutState s = state;
-        for (String node : MetricRules.checkpoint(state).nodes()) {
+        for (String node : TurnGates.checkpoint(state).nodes()) {
             SortedMap<String, String> facts = new TreeMap<>();
             boolean passed = true;
             for (Judged j : all) {

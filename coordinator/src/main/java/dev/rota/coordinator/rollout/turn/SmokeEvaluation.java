@@ -1,0 +1,161 @@
+package dev.rota.coordinator.rollout.turn;
+
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.MetricCheckpoint;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Safety rule 24: compares the smoke tests of all serving nodes with the rollout's baseline. */
+public final class SmokeEvaluation {
+    private final RolloutState state;
+    private final Map<String, NodeObservation> view;
+    private final List<BaselineProblem> failures = new ArrayList<>();
+    private final List<GateProblem> untested = new ArrayList<>();
+
+    /** Evaluates observations for which the smoke tests were requested. */
+    public SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view) {
+        this.state = state;
+        this.view = view;
+        Predicate<BaselineProblem> tolerated = tolerated(state);
+        List<String> judged = judged(state);
+        for (Plan.Member member : state.plan().members()) {
+            String node = member.node();
+            NodeObservation o = view.get(node);
+            if (!judged.contains(node) && notServing(node)) {
+                continue;
+            }
+            if (o == null) {
+                untested.add(
+                        new GateProblem(HoldCode.AGENT_SILENT, "the agent of " + node + " is not responding", node));
+            } else if (!o.answers()) {
+                untested.add(new GateProblem(
+                        HoldCode.NODE_UNHEALTHY, node + " does not answer (" + o.unhealthyReason() + ")", node));
+            } else {
+                BaselineProblem.smoke(o).stream().filter(tolerated.negate()).forEach(failures::add);
+            }
+        }
+    }
+
+    /** The nodes whose turn is judged at the end of the current batch. A recovery is judged only at its end, so that it is not delayed. */
+    static List<String> judged(RolloutState s) {
+        Plan plan = s.plan();
+        if (!plan.oversight().runsSmokeTests()) {
+            return List.of();
+        } else if (!plan.operation().recovers()) {
+            return MetricCheckpoint.turn(plan, s.batch(), s::leftOut);
+        }
+        return plan.endOf(s.hop()) == plan.batches().size()
+                ? MetricCheckpoint.wholeHop(plan, s.batch(), s::leftOut)
+                : List.of();
+    }
+
+    /** The failures that a rollout began with, or that an operator has skipped. */
+    public static Predicate<BaselineProblem> tolerated(RolloutState s) {
+        Set<String> keys = new TreeSet<>();
+        s.monitoring().known().forEach(problem -> keys.add(key(problem)));
+        s.history().stream()
+                .filter(r -> r.gate().equals(Optional.of(GatePurpose.SMOKE))
+                        && r.facts().containsKey(TurnGates.SKIPPED))
+                .forEach(r -> keys.addAll(r.facts().keySet()));
+        return problem -> keys.contains(key(problem));
+    }
+
+    private static String key(BaselineProblem problem) {
+        return "smoke." + problem.node() + "/" + problem.test();
+    }
+
+    /** The take-out gate decides whether the rollout may continue without such a node. */
+    private boolean notServing(String node) {
+        NodeObservation o = view.get(node);
+        boolean expected = state.passedOver(node)
+                || (state.monitoring().known(node, HoldCode.NODE_UNHEALTHY) && !state.changed(node));
+        return !state.facts().serving(node)
+                || NodeStatus.of(node, view) == NodeStatus.STOPPED
+                || (expected && (o == null || !o.healthy()));
+    }
+
+    /** The new failures, then the nodes that could not be tested. Empty if the gate passes. */
+    public List<GateProblem> problems() {
+        List<GateProblem> all = new ArrayList<>();
+        failures.forEach(f -> all.add(new GateProblem(HoldCode.SMOKE_FAILED, f.sentence(), f.node())));
+        all.addAll(untested);
+        return all;
+    }
+
+    /** Whether a test has failed. A node that could not be tested is no reason to roll another one back. */
+    public boolean failed() {
+        return !failures.isEmpty();
+    }
+
+    /** The hold for a gate that is failing with these problems. */
+    public Held hold(String holder, Gating gate, Instant now) {
+        GateProblem first = problems().get(0);
+        List<String> evidence = new ArrayList<>(gate.evidence());
+        boolean oldNodesFail = state.plan().operation() instanceof Operation.Upgrade
+                && failures.stream()
+                        .anyMatch(f -> !state.changed(f.node())
+                                && !state.versionBefore(f.node())
+                                        .equals(state.hop().to()));
+        if (oldNodesFail) {
+            evidence.add("nodes that still run " + state.hop().from() + " fail, so "
+                    + state.hop().to()
+                    + " may have converted their data, which a rollback of one node does not undo; to restore the backups, run 'rota rollouts abort "
+                    + state.id() + "', then 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
+                    + " --from-backups --accept-loss'");
+        }
+        String sentence = "after the turn of " + NameLists.text(judged(state)) + ", " + first.sentence();
+        return new Held(first.code(), holder, gate.phase(), sentence, evidence, now);
+    }
+
+    /** Adds a record for each judged node. Only the holder's has the failures. */
+    public RolloutState recorded(String holder, Gating gate, Instant now) {
+        SortedMap<String, String> facts =
+                new TreeMap<>(problems().isEmpty() ? gate.trace().facts() : Map.of());
+        failures.forEach(f -> facts.put(key(f), f.sentence()));
+        Outcome outcome = problems().isEmpty() ? Outcome.DONE : Outcome.FAILED;
+        long productMs = view.values().stream()
+                .mapToLong(NodeObservation::productMs)
+                .max()
+                .orElse(0);
+        RolloutState s = state;
+        for (String node : judged(state)) {
+            s = s.with(new StepRecord(
+                    s.batch(),
+                    node,
+                    gate.phase(),
+                    Optional.of(gate.purpose()),
+                    gate.attempt(),
+                    node,
+                    outcome,
+                    gate.since(),
+                    now,
+                    productMs,
+                    0,
+                    "",
+                    node.equals(holder) ? facts : new TreeMap<>(),
+                    false));
+        }
+        return s;
+    }
+}

@@ -1,0 +1,143 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.MembershipCheck;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.plan.ClusterSurvey;
+import dev.rota.coordinator.rollout.state.FirstChange;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Diagnoses a cluster from a fresh survey, with its smoke tests and its probe. {@link Doctor} reports the nodes that are down. */
+public final class ServiceDoctor {
+    private final StateReader state;
+    private final AgentRegistry agents;
+    private final ClusterObserver observer;
+
+    public ServiceDoctor(StateReader state, AgentRegistry agents, ClusterObserver observer) {
+        this.state = state;
+        this.agents = agents;
+        this.observer = observer;
+    }
+
+    /** Problems, and warnings that need no repair. */
+    public record Result(List<Doctor.Finding> findings, List<String> warnings) {}
+
+    /** The gates of a running rollout check its cluster, and a survey would report their work as problems. */
+    public CompletableFuture<Result> examine(Inventory.Cluster cluster) {
+        return state.get()
+                .active(cluster.name())
+                .filter(r -> r.status().waitsSince().isEmpty())
+                .map(r -> CompletableFuture.completedFuture(new Result(
+                        List.of(),
+                        List.of("the nodes of " + cluster.name() + " were not checked, because rollout " + r.id()
+                                + " is running"))))
+                .orElseGet(() -> observer.survey(
+                                cluster,
+                                state.get()
+                                        .active(cluster.name())
+                                        .filter(r -> !FirstChange.ahead(r))
+                                        .isEmpty())
+                        .thenApply(report -> new Examination(cluster, report).result()));
+    }
+
+    private final class Examination {
+        private final Inventory.Cluster cluster;
+        private final ClusterObserver.Report report;
+        private final List<Doctor.Finding> findings = new ArrayList<>();
+        private final List<String> warnings = new ArrayList<>();
+
+        Examination(Inventory.Cluster cluster, ClusterObserver.Report report) {
+            this.cluster = cluster;
+            this.report = report;
+        }
+
+        Result result() {
+            List<String> inService = new ArrayList<>(cluster.nodeNames());
+            state.get()
+                    .active(cluster.name())
+                    .ifPresent(r -> inService.removeAll(r.facts().outOfService()));
+            state.get().clusterFacts().leftOver(cluster.name()).stream()
+                    .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
+                    .forEach(c -> inService.remove(c.node()));
+            inService.forEach(this::node);
+            if (inService.size() == cluster.nodes().size()) {
+                MembershipCheck.disagreements(cluster, report.nodes()).stream()
+                        .limit(1)
+                        .forEach(sentence -> add(
+                                "",
+                                HoldCode.MEMBERS_DISAGREE,
+                                sentence,
+                                "see 'rota nodes " + cluster.name()
+                                        + "', and join the missing nodes with the product's own commands"));
+                report.probeFailure()
+                        .ifPresent(cause -> add(
+                                "",
+                                HoldCode.PROBE_FAILS,
+                                "the outside probe fails: " + cause,
+                                "check the service and the probe's target"));
+            }
+            return new Result(List.copyOf(findings), List.copyOf(warnings));
+        }
+
+        private void node(String node) {
+            NodeObservation o = report.nodes().get(node);
+            String observe = "fix the cause; 'rota-agent observe --smoke' on " + node + " repeats the check";
+            if (o == null && agents.node(node).connected()) {
+                add(
+                        node,
+                        RefusalCode.QUERY_FAILED,
+                        node + " could not be checked: its agent did not answer in time",
+                        observe);
+            }
+            if (o == null || !o.healthy()) {
+                return;
+            }
+            for (BaselineProblem failure : BaselineProblem.smoke(o)) {
+                if (o.smoke().isPresent()) {
+                    add(node, HoldCode.SMOKE_FAILED, failure.sentence(), observe);
+                } else {
+                    warnings.add(failure.sentence());
+                }
+            }
+            o.smoke().stream()
+                    .flatMap(smoke -> smoke.failedChecks().stream())
+                    .forEach(check -> add(
+                            node,
+                            DiagnosticCode.CHECK_FAILED,
+                            "an upgrade of " + node + " would fail its check " + check,
+                            "fix the cause before the next upgrade"));
+            o.survey().ifPresent(survey -> {
+                survey.warnings().forEach(warning -> warnings.add(node + ": " + warning));
+                if (!survey.rollbackObstacle().isEmpty()) {
+                    warnings.add(node + " could not be rolled back after an upgrade: " + survey.rollbackObstacle());
+                }
+                if (!survey.error().isEmpty()) {
+                    add(
+                            node,
+                            RefusalCode.QUERY_FAILED,
+                            "the survey of " + node + " failed: " + survey.error(),
+                            observe);
+                }
+            });
+            new ClusterSurvey(List.of(node), report.nodes())
+                    .unsupportedInstallation()
+                    .ifPresent(why -> add(node, RefusalCode.UNSUPPORTED_INSTALLATION, why, observe));
+        }
+
+        private void add(String node, Enum<?> code, String sentence, String advice) {
+            findings.add(new Doctor.Finding(
+                    "", cluster.name(), node, code.name(), sentence, Optional.empty(), "", false, advice));
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Gives plans their smoke gates, and rollouts the failures that do not count against them. */
+final class SmokeBaseline {
+    private static final int MAX_NAMES = 64;
+
+    private SmokeBaseline() {}
+
+    /** Adds the tests that a survey has found. Older coordinators would drop the gates, so below their level the plan only warns. */
+    static Plan planned(Plan plan, Map<String, NodeObservation> survey, int featureLevel) {
+        List<String> tests = survey.values().stream()
+                .flatMap(o -> o.smoke().stream())
+                .flatMap(report -> report.tests().stream())
+                .distinct()
+                .limit(MAX_NAMES)
+                .toList();
+        if (tests.isEmpty()) {
+            return plan;
+        }
+        return featureLevel < FeatureLevel.SMOKE_TESTS
+                ? plan.withWarnings(
+                        List.of("no smoke test will run: they need feature level " + FeatureLevel.SMOKE_TESTS
+                                + ", so upgrade and start every coordinator ('rota coordinators list')"))
+                : plan.withOversight(plan.oversight().withSmokeTests(tests, failures(survey, any -> true)));
+    }
+
+    /**
+     * The failures with which a plan's rollout begins.
+     *
+     * @param origin the rollout that it rolls back or finalizes; what that one broke is not excused
+     */
+    static List<BaselineProblem> of(Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
+        Predicate<BaselineProblem> excused = origin.filter(
+                        r -> r.plan().oversight().runsSmokeTests())
+                .map(SmokeEvaluation::tolerated)
+                .orElse(any -> true);
+        return plan.oversight().runsSmokeTests() ? failures(survey, excused) : List.of();
+    }
+
+    private static List<BaselineProblem> failures(
+            Map<String, NodeObservation> survey, Predicate<BaselineProblem> which) {
+        return survey.values().stream()
+                .flatMap(o -> BaselineProblem.smoke(o).stream())
+                .filter(which)
+                .toList();
+    }
+}
