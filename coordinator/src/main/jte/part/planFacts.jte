@@ -7,6 +7,7 @@
 <dl class="facts">
   @template.part.fact(name = "Expected downtime", value = plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan))
   @template.part.fact(name = RollbackStatement.recovers(plan) ? "Data" : "Rollback", value = RollbackStatement.of(plan))
+  @template.part.fact(name = "Evidence", value = PlanSummary.evidence(plan))
   @template.part.fact(name = "Duration", value = PlanSummary.duration(plan))
   @template.part.fact(name = "Smoke tests", value = PlanSummary.smokeTests(plan))
   @template.part.fact(name = "On failure", value = PlanSummary.failure(plan))

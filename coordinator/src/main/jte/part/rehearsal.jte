@@ -11,6 +11,8 @@
   @if(r.getRestored())
     @for(var hop : r.getHopsList())
       @template.part.fact(name = hop.getFrom() + " → " + hop.getTo(), value = RehearsalSummary.stages(hop))
+      @template.part.fact(name = "Mixed versions", value = RehearsalSummary.together(hop))
+      @template.part.fact(name = "Rollback", value = RehearsalSummary.rollback(hop))
     @endfor
   @endif
 </dl>

@@ -112,6 +112,10 @@ final class Api implements HttpHandler {
             case "/metrics" -> Answer.ok(metrics.text());
             case "/count" -> Answer.ok(member.store().count() + "\n");
             case "/digest" -> Answer.ok(member.store().digest() + "\n");
+            case "/rows" ->
+                Answer.ok(member.store().snapshot().stream()
+                        .map(e -> "entries\t" + e.key().hashCode() + " " + e.value().hashCode() + "\n")
+                        .collect(Collectors.joining()));
             case "/replicas" ->
                 Answer.ok(member.store().buckets().entrySet().stream()
                         .map(e -> e.getKey() + " " + e.getValue() + "\n")
@@ -138,7 +142,7 @@ final class Api implements HttpHandler {
                 Optional<String> found = member.read(key);
                 return Answer.ok(found.orElseThrow(() -> new Refused(404, "no such key: " + key)));
             }
-            case "PUT" -> member.write(key, Optional.of(value));
+            case "PUT", "POST" -> member.write(key, Optional.of(value));
             case "DELETE" -> member.write(key, Optional.empty());
             default -> throw new Refused(405, method + " is not offered for keys");
         }

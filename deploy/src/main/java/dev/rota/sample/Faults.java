@@ -36,6 +36,8 @@ record Faults(Path home) {
     static final String CHECK = "check";
     /** {@code samplectl migrate} fails. */
     static final String MIGRATE = "migrate";
+    /** The migration changes every value, and keeps the schema. */
+    static final String REWRITE = "rewrite";
     /** {@code samplectl schema} lists a record with another field, which nodes without this fault could not read. */
     static final String SCHEMA = "schema";
     /** {@code samplectl} prints 5 MB before it does what it is told. */

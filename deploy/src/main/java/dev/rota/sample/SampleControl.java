@@ -19,7 +19,7 @@ public final class SampleControl {
     private static final int PATIENCE_MS = 60_000;
     private static final int NOISE_LINES = 50_000;
     private static final String NOISE = "noise ".repeat(17);
-    private static final List<String> QUESTIONS = List.of("members", "version", "count", "digest");
+    private static final List<String> QUESTIONS = List.of("members", "version", "count", "digest", "rows");
 
     private SampleControl() {}
 
@@ -94,6 +94,11 @@ public final class SampleControl {
             return 1;
         }
         try (Store store = new Store(settings.data().resolve("store.log"))) {
+            if (faults.on(Faults.REWRITE)) {
+                store.apply(store.snapshot().stream()
+                        .map(e -> new Entry(e.key(), e.counter() + 1, e.writer(), e.value().map(value -> '"' + value + '"')))
+                        .toList());
+            }
             System.out.println(store.snapshot().size() + " entries");
         }
         return 0;
@@ -142,7 +147,7 @@ public final class SampleControl {
 
     private static void usage() {
         System.err.println(
-                "usage: samplectl NODE-DIRECTORY (members|version|count|digest|status|check|leave MEMBER|join PEER"
+                "usage: samplectl NODE-DIRECTORY (members|version|count|digest|rows|status|check|leave MEMBER|join PEER"
                         + "|backup FILE|check-backup FILE|restore FILE|schema|migrate|stop) [STEP]");
     }
 }

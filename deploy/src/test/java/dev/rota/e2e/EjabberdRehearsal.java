@@ -20,6 +20,16 @@ record EjabberdRehearsal(JsonObject report) {
         return new EjabberdRehearsal(Json.parse(outcome.output().replaceFirst("(?sm).*?(^\\{.*^}).*", "$1")));
     }
 
+    /** Moves the data to PostgreSQL, and gives {@code n1} the server programs for its copy. */
+    static void usePostgresql(PackagedCluster cluster) throws IOException, InterruptedException {
+cluster.product().usePostgresql();
+            cluster.sh("n1", """
+                    mkdir -p /etc/postgresql-common/createcluster.d
+                    echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.d/none.conf
+                    """);
+            cluster.hosts().install("n1", "postgresql");
+}
+
     EjabberdRehearsal assertPassed() {
         assertThat(Json.text(report, "state")).as("%s", report).isEqualTo("passed");
         assertThat(Json.flag(report, "restored")).isTrue();
@@ -46,6 +56,11 @@ record EjabberdRehearsal(JsonObject report) {
 
     List<String> harmlessChanges() {
         return changes(false);
+    }
+
+    /** The verdict on {@code together} or {@code rollback}. */
+    String verdict(String question) {
+        return Json.text(Json.object(hop(), question), "verdict");
     }
 
     String leftOut() {

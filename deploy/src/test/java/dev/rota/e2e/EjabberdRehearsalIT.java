@@ -60,12 +60,7 @@ class EjabberdRehearsalIT {
     @Tag("ejabberd")
     void findsOriginIdOnPostgresql(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = boot(directory, 1)) {
-            cluster.product().usePostgresql();
-            cluster.sh("n1", """
-                    mkdir -p /etc/postgresql-common/createcluster.d
-                    echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.d/none.conf
-                    """);
-            cluster.hosts().install("n1", "postgresql");
+            EjabberdRehearsal.usePostgresql(cluster);
 
             EjabberdRehearsal rehearsal = rehearseUnderLoad(cluster);
 

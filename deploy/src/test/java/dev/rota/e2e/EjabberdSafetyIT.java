@@ -31,12 +31,15 @@ class EjabberdSafetyIT {
     void aNodeLeavesOnlyWhenAllItsRowsAreOnAnother() throws IOException, InterruptedException, Unavailable {
         for (String node : cluster.product().nodes()) {
             cluster.sh(node, "sed -i 's/^modules:/&\\n  mod_mam: {default: never}/' /etc/ejabberd/ejabberd.yml");
+            cluster.sh(node, "sed -i '/starttls_required/d; s/resend_on_timeout: .*/resend_on_timeout: false/' /etc/ejabberd/ejabberd.yml");
         }
         cluster.start(Map.of());
         operator.seed();
         cluster.ejabberdctl("n1", "create_room", "lobby", "conference.localhost", "localhost");
+        cluster.ejabberdctl("n1", "create_room", "team", "conference.localhost", "localhost");
+        cluster.ejabberdctl("n1", "change_room_option", "team", "conference.localhost", "persistent", "true");
         assertThat(cluster.rota("restart", "chat", "--dry-run").orThrow("planning"))
-                .contains("1 temporary chat room", "lobby@conference.localhost");
+                .contains("1 temporary chat room", "lobby@conference.localhost", "occupants of 1 persistent");
         assertThat(operator.erlang("n1", "mnesia:del_table_copy(offline_msg, ejabberd@n2)"))
                 .isEqualTo("{atomic,ok}");
         archiveLocally("n1", 1, 20);
@@ -55,12 +58,29 @@ class EjabberdSafetyIT {
         operator.assertHeld(operator.answer("retry"), "drain", "archive_msg: 4 row(s) of ejabberd@n1 are missing");
         archiveLocally("n1", 1, 24);
         archiveLocally("n2", 1, 24);
+        fetchMessagesWithoutAcknowledging();
         operator.answer("retry").orThrow("the restart");
 
         operator.assertIntact("23.01");
         for (String node : cluster.product().nodes()) {
             assertThat(operator.erlang(node, "dets:info(archive_msg, size)")).isEqualTo("24");
         }
+    }
+
+    /** Leaves alice's offline messages only in a session that is never resumed. */
+    private void fetchMessagesWithoutAcknowledging() throws IOException, InterruptedException {
+        cluster.sh("n1", """
+                exec 3<>/dev/tcp/127.0.0.1/5222
+                ask() { printf %s "$1" >&3; while read -r -t 20 -d '>' tag <&3; do [[ $tag != *$2* ]] || return 0; done; return 1; }
+                stream="<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='localhost'>"
+                ask "$stream" /stream:features
+                ask "<auth xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='PLAIN'>AGFsaWNlAHNlY3JldA==</auth>" success
+                ask "$stream" /stream:features
+                ask "<iq type='set' id='1'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'/></iq>" /jid
+                ask "<enable xmlns='urn:xmpp:sm:3' resume='true'/>" enabled
+                ask "<presence/>" '10</body'
+                """);
+        assertThat(operator.erlang("n1", "dets:info(offline_msg, size)")).isEqualTo("0");
     }
 
     /** Writes past Mnesia's replication, as a node does that is cut off. */

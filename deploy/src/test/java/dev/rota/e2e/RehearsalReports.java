@@ -15,6 +15,11 @@ final class RehearsalReports {
         return report(rota, plan, StandinScene.DONE);
     }
 
+    /** It passes, with a finding that contradicts the plan. */
+    static String stale(Installation rota, String plan) throws IOException, InterruptedException {
+        return report(rota, plan, StandinScene.REFUSED);
+    }
+
     static String failed(Installation rota, String plan) throws IOException, InterruptedException {
         return report(rota, plan, StandinScene.ENDED_BADLY);
     }

@@ -247,7 +247,7 @@ final class Holds {
                 o.survey(),
                 o.voters(),
                 Optional.of(objection),
-                o.notStopped());
+                o.notStopped(), Optional.empty());
     }
 
     private static String unfit(String code, String message) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the {@code hazards} of a recipe. */
+/** Reads the {@code hazards} and the {@code evidence} of a recipe. */
 final class HazardReader {
     private static final int MAX_HAZARDS = 256;
 
@@ -25,6 +25,22 @@ final class HazardReader {
         SortedMap<String, String> when = map.get("when").map(HazardReader::when).orElseGet(TreeMap::new);
         String why = map.require("why").word();
         return release.map(r -> new Recipe.Hazard(r, when, why));
+    }
+
+    static Recipe.HopEvidence evidence(YamlNode node) {
+        YamlMap map = node.map();
+        map.allowOnly("tested", "promised", "when", "for");
+        if (map.has("tested") == map.get("promised").map(YamlNode::word).isPresent()) {
+            map.problem("expected either tested, with the releases, or promised, with the vendor's document");
+        }
+        List<Version> releases = map.get("tested").map(YamlNode::list).orElse(List.of()).stream()
+                .flatMap(release -> PathReader.version(release).stream())
+                .toList();
+        if (map.has("tested") && (releases.size() < 2 || !releases.equals(releases.stream().sorted().distinct().toList()))) {
+            map.require("tested").problem("expected at least two releases, oldest first");
+        }
+        List<String> claims = map.require("for", "for: [soft, rollback]").list(claim -> claim.oneOf("soft", "rollback"));
+        return new Recipe.HopEvidence(releases, map.get("when").map(HazardReader::when).orElseGet(TreeMap::new), claims.contains("soft"), claims.contains("rollback"));
     }
 
     static SortedMap<String, String> when(YamlNode node) {

@@ -138,6 +138,9 @@ final class PhaseReader {
                 stages.put(stage, stage(stage, map.require(stage.label()), here));
             }
         }
+        Stream.of("rows", "mixed")
+                .filter(stage -> map.has(stage) && !map.has("previous"))
+                .forEach(stage -> map.problems().add(map.at(stage), "the stage '" + stage + "' needs the stage 'previous'"));
         return new Recipe.Rehearsal(
                 map.get("left_out").map(n -> n.list(here::word)).orElse(List.of()),
                 map.get("needs")
@@ -152,7 +155,7 @@ final class PhaseReader {
         YamlMap map = node.map();
         Duration within =
                 map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(STAGE_WITHIN);
-        boolean single = stage == Stage.SCHEMA && map.has("run");
+        boolean single = stage.lists() && map.has("run");
         if (!single) {
             map.allowOnly("within", "do");
         }
@@ -169,8 +172,8 @@ final class PhaseReader {
 
     /** Why a stage of a rehearsal must not do this work. */
     private static Optional<String> objection(Stage stage, Work work) {
-        if (stage == Stage.SCHEMA && !(work instanceof Work.Run)) {
-            return Optional.of("'schema' can only run commands, which print the listing");
+        if (stage.lists() && !(work instanceof Work.Run)) {
+            return Optional.of("'" + stage.label() + "' can only run commands, which print the listing");
         }
         if (work instanceof Work.Haproxy
                 || work instanceof Work.Nginx

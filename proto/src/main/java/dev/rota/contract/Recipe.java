@@ -195,7 +195,7 @@ public record Recipe(
             List<Mount> mounts,
             List<String> hosts,
             Map<Stage, PhaseSpec> stages) {
-        /** The stages in order. */
+        /** The stages. */
         public enum Stage {
             STAGE(Phase.STAGE),
             BACKUP(Phase.BACKUP),
@@ -204,7 +204,13 @@ public record Recipe(
             MIGRATE(Phase.MIGRATE),
             START(Phase.START),
             VERIFY(Phase.VERIFY),
-            STOP(Phase.STOP);
+            STOP(Phase.STOP),
+            /** Starts the previous release on the copy as it is, and tests it. */
+            PREVIOUS(Phase.START),
+            /** Lists the stored rows. */
+            ROWS(Phase.CHECK),
+            /** Adds a node of the new release to the previous one, and tests both. */
+            MIXED(Phase.START);
 
             private final Phase phase;
 
@@ -220,6 +226,11 @@ public record Recipe(
             /** The key in recipes, and the word in reports. */
             public String label() {
                 return name().toLowerCase(Locale.ROOT);
+            }
+
+            /** Whether its commands print a listing. */
+            public boolean lists() {
+                return this == SCHEMA || this == ROWS;
             }
 
             /** Whether it runs in the sandbox. */
@@ -484,8 +495,14 @@ public record Recipe(
      *
      * @param softUpdate for an update within a series
      * @param softUpgrade for an upgrade to another series, and for a downgrade
+     * @param evidence the hops that are known to be soft, or to be rolled back with their data
      */
-    public record Procedure(boolean softUpdate, boolean softUpgrade) {
+    public record Procedure(boolean softUpdate, boolean softUpgrade, List<HopEvidence> evidence) {
+        /** Without evidence. */
+        public Procedure(boolean softUpdate, boolean softUpgrade) {
+            this(softUpdate, softUpgrade, List.of());
+        }
+
         /**
          * Whether a change of this kind goes node by node.
          *
@@ -496,6 +513,16 @@ public record Recipe(
             return soft && !(stops && softUpdate != softUpgrade);
         }
     }
+
+    /**
+     * What is known of some hops.
+     *
+     * @param tested each of these releases was tested with the next one; empty for a promise of the vendor, which covers every hop
+     * @param when as of a {@link Hazard}, but what is not known counts as not being so
+     * @param soft old and new nodes work together
+     * @param rollback the old release works on the new one's data
+     */
+    public record HopEvidence(List<Version> tested, SortedMap<String, String> when, boolean soft, boolean rollback) {}
 
     /**
      * How the product's release notes are read, beside the general rules.

@@ -61,6 +61,7 @@ final class RecipeReader {
                 "version",
                 "path",
                 "procedure",
+"evidence",
                 "notes",
                 "hazards",
                 "manual",
@@ -119,7 +120,7 @@ final class RecipeReader {
                 seriesParts,
                 queries.capture(version.require("detect"), "version"),
                 PathReader.read(required("path"), seriesParts),
-                root.get("procedure").map(RecipeReader::procedure).orElse(new Recipe.Procedure(true, true)),
+                procedure(),
                 NotesReader.read(root.get("notes")),
                 root.get("hazards").map(HazardReader::read).orElse(List.of()),
                 root.get("manual").map(ManualReader::read).orElse(List.of()),
@@ -220,6 +221,11 @@ final class RecipeReader {
     /** The product has a cluster, but does not say who is in it. */
     private static boolean isNone(YamlNode members) {
         return members.is("none");
+    }
+
+    private Recipe.Procedure procedure() {
+        Recipe.Procedure modes = root.get("procedure").map(RecipeReader::procedure).orElse(new Recipe.Procedure(true, true));
+        return new Recipe.Procedure(modes.softUpdate(), modes.softUpgrade(), root.get("evidence").map(n -> n.list(HazardReader::evidence)).orElse(List.of()));
     }
 
     private static Recipe.Procedure procedure(YamlNode node) {

@@ -1,5 +1,9 @@
 package dev.rota.summary;
 
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Map;
 import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
@@ -136,6 +140,23 @@ public final class PlanSummary {
     /** Such as {@code notes.md:8-9}. */
     public static String place(Citation c) {
         return c.getFile() + ":" + c.getFirstLine() + (c.getLastLine() > c.getFirstLine() ? "-" + c.getLastLine() : "");
+    }
+
+    /** What the plan's mode and rollback rest on: of several hops, the weakest evidence. Empty if it promises neither. */
+    public static String evidence(Plan plan) {
+        return Stream.concat(weakest(plan, Hop::getSoftEvidence).map(e -> "soft mode is " + e), weakest(plan, Hop::getRollbackEvidence).map(e -> "rollback with the data is " + e))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static Stream<String> weakest(Plan plan, Function<Hop, String> source) {
+        return Stream.of(
+                        Map.entry("unproven", "unproven"),
+                        Map.entry("promised", "promised by the vendor"),
+                        Map.entry("tested", "tested on these releases"),
+                        Map.entry("rehearsed", "rehearsed on this cluster"))
+                .filter(words -> hops(plan).stream().map(source).anyMatch(words.getKey()::equals))
+                .map(Map.Entry::getValue)
+                .limit(1);
     }
 
     /** Which smoke tests run, and when; empty if none does. */

@@ -1,5 +1,6 @@
 package dev.rota.summary;
 
+import dev.rota.wire.operator.v1.RehearsedAnswer;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlanRehearsal;
@@ -35,6 +36,25 @@ public final class RehearsalSummary {
                 hop.getStarted() || hop.getSchemaChangesCount() > 0 || !hop.getSchemaCompared()
                         ? schemaSummary(List.of(hop))
                         : "no schema change before the failure");
+    }
+
+    /** Whether old and new nodes work together. Empty for a hop whose new release did not start. */
+    public static String together(RehearsalHopReport hop) {
+        return answer(hop, hop.getTogether(), "old and new nodes work together", "old and new nodes do not work together");
+    }
+
+    /** Likewise, whether a rollback can keep the data. */
+    public static String rollback(RehearsalHopReport hop) {
+        return answer(hop, hop.getRollback(), "the old release works on the new data, and no row was rewritten", "needs the backup");
+    }
+
+    private static String answer(RehearsalHopReport hop, RehearsedAnswer a, String yes, String no) {
+        String words = switch (a.getVerdict()) {
+            case "yes" -> yes;
+            case "no" -> no;
+            default -> "unanswered";
+        };
+        return hop.getStarted() ? words + (a.getCause().isEmpty() ? "" : ": " + a.getCause()) : "";
     }
 
     /** What is known about the schema, in a few words. */

@@ -117,6 +117,7 @@ environment:
   ROTA_DATABASE_ERL: "${script.database-erl}"
   ROTA_MODULES_ERL: "${script.modules-erl}"
   ROTA_REHEARSAL_ERL: "${script.rehearsal-erl}"
+  ROTA_EXPERIMENT_ERL: "${script.experiment-erl}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
 discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey: {run: [sh, "${script.node}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
@@ -401,6 +402,15 @@ rehearsal:
     do:
       - title: stop the copy
         run: [sh, "${script.rehearsal}", stop, "${rehearsal.dir}"]
+  previous:
+    do:
+      - title: run ${release.previous} on the copy
+        run: [sh, "${script.rehearsal}", previous, "${rehearsal.dir}", "${release.previous}"]
+  rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}"]}
+  mixed:
+    do:
+      - title: add a node of ${release.version}
+        run: [sh, "${script.rehearsal}", mixed, "${rehearsal.dir}", "${release.version}"]
 # Modules are loaded again without ejabberd's own "update": that unloads a module whose file is cut off, does not see a change under the same
 # -vsn, kills processes at the second load, and ends with 0 whatever happened.
 modules:
@@ -487,4 +497,5 @@ scripts:
   modules-erl: {file: ejabberd/modules.erl}
   rehearsal: {file: ejabberd/rehearsal.sh}
   rehearsal-erl: {file: ejabberd/rehearsal.erl}
+  experiment-erl: {file: ejabberd/experiment.erl}
   rehearsal-lib: {file: lib/rehearsal.sh}

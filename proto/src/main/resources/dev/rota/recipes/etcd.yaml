@@ -15,6 +15,9 @@ path:
     - {from: ">=3.5 <3.5.26", to: ">=3.6", why: etcd 3.6 needs the membership repairs of 3.5.26 or later.}
 # The cluster keeps the old data format until its last member runs the new minor version. After that, the old one refuses the data.
 downgrade: while-mixed
+evidence:
+  - {tested: ["3.3.15", "3.4.23"], for: [soft]}
+  - {promised: "etcd's upgrade guides", for: [soft, rollback]}
 quorum: majority
 while_stopped: [check]
 parameters:

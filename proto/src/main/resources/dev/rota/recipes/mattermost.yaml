@@ -47,6 +47,8 @@ path:
 hazards:
   - {release: "5.36", when: {gossip: "off"}, why: "always uses gossip, which older nodes do not use when it is off"}
   - {release: "6.0", why: cannot run in one cluster with 5.x}
+evidence:
+  - {promised: "Mattermost's guide to high availability, on rolling upgrades", for: [soft]}
 manual:
   - {release: "3.8", when: {proxy: nginx}, what: "change nginx's location for websockets as the notes of 3.8 show"}
   - {release: "5.33", when: {proxy: nginx}, what: "add proxy_http_version 1.1 to nginx's locations of Mattermost"}
@@ -377,6 +379,38 @@ rehearsal:
     within: 5m
     do:
       - service: {stop: "${rehearsal.dir}/server.pid"}
+  previous:
+    within: 15m
+    do:
+      - title: keep a copy of ${release.previous}
+        run: [cp, -a, "${root}/.", "${rehearsal.dir}/previous"]
+        unless: [{file: "${rehearsal.dir}/previous"}]
+      - title: start ${release.previous}
+        service:
+          start: [sh, "${script.rehearsal}", serve, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "${user}", "8065", "${rehearsal.dir}/previous"]
+          pid: "${rehearsal.dir}/server.pid"
+          log: "${rehearsal.dir}/server.log"
+        alive: [{run: [sh, "${script.rehearsal}", alive, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", server]}]
+        until: [{http: {get: "http://127.0.0.1:8065/api/v4/system/ping", expect: ['"status": ?"OK"']}}]
+        every: 500ms
+      - title: sign up and log in with the old release
+        run: [sh, "${script.rehearsal}", account, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "8065", "8065"]
+  rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
+  mixed:
+    within: 15m
+    do:
+      - title: start ${release.version} beside it
+        service:
+          start: [sh, "${script.rehearsal}", serve, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "${user}", "8066"]
+          pid: "${rehearsal.dir}/second.pid"
+          log: "${rehearsal.dir}/second.log"
+        alive: [{run: [sh, "${script.rehearsal}", alive, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", second]}]
+        until: [{http: {get: "http://127.0.0.1:8066/api/v4/system/ping", expect: ['"status": ?"OK"']}}]
+        every: 500ms
+      - title: sign up with the new release, and log in with the old one
+        run: [sh, "${script.rehearsal}", account, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "8066", "8065"]
+      - title: sign up with the old release, and log in with the new one
+        run: [sh, "${script.rehearsal}", account, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "8065", "8066"]
 # A plugin's artifact is its published bundle (tar.gz). A cluster distributes bundles itself, so the first node's turn changes all nodes
 # and the other turns verify that.
 modules:

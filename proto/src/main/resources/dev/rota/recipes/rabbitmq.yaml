@@ -15,6 +15,9 @@ path:
   banned:
     - {from: ">=3.11 <3.11.18", to: ">=3.12", why: RabbitMQ 3.12 needs 3.11.18 or later.}
 downgrade: false
+evidence:
+  - {tested: ["3.12.13", "3.13.7"], for: [soft]}
+  - {promised: "RabbitMQ's guide to rolling upgrades", for: [soft]}
 # Quorum queues, Khepri and pause_minority need a majority. After a full stop, nodes also wait for each other, so all must start together.
 quorum: majority
 while_stopped: [check]

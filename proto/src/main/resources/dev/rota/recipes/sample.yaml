@@ -185,6 +185,9 @@ rehearsal:                              # deploy/doc/reference/recipe-rehearsal.
   restore:
     do:
       - run: [ln, -s, installed, "${root}/current"]
+      - run: [ln, -s, ../installed, "${root}/releases/${release.previous}"]
+      - title: name a second node
+        run: [sh, -c, 'printf "\nnode.second=780 781\n" >> "$0"', "${root}/node.properties"]
       - title: load the entries
         run: ["${ctl}", "${root}", restore, "${backup.dir}/entries.dump"]
   schema: {run: ["${ctl}", "${root}", schema]}
@@ -208,3 +211,32 @@ rehearsal:                              # deploy/doc/reference/recipe-rehearsal.
   stop:
     do:
       - service: {stop: /tmp/sample.pid}
+  previous:
+    do:
+      - run: [ln, -sfn, "releases/${release.previous}", "${root}/current"]
+      - title: start ${release.previous}
+        service: {start: ["${root}/current/bin/sampled", "${root}"], pid: /tmp/sample.pid, log: "${root}/log/sample.log", dir: "${root}"}
+        until:  [{version: "${release.previous}"}, {http: {get: "${url}/ready"}}]
+        alive:  [{process: {pid: /tmp/sample.pid, runs: true}}]
+        within: 5m
+      - {title: write a key, http: {post: "${url}/kv/rota-rehearsal", body: kept}}
+      - {title: read it, http: {get: "${url}/kv/rota-rehearsal", expect: [^kept$]}}
+  rows: {title: list the entries, run: ["${ctl}", "${root}", rows]}
+  mixed:
+    do:
+      - title: set up the second node
+        run: [sh, -c, 'mkdir /tmp/second && ln -s "$0" /tmp/second/current && sed "s/^name *=.*/name=second/" node.properties > /tmp/second/node.properties', "${root}/releases/${release.version}"]
+        dir: "${root}"
+      - title: start ${release.version} on it
+        service: {start: [/tmp/second/current/bin/sampled, /tmp/second], pid: /tmp/second.pid, log: /tmp/second.log, dir: /tmp/second}
+        until:  [{http: {get: "http://127.0.0.1:780/ready"}}]
+        alive:  [{process: {pid: /tmp/second.pid, runs: true}}]
+        within: 5m
+      - title: join the old node
+        run: [sh, -c, '"$0" /tmp/second join "$(sed -n "s/^name *= *//p" "$1")"', "${ctl}", "${root}/node.properties"]
+        until: [{http: {get: "http://127.0.0.1:780/ready"}}, {http: {get: "${url}/ready"}}]
+        within: 2m
+      - {title: write through the old node, http: {post: "${url}/kv/rota-old", body: old}}
+      - {title: write through the new node, http: {post: "http://127.0.0.1:780/kv/rota-new", body: new}}
+      - {title: read through the old node, http: {get: "${url}/kv/rota-new", expect: [^new$]}}
+      - {title: read through the new node, http: {get: "http://127.0.0.1:780/kv/rota-old", expect: [^old$]}}

@@ -405,7 +405,7 @@ rehearsal:
       - title: dump the databases
         run: [sh, "${script.backups}", dump, "${dump}", "${dump_options}", "${databases}", "${top}", "${backup.dir}"]
       - title: copy the installation without the libraries
-        run: [sh, "${script.rehearsal}", backup, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]
+        run: [sh, "${script.rehearsal}", backup, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${hop.migrations}"]
   restore:
     within: 12h
     do:
@@ -468,6 +468,21 @@ rehearsal:
         exit: any
         until: [{process: {command: '(^|/)seaf-server( |$)|seafevents\.main|seafile-monitor\.sh|gunicorn.*seahub|background_tasks', runs: false}}]
         every: 200ms
+  # There is no stage mixed: Seafile's scripts refuse to start a second server on one host.
+  previous:
+    within: 10m
+    do:
+      - title: start the old release
+        when: {hop.migrations: 'minor-upgrade\.sh', url: .+}
+        run: [sh, "${script.rehearsal}", previous, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${release.previous}", "${package}", "${web}"]
+        log: "${top}/logs/seahub.log"
+        until:
+          - run: [sh, "${script.rehearsal}", get, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", /api2/server-info/]
+            expect: ['"version": ?"${release.previous}[."]']
+          - run: [sh, "${script.rehearsal}", get, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", /accounts/login/]
+        every: 500ms
+        within: 3m
+  rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
 scripts:
   units: {file: seafile/units.sh}
   needs: {file: seafile/needs.sh}

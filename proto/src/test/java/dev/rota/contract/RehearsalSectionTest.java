@@ -85,4 +85,19 @@ class RehearsalSectionTest {
                 .anyMatch(text -> text.contains("add 'schema'"))
                 .anyMatch(text -> text.contains("nothing proves that the copy has started"));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            evidence: [{tested: ["2.0", "1.0"], for: [soft]}] | oldest first
+            evidence: [{tested: ["1.0"], for: [soft]}] | at least two releases
+            evidence: [{for: [soft]}] | either tested
+            evidence: [{promised: the manual}] | 'for' is missing
+            evidence: [{promised: the manual, for: [fast]}] | rollback
+            smoke: [{title: a, file: /a}, {title: a, file: /b}] | already a smoke test 'a'
+            smoke: [{title: a}] | a condition
+            doctor: [nothing] | action in the phase check
+            """)
+    void refusesEvidenceAndTestsThatSayNothing(String line, String message) {
+        assertThatThrownBy(() -> load(RECIPE + line + "\n")).isInstanceOf(ConfigException.class).hasMessageContaining(message);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.wire.agent.v1.RehearsalAnswer;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
 import dev.rota.contract.Text;
@@ -37,6 +38,10 @@ final class RehearsalReport {
             if (hop.getSchemaChangesOmitted() > 0) {
                 lines.add("  and " + hop.getSchemaChangesOmitted() + " more changes");
             }
+            if (hop.getStarted()) {
+                lines.add("  old and new work together: " + answer(hop.getTogether()));
+                lines.add("  a rollback can keep the data: " + answer(hop.getRollback()));
+            }
         }
         result.getLeftOutList().forEach(line -> lines.add("left out: " + line));
         result.getOutputTail().lines().forEach(line -> lines.add("| " + line));
@@ -45,6 +50,10 @@ final class RehearsalReport {
                 + (result.getCode().isEmpty() ? "" : ": " + result.getCode())
                 + ": " + result.getMessage());
         return lines;
+    }
+
+    private static String answer(RehearsalAnswer a) {
+        return (a.getVerdict().isEmpty() ? "unanswered" : a.getVerdict()) + (a.getCause().isEmpty() ? "" : ": " + a.getCause());
     }
 
     private static String time(long milliseconds) {

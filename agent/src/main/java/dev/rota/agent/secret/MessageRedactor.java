@@ -1,5 +1,6 @@
 package dev.rota.agent.secret;
 
+import java.util.stream.Stream;
 import dev.rota.secret.Redactor;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Backup;
@@ -77,6 +78,9 @@ public final class MessageRedactor {
                 .forEach(change -> change.setStore(secrets.name(change.getStore()))
                         .setObject(secrets.name(change.getObject()))
                         .setChange(secrets.name(change.getChange())));
+        b.getHopsBuilderList().stream()
+                .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder()))
+                .forEach(answer -> answer.setCause(secrets.text(answer.getCause())));
         return b.setMessage(secrets.text(r.getMessage()))
                 .setOutputTail(secrets.tail(r.getOutputTail()))
                 .clearLeftOut()

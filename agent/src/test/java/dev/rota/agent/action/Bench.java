@@ -35,9 +35,18 @@ public final class Bench {
     }
 
     public Bench(Path root, Optional<ArtifactRef> artifact, ArtifactSource source, long diskFloorBytes) {
+        this(root, artifact, source, diskFloorBytes, "");
+    }
+
+    /** With more phases and sections in the recipe. */
+    public Bench(Path root, String more) {
+        this(root, Optional.empty(), nowhere(), 0, more);
+    }
+
+    private Bench(Path root, Optional<ArtifactRef> artifact, ArtifactSource source, long diskFloorBytes, String more) {
         this.root = root;
         this.context = new StepContext(
-                TestRecipes.withPhases("  stop: {do: [{run: [\"true\"]}]}\n"),
+                TestRecipes.withPhases("  stop: {do: [{run: [\"true\"]}]}\n" + more),
                 new TemplateExpander(Map.of("root", root.toString(), "node.name", "n1", "node.member", "m-n1")),
                 RunAs.self(),
                 new DataLayout(root.resolve("data")),

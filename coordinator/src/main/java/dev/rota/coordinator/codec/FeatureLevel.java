@@ -11,7 +11,7 @@ public final class FeatureLevel {
     /** The first level that stores the record of each cluster's data. */
     public static final int DATA_RECORD = 8;
 
-    /** The first level that stores smoke gates. */
+    /** The first level that stores smoke gates, and what rehearsals find out about the old release. */
     public static final int SMOKE_TESTS = 8;
 
     /** The highest level that this version supports. */

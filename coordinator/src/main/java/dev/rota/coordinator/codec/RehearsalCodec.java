@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec;
 
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
@@ -87,6 +88,10 @@ final class RehearsalCodec {
                 .setStartMs(r.start().toMillis())
                 .setSchemaCompared(r.schemaCompared())
                 .setChangesOmitted(r.changesOmitted());
+        if (!r.together().equals(Answer.NONE) || !r.rollback().equals(Answer.NONE)) {
+            b.getTogetherBuilder().setVerdict(r.together().label()).setCause(r.together().cause());
+            b.getRollbackBuilder().setVerdict(r.rollback().label()).setCause(r.rollback().cause());
+        }
         for (SchemaChange c : r.changes()) {
             b.addChangesBuilder()
                     .setStore(c.store())
@@ -153,6 +158,6 @@ final class RehearsalCodec {
                 r.getChangesList().stream()
                         .map(c -> new SchemaChange(c.getStore(), c.getObject(), c.getChange(), c.getBreaksOldNodes()))
                         .toList(),
-                r.getChangesOmitted());
+                r.getChangesOmitted(), Answer.of(r.getTogether().getVerdict(), r.getTogether().getCause()), Answer.of(r.getRollback().getVerdict(), r.getRollback().getCause()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 
 import dev.rota.contract.Phase;
@@ -138,6 +139,7 @@ public final class PlanService {
         ReviewViews.add(
                 plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         RehearsalViews.add(state.get().registry().rehearsals(), plan, b);
+        RehearsalViews.addEvidence(new PlanEvidence(plan, recipe, state.get().registry().rehearsals()), b);
         ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {
             ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);

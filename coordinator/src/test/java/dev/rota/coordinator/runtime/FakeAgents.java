@@ -133,7 +133,7 @@ public final class FakeAgents implements AgentLinks {
                     .agentEvents()
                     .observation(
                             node,
-                            m.getObserve().getSurvey()
+                            m.getObserve().getSurvey() || m.getObserve().getSmoke()
                                     ? seen.toBuilder().mergeFrom(survey).build()
                                     : seen);
         } else if (m.hasListModules()) {

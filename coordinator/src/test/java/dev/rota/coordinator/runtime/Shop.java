@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.wire.agent.v1.Observation;
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
@@ -221,5 +222,10 @@ public final class Shop implements AutoCloseable {
     @Override
     public void close() {
         coordinator.close();
+    }
+
+    /** From now on every survey has these fields. */
+    public void survey(Observation.Builder fields) {
+        agents.survey(fields.build());
     }
 }

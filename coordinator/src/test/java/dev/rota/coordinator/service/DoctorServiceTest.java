@@ -31,21 +31,8 @@ class DoctorServiceTest {
     }
 
     @BeforeEach
-    void nothingIsWrongOnceEveryAgentHasReported() {
-        assertThat(problems()).hasSize(3).allMatch(p -> p.getSentence().endsWith("has not reported yet"));
-        List.of("n1", "n2", "n3").forEach(this::report);
+    void nothingIsWrong() {
         assertThat(problems()).isEmpty();
-    }
-
-    private void report(String node, String... problems) {
-        Observation seen = Observation.newBuilder()
-                .setMember(node)
-                .setRunningVersion("1.0")
-                .setHealthy(true)
-                .addAllProblems(List.of(problems))
-                .build();
-        calls.shop().coordinator().agentEvents().observation(node, seen);
-        calls.shop().settle();
     }
 
     @AfterEach
@@ -122,10 +109,31 @@ class DoctorServiceTest {
 
     @Test
     void aHealthyNodeWhoseQueryFailsIsFound() {
-        report("n2", "members: timed out");
-        assertThat(problems()).singleElement().satisfies(p -> {
+        calls.shop().survey(Observation.newBuilder().addProblems("members: timed out"));
+
+        assertThat(problems()).hasSize(3).allSatisfy(p -> {
             assertThat(p.getCode()).isEqualTo("QUERY_FAILED");
-            assertThat(p.getSentence()).contains("n2", "members: timed out");
+            assertThat(p.getSentence()).contains(p.getNode(), "members: timed out");
         });
+    }
+
+    @Test
+    void failingSmokeTestsAndChecksAreFound() {
+        Observation.Builder found = Observation.newBuilder();
+        found.getSmokeBuilder().addTests("login").putFailures("login", "refused").addFailedChecks("no space");
+        calls.shop().survey(found);
+
+        assertThat(problems()).filteredOn(p -> p.getNode().equals("n2")).extracting(Problem::getCode).containsExactly("SMOKE_FAILED", "CHECK_FAILED");
+    }
+
+    @Test
+    void aRolloutIsNotHeldForWhatFailedBeforeIt() {
+        Observation.Builder found = Observation.newBuilder();
+        found.getSmokeBuilder().addTests("login").putFailures("login", "refused");
+        calls.shop().survey(found);
+
+        upgrade();
+
+        await().until(() -> calls.shop().ran("n3.install.1"));
     }
 }

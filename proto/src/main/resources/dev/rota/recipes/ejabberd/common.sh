@@ -229,9 +229,9 @@ release_application() (
 )
 
 # release_erlang DIRECTORY BINDIR PROGRAM [ARGUMENT]...: evaluates a program with the code of an unpacked release, if DIRECTORY is not empty.
-# The Erlang is the release's, or else the installed one in BINDIR.
+# The Erlang is the release's, or else the installed one in BINDIR. Without DIRECTORY, $installed_libraries may add to its code.
 release_erlang() (
-  tree=$1 installed=${2%/erts-*} text=$3 erlexec='' libraries=''
+  tree=$1 installed=${2%/erts-*} text=$3 erlexec='' libraries=${installed_libraries:+$installed_libraries:}
   if [ -n "$tree" ]; then
     erlexec=$(find "$tree/" -path '*/erts-*/bin/erlexec' | head -n 1)
     libraries=$(find "$tree/" -path '*/ebin/*.app' | sed 's|/[^/]*/ebin/[^/]*$||' | sort -u | tr '\n' :)

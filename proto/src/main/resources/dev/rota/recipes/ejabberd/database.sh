@@ -378,6 +378,9 @@ migrate_copy() {
   apply_statements
 }
 
+# Rooms are listed by their options, and the others hold no lasting data.
+list_rows() { rehearsal_rows 'muc_room|muc_online_.*|rota_applied|schema_version|sm|route|bosh|proxy65|caps_features'; }
+
 # Databases on different servers may have the same name.
 list_schema() {
   store="$type ${database##*/}"
@@ -481,6 +484,7 @@ case ${1:-}/$# in
     ;;
   load/2) for_each_database load_copy ;;
   schema/1) for_each_database list_schema ;;
+  rows/1) for_each_database list_rows ;;
   *) fail "usage: database facts | health | check | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
-    "| can-rehearse | describe | load DIR | migrate DIR KEY | schema" ;;
+    "| can-rehearse | describe | load DIR | migrate DIR KEY | schema | rows" ;;
 esac

@@ -21,7 +21,8 @@ Files = fun() ->
         ++ [ejabberd_sql:sqlite_file(Host) || Host <- Hosts(), ejabberd_sql_sup:is_started(Host), Option(sql_type, Host) =:= sqlite]
         ++ [Access || {_, _, #{accesslog := Access}} <- Modules(), is_binary(Access)]]),
     Others = [Directory || Directory <- Written, not Below(Spool, Directory)],
-    Say("log=~ts", [Log]),
+    Say("log=~ts~ncode=~ts~nlibraries=~ts", [Log, filename:dirname(filename:dirname(code:which(ejabberd))), os:getenv("ERL_LIBS", "")]),
+    Say("fact: rehearsal.host.node=~s", [lists:last(string:split(atom_to_list(node()), "@"))]),
     [Say("fact: rehearsal.mount.written-~b=~ts", [Number, Directory]) || {Number, Directory} <- lists:zip(lists:seq(1, length(Others)), Others)],
     [Say("replaced=~ts", [Directory]) || Directory <- [Spool | Others]],
     [Say("named=~ts", [Path]) || Path <- lists:usort(Written ++ [Absolute(Value) || Value <- Strings(Option(yaml_config, global)), is_list(Native(Value))]),

@@ -2,6 +2,7 @@
 # Rehearses an upgrade on a copy of the node: sh rehearsal COMMAND SCRATCH [ARGUMENT]...
 #   Outside the sandbox   possible | backup DIRECTORY
 #   Inside the sandbox    restore DIRECTORY | schema | migrate SQL VERSION | start VERSION | verify VERSION | stop
+#                         previous VERSION | rows | mixed VERSION
 # Each release is unpacked in SCRATCH/releases/VERSION. Inside, the configuration, spool, log and SQLite directories are scratch ones.
 # The copy has the node's name, which may resolve to another host. It therefore takes its requests from files, not over the network.
 set -eu
@@ -11,8 +12,10 @@ shift 2
 . "$ROTA_COMMON"
 umask 022
 cd /
-control=$scratch/control
-console=$scratch/console.log
+# use_node first|second: the copy, or the node that joins it in the stage mixed.
+use_node() { control=$scratch/control-$1 console=$scratch/console-$1.log; }
+use_node first
+listens=false database=''
 # Settings that need a service or a certificate that the sandbox lacks.
 uses_redis='^([^#]*_(db|db_type)["'\'']?: *["'\'']?)redis\b'
 verifies_sql='^([^#]*sql_ssl_verify["'\'']?: *["'\'']?)(true|yes|on)\b'
@@ -69,16 +72,18 @@ run_copy() (
   release=$1 text=$2
   shift 2
   while IFS= read -r argument; do set -- "$@" "$argument"; done <"$ROTA_STATE/rehearsal-arguments"
+  [ -z "$database" ] || set -- "$@" -mnesia dir "\"$database\""
+  installed_libraries=$(described libraries)
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" "$@" ;; *) set -- -sname "$ROTA_NODE" "$@" ;; esac
   unset NOTIFY_SOCKET
   EJABBERD_LOG_PATH=$(described log)
   export EJABBERD_CONFIG_PATH="$ROTA_CONFIG_FILE" EJABBERD_LOG_PATH
-  release_erlang "$release" "$(described bindir)" "$text" +sbwt none +sbwtdcpu none +sbwtdio none -dist_listen false -setcookie rehearsal "$@"
+  release_erlang "$release" "$(described bindir)" "$text" +sbwt none +sbwtdcpu none +sbwtdio none -dist_listen "$listens" -setcookie rehearsal "$@"
 )
 
 offline() { answer "$(run_copy '' "$(program "$@")" 2>&1)"; }
 
-runs() { [ -d "$control" ] && [ ! -e "$scratch/exited" ]; }
+runs() { [ -d "$control" ] && [ ! -e "$control.exited" ]; }
 
 # shellcheck disable=SC2016 # expanded by the inner shell
 send() { program "$@" | as_user sh -c 'cat >"$1.part" && mv "$1.part" "$1"' sh "$control/request"; }
@@ -142,21 +147,31 @@ release_environment() {
   echo "LD_LIBRARY_PATH=$1.libraries${installed:+:$installed}"
 }
 
-start() {
+# use_release VERSION: a staged release, or else the installed one.
+use_release() {
   release=$scratch/releases/$1
-  application=$(release_application "$release" "$1")
-  rm -rf "$control" "$scratch/exited"
+  if [ -d "$release" ]; then
+    code=$(release_application "$release" "$1")
+    code=${code%/ebin/*} variables=$ROTA_STATE/release-environment
+    release_environment "$release" >"$variables"
+  else
+    release='' code=$(described code) variables=$ROTA_STATE/rehearsal-environment
+  fi
+}
+
+start() {
+  use_release "$1"
+  rm -rf "$control" "$control.exited"
   mkdir -m 700 "$control"
   give_to_user "$control"
-  release_environment "$release" >"$ROTA_STATE/release-environment"
   # init runs -s and -eval in order, so the first answer comes when ejabberd has started.
   (
-    environment=$ROTA_STATE/release-environment capability=net_bind_service
+    environment=$variables capability=net_bind_service
     run_copy "$release" "$(program "$ROTA_REHEARSAL_ERL" Command=serve "Argument=$control")" -s ejabberd || true
-    : >"$scratch/exited"
+    : >"$control.exited"
   ) >"$console" 2>&1 </dev/null &
   node=$(ask_copy "$ROTA_STATUS_ERL" Command=installation C2s=)
-  [ "$(readlink -f "$(field code "$node")")" = "$(readlink -f "${application%/ebin/*}")" ] ||
+  [ "$(readlink -f "$(field code "$node")")" = "$(readlink -f "$code")" ] ||
     fail "the copy runs from $(field code "$node") instead of release $1"
 }
 
@@ -169,13 +184,73 @@ verify() {
   ask_copy "$ROTA_STATUS_ERL" Command=stream C2s=
   ask_copy "$ROTA_DATABASE_ERL" Command=health Id= Apply=no Backup=yes
   ask_copy "$ROTA_REHEARSAL_ERL" Command=round-trip Argument=
-  # ejabberd only logs these errors, and goes on without storing anything.
+  # Some conversions happen only when a row is next stored. If this fails, the old release does not find the writes.
+  if [ -f "$scratch/expected" ]; then
+    (experiment write new) || true
+    : >"$scratch/written-by-new"
+  fi
+  check_sql_errors "$1"
+}
+
+# ejabberd only logs these errors, and goes on without storing anything.
+check_sql_errors() {
   problem=$(grep -aE -m 1 'Failed to update SQL schema|column .* does not exist|Unknown column|no such column|has no column named' "$console") || return 0
   grep -aF -B 3 -m 1 -- "$problem" "$console" | cut -c 1-300 >&2
   fail "the SQL schema does not fit ejabberd $1: $(printf %s "$problem" | tr -s '[:space:]' ' ' | cut -c 1-600)"
 }
 
+experiment() { ask_copy "$ROTA_EXPERIMENT_ERL" "Command=$1" "Name=${2:-}"; }
+
+# reads WHO NAME WRITER: the node must find what the control run found of its own writes.
+reads() {
+  found=$(experiment read "$2")
+  [ "$found" = "$(cat "$scratch/expected")" ] ||
+    fail "$1 does not read what $3 wrote: $(printf '%s\n' "$found" | grep -vxFf "$scratch/expected" | paste -sd ';' -)"
+  found=$(ask_copy "$ROTA_SMOKE_ERL")
+  [ -z "$found" ] || fail "$1 $found"
+}
+
+previous() {
+  listens=true
+  start "$1"
+  experiment write "old-$$"
+  [ -f "$scratch/expected" ] || experiment read "old-$$" >"$scratch/expected"
+  reads "$1" "old-$$" "it"
+  [ ! -e "$scratch/written-by-new" ] || reads "$1" new "the new release"
+  check_sql_errors "$1"
+}
+
+rows() {
+  experiment rows "$control/rows"
+  cat "$control/rows"
+  sql rows
+}
+
+# The new node joins as in a rollout. It has the same configuration, so the old one gives up its ports.
+mixed() {
+  ask_copy "$ROTA_CLIENTS_ERL" Command=close
+  peer=$ROTA_NODE ROTA_NODE=rota_second@${ROTA_NODE#*@} listens=true database=$scratch/second
+  mkdir -m 700 "$database"
+  give_to_user "$database"
+  use_release "$1"
+  joined=$(environment=$variables && run_copy "$release" "$(program "$ROTA_CLUSTER_ERL" Command=join "Member=$peer" "Spool=$database")" 2>&1) || true
+  if ! cause=$(answer "$joined" 2>&1); then
+    echo "fact: rehearsal.unanswered=a second node could not copy the tables: ${cause#error: }"
+    return
+  fi
+  use_node second
+  start "$1"
+  ask_copy "$ROTA_CLUSTER_ERL" Command=joined "Member=$peer" Spool=
+  experiment write through-new
+  use_node first
+  experiment write through-old
+  reads "the old node" through-new "the new one"
+  use_node second
+  reads "the new node" through-old "the old one"
+}
+
 stop() {
+  runs || return 0
   send "$ROTA_REHEARSAL_ERL" Command=stop Argument=
   while runs; do sleep 0.1; done
 }
@@ -186,6 +261,6 @@ migrate() {
 }
 
 case $command in
-  possible | backup | restore | schema | migrate | start | verify | stop) "$command" "$@" ;;
+  possible | backup | restore | schema | migrate | start | verify | stop | previous | rows | mixed) "$command" "$@" ;;
   *) fail "unknown command $command" ;;
 esac

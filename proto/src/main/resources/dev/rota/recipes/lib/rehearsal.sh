@@ -17,6 +17,7 @@
 #   rehearsal_load DUMP              database_restore, in PostgreSQL as the role that made the dump
 #   rehearsal_sql                    database_sql, as the same role
 #   rehearsal_schema [STORE]         prints the listing for `schema`. STORE defaults to the type and the name of the database
+#   rehearsal_rows [IGNORED]         prints the listing for `rows`, without the tables whose lower-case names match the regular expression
 # Anywhere:
 #   rehearsal_left_out NAME TEXT     adds a line to the report
 #
@@ -110,6 +111,31 @@ rehearsal_schema() (
   rows=$("${type}_schema_query" | database_sql) || fail "cannot read the schema of $(database_label)"
   [ -n "$rows" ] || fail "the copy of $(database_label) has no tables"
   printf '%s\n' "$rows" | STORE=${1:-$type ${database##*/}} awk -F '[|\t]' -v OFS='\t' '{ $1 = $1 OFS ENVIRON["STORE"]; print }'
+)
+
+# Later listings have the columns of the first, so that an added column changes no row.
+rehearsal_rows() (
+  queries=/tmp/rota-rows-$(short_name "${copy:-}$database").sql
+  if [ ! -f "$queries" ]; then
+    columns=$(rehearsal_schema) || exit 1
+    printf '%s\n' "$columns" | awk -F '\t' -v type="$type" -v ignored="^(${1:-})\$" -v q="'" '
+      function quoted(name) { return type == "mysql" ? "`" name "`" : "\"" name "\"" }
+      $1 == "column" && tolower($3) !~ ignored {
+        value = type == "postgresql" ? quoted($4) : "hex(quote(" quoted($4) "))"
+        if ($3 in row) row[$3] = row[$3] (type == "sqlite" ? " || char(44) || " : ", ") value; else row[$3] = value
+      }
+      END {
+        for (table in row) {
+          digest = type == "postgresql" ? "md5(ROW(" row[table] ")::text)" : type == "mysql" ? "md5(concat_ws(char(44), " row[table] "))" : row[table]
+          from = quoted(table)
+          if (type == "postgresql") sub(/\./, "\".\"", from)
+          query = "SELECT " q table q ", " digest " FROM " from
+          print (type == "postgresql" ? "COPY (" query ") TO STDOUT;" : query ";")
+        }
+      }' >"$queries" || exit 1
+  fi
+  rehearsal_sql <"$queries" >"$queries.out" || fail "cannot read the rows of $(database_label)"
+  tr '|' '\t' <"$queries.out" && rm "$queries.out"
 )
 
 # The rest is internal.

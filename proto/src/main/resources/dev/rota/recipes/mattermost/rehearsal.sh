@@ -5,9 +5,10 @@
 #   link VERSION       gives a staged package the layout of an unpacked archive
 #   backup DATA        copies the installation without uploaded files, and records the server's environment
 #   restore            in the sandbox, like the rest
-#   schema
-#   serve USER         runs the server in the foreground
-#   alive              fails with the server's last output if it has exited
+#   schema, rows
+#   serve USER [PORT [ROOT]]   runs the server in the foreground
+#   alive [NAME]       fails with the server's last output if it has exited
+#   account PORT PORT  signs up on one server, and logs in on the other
 command=$1 scratch=$2 copy=$2/database database=$4 secret=$5 label='the database'
 if [ "$3" = mysql ]; then type=mysql port=3306; else type=postgresql port=5432; fi
 shift 5
@@ -58,13 +59,22 @@ copy_environment() {
   printf '%s\n' "$environment" | grep -E '^[A-Za-z_][A-Za-z0-9_]*=' | grep -vE '^(NOTIFY_|JOURNAL_STREAM=|PG[A-Z]+=)'
   case $store in *://*) printf '%s\n' "MM_CONFIG=$scheme$source" ;; *) printf '%s\n' "MM_CONFIG=$store" ;; esac
   printf 'MM_SQLSETTINGS_%s\n' "DATASOURCE=$source" "DATASOURCEREPLICAS=$source" "DATASOURCESEARCHREPLICAS=$source"
-  printf 'MM_SERVICESETTINGS_%s\n' LISTENADDRESS=127.0.0.1:8065 SITEURL=http://127.0.0.1:8065 CONNECTIONSECURITY= USELETSENCRYPT=false \
+  printf 'MM_SERVICESETTINGS_%s\n' SITEURL=http://127.0.0.1:8065 CONNECTIONSECURITY= USELETSENCRYPT=false \
     FORWARD80TO443=false ENABLELOCALMODE=false
   printf 'MM_%s=false\n' CLUSTERSETTINGS_ENABLE ELASTICSEARCHSETTINGS_ENABLEINDEXING ELASTICSEARCHSETTINGS_ENABLESEARCHING \
     ELASTICSEARCHSETTINGS_ENABLEAUTOCOMPLETE BLEVESETTINGS_ENABLEINDEXING BLEVESETTINGS_ENABLESEARCHING BLEVESETTINGS_ENABLEAUTOCOMPLETE \
     LDAPSETTINGS_ENABLESYNC EMAILSETTINGS_SENDEMAILNOTIFICATIONS EMAILSETTINGS_SENDPUSHNOTIFICATIONS FILESETTINGS_DEDICATEDEXPORTSTORE \
     LOGSETTINGS_ENABLEFILE NOTIFICATIONLOGSETTINGS_ENABLEFILE EXPERIMENTALAUDITSETTINGS_FILEENABLED
-  printf 'MM_%s\n' FILESETTINGS_DRIVERNAME=local CACHESETTINGS_CACHETYPE=lru LOGSETTINGS_ENABLECONSOLE=true
+  printf 'MM_%s\n' FILESETTINGS_DRIVERNAME=local CACHESETTINGS_CACHETYPE=lru LOGSETTINGS_ENABLECONSOLE=true METRICSSETTINGS_ENABLE=false
+  # For the test accounts.
+  printf 'MM_TEAMSETTINGS_%s\n' ENABLEOPENSERVER=true ENABLEUSERCREATION=true RESTRICTCREATIONTODOMAINS=
+  printf 'MM_EMAILSETTINGS_%s\n' ENABLESIGNUPWITHEMAIL=true ENABLESIGNINWITHUSERNAME=true REQUIREEMAILVERIFICATION=false
+}
+
+# post PORT PATH FIELDS: the answer must name $account.
+post() {
+  reply=$(curl -sS --noproxy '*' --max-time 60 -d "{$3,\"password\":\"Only-For-This-Rehearsal-4711\"}" "http://127.0.0.1:$1/api/v4/$2" 2>&1)
+  case $reply in *"\"username\":\"$account\""*) ;; *) fail "POST $2 answers: $(printf %s "$reply" | head -c 300)" ;; esac
 }
 
 case $command in
@@ -90,15 +100,23 @@ case $command in
     ;;
   restore) rehearsal_start 127.0.0.1 "$port" && rehearsal_login rota rota && rehearsal_load "$scratch/backup/dump/database.sql" ;;
   schema) rehearsal_schema ;;
+  rows) rehearsal_rows 'systems|jobs|sessions|status|tokens|clusterdiscovery|configurations|productnoticeviewstate|db_lock' ;;
+  account)
+    account=rota-rehearsal-$$
+    post "$1" users "\"username\":\"$account\",\"email\":\"$account@rehearsal.invalid\""
+    post "$2" users/login "\"login_id\":\"$account\""
+    ;;
   serve)
+    address=127.0.0.1:${2:-8065} root=${3:-$root}
     if [ "$(id -u)" = 0 ]; then set -- setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups --; else set --; fi
     # shellcheck disable=SC2016 # expanded by the inner shell, which already runs as the server's user
-    cd "$root" && exec "$@" sh -c 'while IFS= read -r variable; do export "$variable"; done; exec "$0" </dev/null' "$(server_program)" <"$saved"
+    cd "$root" && exec "$@" sh -c 'while IFS= read -r variable; do export "$variable"; done
+      export MM_SERVICESETTINGS_LISTENADDRESS="$1"; exec "$0" </dev/null' "$(server_program)" "$address" <"$saved"
     ;;
   alive)
-    [ ! -e "/proc/$(cat "$scratch/server.pid")/cwd" ] || exit 0
+    [ ! -e "/proc/$(cat "$scratch/${1:-server}.pid")/cwd" ] || exit 0
     # The server prints its usage after the error.
-    fail "the server exited during startup: $(sed '/^Usage:/,/^Use "/d; /^$/d' "$scratch/server.log" | tail -n 2 | cut -c 1-600 | tr '\n' ' ')"
+    fail "the server exited during startup: $(sed '/^Usage:/,/^Use "/d; /^$/d' "$scratch/${1:-server}.log" | tail -n 2 | cut -c 1-600 | tr '\n' ' ')"
     ;;
   *) fail "unknown command $command" ;;
 esac

@@ -2,10 +2,11 @@
 # shellcheck disable=SC2119 # the store of rehearsal_schema is optional
 # Makes and queries the copy for a rehearsal: sh rehearsal COMMAND SCRATCH TOP CONF CLIENT OPTIONS DATABASES [ARGUMENT]...
 #   needs VERSION
-#   backup                 copies the installation without its packages and libraries
+#   backup MIGRATIONS      copies the installation without its libraries; the package only for a maintenance release
 #   restore DUMPS          in the sandbox; writes SCRATCH/client.cnf, an option file for the private server
 #   cache VERSION          starts Redis, without which 13 and later do not run
-#   schema
+#   previous VERSION PACKAGE WEB   returns to that release as a rollback does, and starts it
+#   schema, rows
 #   get URL PATH           requests a page from the copy as if it were at URL
 command=$1 scratch=$2 top=$3 conf=$4 client=$5 secret=$6 databases=$7
 shift 7
@@ -52,6 +53,7 @@ backup() {
     while IFS= read -r address; do rehearsal_address "$address"; done <"$scratch/addresses"
   fi
   mirror_empty "$top" || exit 1
+  [ "$1" != minor-upgrade.sh ] || mirror "$top/seafile-server-latest" || exit 1
   for entry in conf ccnet python-venv seafile-license.txt seahub_settings.py; do mirror_entry "$top/$entry" || exit 1; done
   mirror "$conf" && mirror_entry "$top/seahub-data" "$top/seahub-data/thumbnail" || exit 1
   for entry in seafile-server-latest seafile-data logs pids pro-data; do mirror_entry "$top/$entry" "$top/$entry" || exit 1; done
@@ -106,6 +108,18 @@ isolate() {
   done
 }
 
+start_cache() {
+  [ "${1%%.*}" -lt 13 ] || pgrep -x redis-server >/dev/null || redis-server --bind 127.0.0.1 --save '' --dir /tmp --daemonize yes
+}
+
+# list COMMAND...: for each database of the copy.
+list() {
+  each_database "$@"
+  [ "$type" = mysql ] || while IFS= read -r file; do
+    database=$top/$file "$@" </dev/null || exit 1
+  done <"$scratch/sqlite-files"
+}
+
 case $command in
   needs)
     database=${databases%% *}
@@ -113,7 +127,7 @@ case $command in
     [ "${1%%.*}" -lt 13 ] || command -v redis-server >/dev/null ||
       fail "a rehearsal of Seafile $1 needs the program redis-server on this node: install the package redis-server. Its service need not run"
     ;;
-  backup) backup ;;
+  backup) backup "$1" ;;
   restore)
     if [ "$type" = mysql ]; then
       export_database_variables
@@ -128,15 +142,10 @@ case $command in
     fi
     isolate
     ;;
-  cache)
-    [ "${1%%.*}" -lt 13 ] || pgrep -x redis-server >/dev/null || redis-server --bind 127.0.0.1 --save '' --dir /tmp --daemonize yes
-    ;;
-  schema)
-    each_database rehearsal_schema
-    [ "$type" = mysql ] || while IFS= read -r file; do
-      database=$top/$file rehearsal_schema </dev/null || exit 1
-    done <"$scratch/sqlite-files"
-    ;;
+  cache) start_cache "$1" ;;
+  previous) start_cache "$1" && cd "$top/$2-$1/upgrade" && yes '' | ./minor-upgrade.sh && cd .. && ./seafile.sh start && "./$3" start ;;
+  schema) list rehearsal_schema ;;
+  rows) list rehearsal_rows django_session ;;
   get)
     host=${1#*://}
     curl -fsS --noproxy '*' --max-time 60 -H "Host: ${host%%/*}" -H "X-Forwarded-Proto: ${1%%:*}" \

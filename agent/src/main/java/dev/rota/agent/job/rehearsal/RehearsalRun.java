@@ -1,5 +1,7 @@
 package dev.rota.agent.job.rehearsal;
 
+import java.util.stream.Stream;
+import dev.rota.contract.Phase;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.TemplateExpander;
@@ -218,7 +220,7 @@ public final class RehearsalRun {
                         .lines()
                         .filter(line -> line.contains(" in the sandbox"))
                         .forEach(result::addLeftOut);
-                stages.upgrade(inside, hops);
+                stages.upgrade(inside, hops, contexts.recipe().dataShared() || contexts.recipe().phases().containsKey(Phase.JOIN));
             }
         }
     }
@@ -287,7 +289,11 @@ public final class RehearsalRun {
             lines.subList(MAX_LINES - 1, lines.size()).clear();
             lines.add(more);
         }
-        return full.toBuilder()
+        RehearsalResult.Builder b = full.toBuilder();
+        b.getHopsBuilderList().stream()
+                .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder()))
+                .forEach(answer -> answer.setCause(cut(answer.getCause(), MAX_LINE)));
+        return b
                 .setMessage(cut(full.getMessage(), MAX_MESSAGE))
                 .setOutputTail(output.substring(Math.max(0, output.length() - MAX_OUTPUT)))
                 .clearLeftOut()

@@ -97,7 +97,7 @@ final class StageSequence {
     }
 
     /** Runs the stages in the sandbox. */
-    void upgrade(WorkerConnection inside, List<RunStep> hops) throws RehearsalFailure, InterruptedException {
+    void upgrade(WorkerConnection inside, List<RunStep> hops, boolean sharedData) throws RehearsalFailure, InterruptedException {
         run(inside, Stage.RESTORE, hops.get(0), result::setRestoreMs);
         result.setRestored(true);
         Optional<Schema> schema = schema(inside, hops.get(0));
@@ -106,6 +106,11 @@ final class StageSequence {
                 run(inside, Stage.STOP, hops.get(i - 1), ms -> {});
             }
             RehearsedHop.Builder report = result.addHopsBuilder();
+            boolean last = i == hops.size() - 1;
+            CompatibilityTrial trial = new CompatibilityTrial(stagesOf(inside, hops.get(i)), sharedData);
+            if (last) {
+                trial.control();
+            }
             try {
                 hop(inside, hops.get(i), report);
             } catch (RehearsalFailure failure) {
@@ -113,7 +118,28 @@ final class StageSequence {
                 throw failure;
             }
             schema = compare(inside, hops.get(i), schema, report);
+            if (last) {
+                trial.answer(report);
+            } else {
+                var open = CompatibilityTrial.unanswered("only the last hop of a rehearsal is tried with the old release");
+                report.setTogether(open).setRollback(open);
+            }
         }
+    }
+
+    private CompatibilityTrial.Stages stagesOf(WorkerConnection inside, RunStep hop) {
+        return new CompatibilityTrial.Stages() {
+            @Override
+            public boolean has(Stage stage) {
+                Recipe.PhaseSpec spec = section.stages().get(stage);
+                return spec != null && spec.actions().stream().anyMatch(a -> a.appliesTo(hop.getValuesMap()));
+            }
+
+            @Override
+            public Map<String, String> run(Stage stage) throws RehearsalFailure, InterruptedException {
+                return StageSequence.this.run(inside, stage, hop, ms -> {});
+            }
+        };
     }
 
     private void hop(WorkerConnection inside, RunStep hop, RehearsedHop.Builder report)
@@ -172,11 +198,11 @@ final class StageSequence {
         }
     }
 
-    /** Runs a stage if the recipe has it, and passes its duration on if it succeeds. */
-    private void run(WorkerConnection worker, Stage stage, RunStep hop, LongConsumer milliseconds)
+    /** Runs a stage if the recipe has it, and passes its duration on if it succeeds. Returns its facts. */
+    private Map<String, String> run(WorkerConnection worker, Stage stage, RunStep hop, LongConsumer milliseconds)
             throws RehearsalFailure, InterruptedException {
         if (!section.stages().containsKey(stage)) {
-            return;
+            return Map.of();
         }
         int index = hop.getId().getAttempt();
         announce(stage.label(), index, "");
@@ -200,6 +226,7 @@ final class StageSequence {
                     step.getOutputTail());
         }
         milliseconds.accept(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+return step.getFactsMap();
     }
 
     static RunStep named(RunStep hop, String stage) {

@@ -47,7 +47,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 public final class StageWorker {
     static final String NEEDS = "needs";
     static final String ISOLATION = "isolation";
-    /** The fact that holds the output of the stage {@code schema}. */
+    /** The fact that holds the output of the stage {@code schema}, or the result of {@link RowComparison}. */
     static final String LISTING = "listing";
 
     private static final int MAX_LISTING = 2 << 20;
@@ -58,6 +58,7 @@ public final class StageWorker {
     private final Recipe.Rehearsal section;
     private final RunAs user;
     private final StageRunner runner = new StageRunner();
+    private final RowComparison rows = new RowComparison();
 
     private StageWorker(WorkerSetup setup) throws IOException {
         this.setup = setup;
@@ -130,10 +131,10 @@ public final class StageWorker {
     private StepResult stage(RunStep order) throws IOException, InterruptedException {
         Stage stage = Stage.valueOf(order.getId().getPhase().toUpperCase(Locale.ROOT));
         Recipe.PhaseSpec spec = Objects.requireNonNull(section.stages().get(stage));
-        if (stage != Stage.SCHEMA) {
+        if (!stage.lists()) {
             return run(spec, order);
         }
-        Path listing = setup.directory().resolve("schema-" + UUID.randomUUID());
+        Path listing = setup.directory().resolve("listing-" + UUID.randomUUID());
         DurableFiles.write(listing, "");
         Scratch.give(listing, user);
         StepResult result = run(
@@ -141,6 +142,11 @@ public final class StageWorker {
                         .map(action -> appendingTo(listing, action))
                         .toList()),
                 order);
+        if (stage == Stage.ROWS) {
+            return result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE
+                    ? result.toBuilder().putFacts(LISTING, rows.add(listing, spec.within())).build()
+                    : result;
+        }
         if (Files.size(listing) > MAX_LISTING) {
             return failed(StepCode.UNEXPECTED_OUTPUT, "the listing is larger than " + Text.size(MAX_LISTING));
         }

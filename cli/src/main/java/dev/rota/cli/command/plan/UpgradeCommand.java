@@ -1,5 +1,8 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.contract.RefusalCode;
+import dev.rota.wire.operator.v1.Hop;
+import java.util.Optional;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -100,8 +103,32 @@ public final class UpgradeCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         upload.ensure(context(), client, source, product(client), to);
         return rehearse.plan(context(), client, upgrade.request(cluster, to))
-                .map(plan -> apply(client, plan))
+                .flatMap(plan -> offerRehearsal(client, plan)).map(plan -> apply(client, plan))
                 .orElse(ExitCode.INTERRUPTED);
+    }
+
+    /** Empty after Ctrl-C. */
+    private Optional<Plan> offerRehearsal(OperatorClient client, Plan plan) {
+        boolean required = plan.getRequirementsList().stream().anyMatch(r -> RefusalCode.REHEARSAL_REQUIRED.matches(r.getCode()));
+        Optional<Hop> open = plan.getHopsList().stream()
+                .filter(hop -> hop.getRehearsable() && (required || hop.getSoftEvidence().equals("unproven")))
+                .findFirst();
+        if (yes || open.isEmpty()) {
+            return Optional.of(plan);
+        }
+        ExitCode answer = context().session().interrupts().guard(() -> ask("The soft upgrade from " + open.get().getFrom() + " to " + open.get().getTo()
+                + (required ? " must be rehearsed" : " is unproven") + ". Rehearse it on a copy now?"));
+        return answer == ExitCode.DONE
+                ? RehearseOption.rehearsed(context(), client, upgrade.request(cluster, to), plan)
+                : Optional.of(plan).filter(p -> answer != ExitCode.INTERRUPTED);
+    }
+
+    private ExitCode ask(String question) {
+        try {
+            return context().console().confirm(question, context().session().input()) ? ExitCode.DONE : ExitCode.REFUSED;
+        } catch (InterruptedException e) {
+            return ExitCode.INTERRUPTED;
+        }
     }
 
     private ExitCode apply(OperatorClient client, Plan plan) {
@@ -136,13 +163,9 @@ public final class UpgradeCommand extends RemoteCommand {
     /** Returns {@code DONE} if the operator confirms, otherwise the command's exit code. */
     private ExitCode confirm(Plan plan) {
         Console console = context().console();
-        ExitCode exitCode = ExitCode.REFUSED;
-        try {
-            if (console.confirm("Apply this plan?", context().session().input())) {
-                return ExitCode.DONE;
-            }
-        } catch (InterruptedException e) {
-            exitCode = ExitCode.INTERRUPTED;
+        ExitCode exitCode = ask("Apply this plan?");
+        if (exitCode == ExitCode.DONE) {
+            return exitCode;
         }
         console.note("rota: the plan was not applied");
         console.note("hint: to apply it later: rota apply " + IdFormat.shown(plan.getId()) + " --wait");

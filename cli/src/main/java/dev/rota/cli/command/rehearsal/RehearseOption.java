@@ -32,9 +32,11 @@ public final class RehearseOption {
      */
     public Optional<Plan> plan(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request) {
         Plan first = client.createPlan(request.setRequestId(context.requestId()).build());
-        if (!enabled) {
-            return Optional.of(first);
-        }
+        return enabled ? rehearsed(context, client, request, first) : Optional.of(first);
+    }
+
+    /** Rehearses the plan that a request has given, and plans again; otherwise as {@link #plan}. */
+    public static Optional<Plan> rehearsed(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request, Plan first) {
         RehearsalClient rehearsals = new RehearsalClient(client);
         return RehearsalWatch.follow(context, rehearsals, rehearsals.start(context.requestId(), first.getId(), ""))
                 .map(ended -> {

@@ -62,6 +62,7 @@ final class RehearseTest {
 
     private final InProcess coordinators = new InProcess().serve("c1:1", new Operator(), new Service());
     private Plan afterwards = withRehearsal(PlanSamples.softPlan(), passed());
+    private Plan first = PlanSamples.softPlan();
     private Pacer pacer = new ManualPacer();
 
     @AfterEach
@@ -188,7 +189,7 @@ final class RehearseTest {
     private final class Operator extends OperatorGrpc.OperatorImplBase {
         @Override
         public void createPlan(CreatePlanRequest q, StreamObserver<Plan> to) {
-            answer(requests.isEmpty() ? PlanSamples.softPlan() : afterwards, to);
+            answer(requests.isEmpty() ? first : afterwards, to);
             requests.add(q);
         }
 
@@ -385,6 +386,22 @@ final class RehearseTest {
 
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.err()).contains("a script cannot rehearse").doesNotContain("unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unproven, y, true, true", "unproven, n, true, false", "tested, n, false, false"})
+    void anUpgradeOffersToRehearseAnUnprovenHop(String evidence, String answer, boolean offered, boolean rehearsed) {
+        Plan.Builder plan = first.toBuilder().clearHops();
+        plan.addHopsBuilder().setFrom("23.10").setTo("24.02").setMode("soft").setSoftEvidence(evidence).setRehearsable(true);
+        first = plan.build();
+        states.add(passed());
+        rota.input = new Input(new BufferedReader(new StringReader(answer + "\nn\n")), true);
+
+        Harness.Result result = run("upgrade chat --to 24.02");
+
+        assertThat(result.toString().contains("Rehearse it on a copy now?")).as("%s", result).isEqualTo(offered);
+        assertThat(requests.stream().anyMatch(StartRehearsalRequest.class::isInstance)).isEqualTo(rehearsed);
+        assertThat(requests).noneMatch(ApplyPlanRequest.class::isInstance);
     }
 
     private Harness.Result run(String line) {

@@ -12,13 +12,14 @@ import java.util.Optional;
  * @param readsNewerData that release runs on data the new one has written
  * @param whileMixed it does so only as long as some node has not run the new release
  * @param obstacle why that release cannot be installed again; empty when no node reported an obstacle
+ * @param needsBackup a rehearsal found that the new release converts the data, although the releases can run together
  */
 public record RollbackPath(
         List<Plan.PlannedStep> steps,
         Optional<Release.ArtifactRef> artifact,
         boolean readsNewerData,
         boolean whileMixed,
-        String obstacle) {
+        String obstacle, boolean needsBackup) {
     /** Nothing is known. */
     public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
 
@@ -29,6 +30,6 @@ public record RollbackPath(
 
     /** Without an obstacle. */
     public RollbackPath(List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData) {
-        this(steps, artifact, readsNewerData, false, "");
+        this(steps, artifact, readsNewerData, false, "", false);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.rehearsal;
 
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +24,16 @@ public record HopTrial(Rehearsal rehearsal, int index) {
 
     public boolean failed() {
         return rehearsal.report().filter(r -> r.failed(index)).isPresent();
+    }
+
+    /** Whether a node of each release works beside the other. */
+    public Answer together() {
+        return result().map(RehearsalReport.HopResult::together).orElse(Answer.NONE);
+    }
+
+    /** Whether the old release works on what the new one left. */
+    public Answer rollback() {
+        return result().map(RehearsalReport.HopResult::rollback).orElse(Answer.NONE);
     }
 
     /** The schema changes that old nodes cannot survive. */

@@ -48,6 +48,8 @@ public record RehearsalReport(
      * What happened in one hop.
      *
      * @param changes meaningful only if the schema was compared; those that break old nodes first
+     * @param together whether a node of each release works beside the other
+     * @param rollback whether the old release works on what the new one left
      */
     public record HopResult(
             boolean migrated,
@@ -57,11 +59,33 @@ public record RehearsalReport(
             Duration start,
             boolean schemaCompared,
             List<SchemaChange> changes,
-            int changesOmitted) {
+            int changesOmitted, Answer together, Answer rollback) {
         /** Copies the list. */
         public HopResult {
             changes = List.copyOf(changes);
         }
+    }
+
+    /** The answer to a question about a hop, with its cause unless it is yes. */
+    public record Answer(Verdict verdict, String cause) {
+        /** Of a rehearsal that did not ask. */
+        public static final Answer NONE = new Answer(Verdict.UNANSWERED, "");
+
+        /** From its stored form. An unknown word is no answer. */
+        public static Answer of(String verdict, String cause) {
+            return new Answer(verdict.equals("yes") ? Verdict.YES : verdict.equals("no") ? Verdict.NO : Verdict.UNANSWERED, cause);
+        }
+
+        public String label() {
+            return verdict.name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** What an {@link Answer} says. */
+    public enum Verdict {
+        YES,
+        NO,
+        UNANSWERED
     }
 
     /** A difference between the schemas before and after a hop. */

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.domain.rehearsal;
 
+import java.util.function.Function;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -73,14 +76,29 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
     }
 
     /**
-     * The trial that found schema changes which break old nodes, unless a later one found none. Such a change comes from the release
+     * The trial that found schema changes which break old nodes, or that the releases do not work together, unless a later one
+     * disproved that. Such a finding comes from the release
      * and the data, so it outlasts a change of the recipe.
      */
     public Optional<HopTrial> hazard(String cluster, Version from, Version to, String artifactSha256) {
         return trials(cluster, from, to, artifactSha256)
                 .filter(HopTrial::decidesSchema)
                 .findFirst()
-                .filter(t -> !t.breakingChanges().isEmpty());
+                .filter(t -> !t.breakingChanges().isEmpty())
+                .or(() -> denial(trials(cluster, from, to, artifactSha256), HopTrial::together));
+    }
+
+    /** Likewise, the trial that found that a rollback needs the backup. */
+    public Optional<HopTrial> conversion(String cluster, Version from, Version to, String artifactSha256) {
+        return denial(trials(cluster, from, to, artifactSha256), HopTrial::rollback);
+    }
+
+    /** An answer that only repeats a schema hazard ends with that hazard. */
+    private static Optional<HopTrial> denial(Stream<HopTrial> newestFirst, Function<HopTrial, Answer> question) {
+        return newestFirst
+                .filter(t -> question.apply(t).verdict() != Verdict.UNANSWERED && t.breakingChanges().isEmpty())
+                .findFirst()
+                .filter(t -> question.apply(t).verdict() == Verdict.NO);
     }
 
     private Stream<HopTrial> trials(String cluster, Version from, Version to, String artifactSha256) {
@@ -134,6 +152,7 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
         Predicate<HopTrial> same = t -> t.rehearsal().id().equals(own.id());
         boolean hazard = hazard(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
                 .filter(same)
+                .or(() -> conversion(own.cluster(), hop.from(), hop.to(), hop.artifactSha256()).filter(same))
                 .isPresent();
         List<HopTrial> alike = trials(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
                 .filter(t -> t.rehearsal().recipeDigest().equals(own.recipeDigest()))

@@ -26,7 +26,7 @@ public final class RehearsalRules {
 
     private RehearsalRules() {}
 
-    /** The reason for a full stop, if a rehearsal of the hop found a schema change that breaks old nodes. */
+    /** The reason for a full stop, if a rehearsal of the hop found that old nodes do not survive it. */
     public static Optional<Reason> hazard(
             Rehearsals rehearsals, String cluster, Version from, Version to, Release.ArtifactRef artifact) {
         return rehearsals
@@ -34,8 +34,20 @@ public final class RehearsalRules {
                 .map(trial -> new Reason(Reason.Code.SCHEMA_HAZARD, evidence(trial), true));
     }
 
+    /** Why a rollback of the hop needs the backup, if a rehearsal found that. */
+    public static Optional<String> conversion(Rehearsals rehearsals, String cluster, Version from, Version to, Release.ArtifactRef artifact) {
+        return rehearsals
+                .conversion(cluster, from, to, artifact.sha256())
+                .map(trial -> "rehearsal " + trial.rehearsal().id() + " found that a rollback from " + to + " to " + from
+                        + " needs the backup: " + trial.rollback().cause());
+    }
+
     private static String evidence(HopTrial trial) {
         List<RehearsalReport.SchemaChange> all = trial.breakingChanges();
+        if (all.isEmpty()) {
+            return "rehearsal " + trial.rehearsal().id() + " found that " + trial.hop().from() + " and " + trial.hop().to()
+                    + " do not work together: " + trial.together().cause();
+        }
         return "rehearsal " + trial.rehearsal().id() + " found that nodes on "
                 + trial.hop().from() + " cannot use the schema of "
                 + trial.hop().to() + ": "
@@ -122,6 +134,11 @@ public final class RehearsalRules {
                 .flatMap(hop -> hazard(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact()).stream())
                 .map(Reason::sentence)
                 .findFirst()
+                .or(() -> plan.hops().stream()
+                        .filter(hop -> plan.rollbackOf().isEmpty() && !hop.rollbackPath().needsBackup())
+                        .filter(hop -> hop.mode() == Mode.SOFT || hop.rollbackPath().readsNewerData())
+                        .flatMap(hop -> conversion(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact()).stream())
+                        .findFirst())
                 .or(() -> RehearsedDurations.shortAllowance(rehearsals, plan)
                         .filter(why -> plan.rollbackOf().isEmpty()));
     }
@@ -191,7 +208,7 @@ public final class RehearsalRules {
         return upgrades(plan) && !rehearsals.all().isEmpty();
     }
 
-    private static String shortId(Plan plan) {
+    static String shortId(Plan plan) {
         return plan.id().substring(0, Math.min(12, plan.id().length()));
     }
 }

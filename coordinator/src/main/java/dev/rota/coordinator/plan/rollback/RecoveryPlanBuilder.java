@@ -110,6 +110,7 @@ final class RecoveryPlanBuilder {
      * @param arrived nodes that have the release the hop leads to already
      * @param reverted nodes that revert a migration
      * @param source of the release to install
+     * @param trial the node that is rolled back alone before a full stop
      */
     List<Plan.Batch> layout(
             Mode mode,
@@ -117,7 +118,7 @@ final class RecoveryPlanBuilder {
             RollbackSource hop,
             List<String> arrived,
             Set<String> reverted,
-            RollbackLayout.Source source) {
+            RollbackLayout.Source source, Optional<String> trial) {
         RollbackLayout layout = new RollbackLayout(
                 in.recipe(),
                 order,
@@ -135,7 +136,7 @@ final class RecoveryPlanBuilder {
         if (mode == Mode.SOFT) {
             return layout.soft();
         }
-        return strategy(hop) == FullStop.SHRINK ? layout.shrink() : layout.stopAll();
+        return strategy(hop) == FullStop.SHRINK ? layout.shrink(trial) : layout.stopAll(trial);
     }
 
     private Set<String> notRestarted(Collection<String> nodes) {

@@ -208,7 +208,7 @@ public final class RestorePlanner {
                 hop.rollbackOf().orElseThrow(),
                 List.of(),
                 Set.of(),
-                RollbackLayout.Source.INSTALLED);
+                RollbackLayout.Source.INSTALLED, Optional.empty());
     }
 
     private boolean healthy(String other) {

@@ -47,6 +47,8 @@ final class RollbackLayout {
     private final Estimates estimates;
     private final LeftOut leftOut;
     private final List<Batch> batches = new ArrayList<>();
+    /** Serves again after its trial, whatever its state was before. */
+    private String tried = "";
 
     /** Where the release to go back to comes from. */
     enum Source {
@@ -131,7 +133,7 @@ final class RollbackLayout {
     }
 
     /** Stop all, take all back, start the last stopped first; a quorum product starts all nodes together. */
-    List<Batch> stopAll() {
+    List<Batch> stopAll(Optional<String> trial) {
         String firstUp = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);
         prepare();
@@ -139,6 +141,7 @@ final class RollbackLayout {
         if (!stopped) {
             all("back up", List.of(Phase.BACKUP), true);
         }
+        trial.ifPresent(this::trial);
         all("drain", List.of(Phase.DRAIN), true);
         boolean drained = nodes.stream().anyMatch(n -> wanted(n, Phase.DRAIN));
         for (String node : nodes) {
@@ -167,11 +170,12 @@ final class RollbackLayout {
     }
 
     /** All but the last leave; that one alone is taken back; the others join it and get what it has. */
-    List<Batch> shrink() {
+    List<Batch> shrink(Optional<String> trial) {
         String last = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);
         prepare();
         all("back up", List.of(Phase.BACKUP), true);
+        trial.ifPresent(this::trial);
         for (String node : others) {
             turn("take out " + node, node, OUT, node.equals(others.get(0)));
         }
@@ -183,6 +187,16 @@ final class RollbackLayout {
         undo();
         all("clean up", List.of(Phase.CLEANUP), true);
         return List.copyOf(batches);
+    }
+
+    /** Starts the old release on the current data while the other nodes still serve. */
+    private void trial(String node) {
+        boolean backedUp = wanted(node, Phase.BACKUP);
+        turn("try the rollback on " + node, node, SOFT_TURN.subList(1, SOFT_TURN.size()), true);
+        tried = node;
+        if (!backedUp) {
+            turn("back up " + node, node, List.of(Phase.BACKUP), true);
+        }
     }
 
     private void prepare() {
@@ -228,6 +242,9 @@ final class RollbackLayout {
     }
 
     private boolean leftOut(String node, Phase phase) {
+        if (node.equals(tried) && phase != Phase.INSTALL) {
+            return phase == Phase.BACKUP && leftOut.backup();
+        }
         return leftOut.phase(node, phase, BatchLayout.backsUpStopped(recipe));
     }
 

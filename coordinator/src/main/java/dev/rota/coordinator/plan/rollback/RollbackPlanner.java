@@ -1,5 +1,7 @@
 package dev.rota.coordinator.plan.rollback;
 
+import java.util.stream.Stream;
+import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
@@ -403,13 +405,14 @@ public final class RollbackPlanner {
         if (unreadable.isPresent()) {
             return unreadable;
         }
+        Set<String> reverted = data.reverted(done, order, restored.keySet(), !staying.isEmpty());
+        boolean keptInFullStop = decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE;
         List<Plan.Batch> own = putBack.layout(
                 decided.mode(),
                 order,
                 takenBack,
                 arrived,
-                data.reverted(done, order, restored.keySet(), !staying.isEmpty()),
-                target.source());
+                reverted, target.source(), keptInFullStop ? trial(done, order, reverted) : Optional.empty());
         int start = batches.size();
         byHand(done, start + ManualSteps.firstEffect(own));
         if (decided.mode() == Mode.SOFT) {
@@ -432,6 +435,21 @@ public final class RollbackPlanner {
                         Optional.of(hop.artifact()),
                         restored.isEmpty()),
                 Optional.of(takenBack)));
+        return Optional.empty();
+    }
+
+    /** The node that proves, before a second one stops, that the old release starts on the current data. Warns if none can. */
+    private Optional<String> trial(RolloutSummary.Done done, List<String> order, Set<String> reverted) {
+        List<String> down = order.stream()
+                .filter(n -> planned.isEmpty() && (detached().contains(n) || Optional.ofNullable(in.observations().get(n)).filter(NodeObservation::healthy).isEmpty()))
+                .toList();
+        if (order.size() < 2 || down.size() == order.size()) {
+            return Optional.empty();
+        }
+        if (done.hop().mode() == Mode.SOFT && reverted.isEmpty() && down.size() < 2) {
+            return Stream.concat(down.stream(), order.stream().filter(done.changed()::contains)).findFirst();
+        }
+        warnings.add("all nodes stop before " + done.hop().from() + " is tried on the current data, because no node can be rolled back alone");
         return Optional.empty();
     }
 

@@ -65,7 +65,7 @@ final class HopPlanner {
     private final Rehearsals rehearsals;
     private final ProductNotes notes;
     private final UpgradeData data;
-    private final List<String> omitted = new ArrayList<>();
+    private final List<String> hopWarnings = new ArrayList<>();
     private final GateSettings gate;
     private final AvailabilityBounds bounds;
     private final TurnsBuilder places = new TurnsBuilder();
@@ -157,7 +157,7 @@ final class HopPlanner {
         List<String> warnings = new ArrayList<>(survey.conflicts(in.assumptions(upgrade)));
         List<Inventory.Node> nodes = allStop ? in.selected(request.options().selection()) : todo;
         warnings.addAll(survey.warnings(nodes));
-        warnings.addAll(omitted);
+        warnings.addAll(hopWarnings);
         warnings.addAll(AvailabilityWarnings.of(in, nodes, true));
         if (request.options().deferFinalize() && !in.recipe().phases().containsKey(Phase.FINALIZE)) {
             warnings.add(
@@ -270,7 +270,7 @@ final class HopPlanner {
                 .forEach(manual::add);
         List<String> done = oneByOne.stream().filter(migrated::contains).toList();
         if (!done.isEmpty() && in.recipe().phases().containsKey(Phase.MIGRATE)) {
-            omitted.add("the migration to " + hop.to() + " has already run"
+            hopWarnings.add("the migration to " + hop.to() + " has already run"
                     + (BatchLayout.migratesOnce(in.recipe()) ? "" : " on " + NameLists.text(done))
                     + ", and is not repeated");
         }
@@ -279,6 +279,9 @@ final class HopPlanner {
         sqlSteps.addAll(layout.steps(first));
         places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
         batches.addAll(own);
+        Optional<String> conversion = RehearsalRules.conversion(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
+        conversion.filter(why -> rehearsed.isEmpty()).ifPresent(hopWarnings::add);
+        boolean converts = rehearsed.isPresent() || conversion.isPresent();
         planned.add(new PlannedHop(
                 hop.from(),
                 hop.to(),
@@ -289,8 +292,8 @@ final class HopPlanner {
                 hop.scripts(),
                 hop.change() == Change.DOWNGRADE,
                 target.artifact(),
-                RollbackNotes.of(in.recipe(), hop, decision.mode(), read, own, obstacle, rehearsed.isPresent()),
-                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, rehearsed.isPresent())));
+                RollbackNotes.of(in.recipe(), hop, decision.mode(), read, own, obstacle, converts),
+                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, converts)));
         return Optional.empty();
     }
 

@@ -94,7 +94,7 @@ public record RollbackFeasibility(
     /** The same once the old release can be installed after all, from the catalogue or the nodes' disks. */
     public RollbackFeasibility withOldRelease() {
         RollbackPath open =
-                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "");
+                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "", path.needsBackup());
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -110,7 +110,7 @@ public record RollbackFeasibility(
         }
         boolean mixed = holders.stream().anyMatch(n -> !changed.contains(n) && !upgradedBefore.contains(n));
         RollbackPath known =
-                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData() || mixed, false, path.obstacle());
+                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData() || mixed, false, path.obstacle(), path.needsBackup());
         return new RollbackFeasibility(from, to, mode, known, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -126,6 +126,11 @@ public record RollbackFeasibility(
         if (!path.obstacle().isEmpty() && progress.phases().contains(Phase.INSTALL)) {
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK, from + " cannot be reinstalled (" + path.obstacle() + ")");
+        }
+        if (path.needsBackup() && scope == Scope.NODE && progress.touchedData() && (rejoins() || path.readsNewerData())) {
+            return Verdict.impossible(
+                    RefusalCode.NO_WAY_BACK,
+                    "a rehearsal found that " + to + " converts the data; abort, and roll back the whole rollout from its backup");
         }
         boolean allNodes = scope == Scope.ALL_NODES
                 || (mode == Mode.FULL_STOP && progress.phases().contains(Phase.INSTALL));
@@ -145,7 +150,7 @@ public record RollbackFeasibility(
                                     ? "there is no verified backup to restore"
                                     : "the recipe does not define how to restore the backup (rollback: restore)"));
         }
-        if (scope != Scope.NODE && (oneWay || !rejoins()) && !upgradedBefore.isEmpty()) {
+        if (scope != Scope.NODE && (oneWay || path.needsBackup() || !rejoins()) && !upgradedBefore.isEmpty()) {
             return Verdict.impossible(
                     RefusalCode.NO_BACKUP,
                     String.join(", ", upgradedBefore) + " already ran " + to
@@ -189,7 +194,7 @@ public record RollbackFeasibility(
         boolean migrated = progress.phases().contains(Phase.MIGRATE) && !reverts(Phase.MIGRATE);
         boolean ranOnOwnData =
                 !rejoins() && (includesEarlier || !progress.changed().isEmpty());
-        return oneWay || (!path.readsNewerData() && (migrated || mode == Mode.FULL_STOP || ranOnOwnData));
+        return oneWay || path.needsBackup() || (!path.readsNewerData() && (migrated || mode == Mode.FULL_STOP || ranOnOwnData));
     }
 
     private boolean contracted(HopProgress progress) {

@@ -36,8 +36,8 @@ final class RollbackNotes {
             HopNotes notes,
             List<Batch> batches,
             String obstacle,
-            boolean schemaBreaks) {
-        boolean kept = !schemaBreaks && RollbackPaths.keepsData(recipe, hop);
+            boolean converts) {
+        boolean kept = !converts && RollbackPaths.keepsData(recipe, hop);
         RollbackNotes u = new RollbackNotes();
         batches.stream()
                 .skip(ManualSteps.firstEffect(batches))
@@ -67,7 +67,7 @@ final class RollbackNotes {
                         Optional.empty(),
                         new Estimates(recipe, Map.of(), recipe.gate()),
                         "",
-                        schemaBreaks),
+                        converts),
                 planned,
                 !oneWay.isEmpty(),
                 planned.phases().contains(Phase.CONTRACT),

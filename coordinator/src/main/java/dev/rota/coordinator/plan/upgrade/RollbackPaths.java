@@ -23,7 +23,7 @@ public final class RollbackPaths {
     /**
      * Of a hop that comes after these. Where nodes share their data and take turns, old ones run on what new ones write all the time.
      *
-     * @param schemaBreaks a rehearsal found that the old release cannot use the new schema, whatever the recipe says
+     * @param converts a rehearsal found that the old release cannot use what the new one leaves, whatever the recipe says
      */
     static RollbackPath of(
             PlanInputs in,
@@ -32,14 +32,14 @@ public final class RollbackPaths {
             List<PlannedHop> before,
             Estimates estimates,
             String obstacle,
-            boolean schemaBreaks) {
+            boolean converts) {
         Recipe recipe = in.recipe();
         Optional<Release.ArtifactRef> artifact = before.isEmpty()
                 ? in.release(hop.from()).map(Release::artifact)
                 : Optional.of(before.get(before.size() - 1).artifact());
-        RollbackPath path = of(recipe, hop, mode, artifact, estimates, obstacle, schemaBreaks);
+        RollbackPath path = of(recipe, hop, mode, artifact, estimates, obstacle, converts);
         return new RollbackPath(
-                withDrain(in, path.steps(), estimates), artifact, path.readsNewerData(), path.whileMixed(), obstacle);
+                withDrain(in, path.steps(), estimates), artifact, path.readsNewerData(), path.whileMixed(), obstacle, path.needsBackup());
     }
 
     static RollbackPath of(
@@ -49,8 +49,8 @@ public final class RollbackPaths {
             Optional<Release.ArtifactRef> artifact,
             Estimates estimates,
             String obstacle,
-            boolean schemaBreaks) {
-        boolean kept = !schemaBreaks && keepsData(recipe, hop);
+            boolean converts) {
+        boolean kept = !converts && keepsData(recipe, hop);
         // One node's revert would change the shared data under the upgraded nodes. The old release runs on it as it is.
         boolean revertsShared = mode == Mode.SOFT && recipe.dataShared() && !new DataFit(recipe).migratesOnce();
         return new RollbackPath(
@@ -59,9 +59,9 @@ public final class RollbackPaths {
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,
-                !schemaBreaks && (kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT)),
-                recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
-                obstacle);
+                (!converts && (kept || recipe.downgradeAllowed())) || (recipe.dataShared() && mode == Mode.SOFT),
+                !converts && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
+                obstacle, converts && mode == Mode.SOFT);
     }
 
     /** Whether all the hop runs is the script for hops within a series, which leaves the data as it is. */

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param approval a second operator must approve a plan before it is applied
  * @param review a plan cannot be applied while passages of its notes are unreviewed
  * @param metrics the metric gates, if any
+ * @param rehearsal a soft upgrade must be rehearsed first
  */
 public record ClusterChecks(
         Optional<Probe> probe,
@@ -26,7 +27,7 @@ public record ClusterChecks(
         PlanDefaults defaults,
         boolean approval,
         boolean review,
-        Optional<Metrics> metrics) {
+        Optional<Metrics> metrics, boolean rehearsal) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);
@@ -40,7 +41,7 @@ public record ClusterChecks(
             PlanDefaults defaults,
             boolean approval,
             boolean review) {
-        this(probe, blockers, quorum, defaults, approval, review, Optional.empty());
+        this(probe, blockers, quorum, defaults, approval, review, Optional.empty(), false);
     }
 
     /** Without the need for a review. */
@@ -101,7 +102,7 @@ public record ClusterChecks(
     public record Metrics(MetricPolicy policy, Map<String, String> headers, Duration timeout) {}
 
     public ClusterChecks withMetrics(Optional<Metrics> gates) {
-        return new ClusterChecks(probe, blockers, quorum, defaults, approval, review, gates);
+        return new ClusterChecks(probe, blockers, quorum, defaults, approval, review, gates, rehearsal);
     }
 
     /** The metric gates as a plan contains them. */
@@ -110,7 +111,7 @@ public record ClusterChecks(
     }
 
     public ClusterChecks withReview(boolean required) {
-        return new ClusterChecks(probe, blockers, quorum, defaults, approval, required, metrics);
+        return new ClusterChecks(probe, blockers, quorum, defaults, approval, required, metrics, rehearsal);
     }
 
     /** The probe as a plan names it. */

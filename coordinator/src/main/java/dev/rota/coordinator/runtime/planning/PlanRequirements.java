@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -235,8 +236,11 @@ public final class PlanRequirements {
         }
 
         private void rehearsal() throws Refusal {
-            Optional<PlanResult.Refused> obstacle =
-                    RehearsalRules.obstacle(state.get().registry().rehearsals(), plan);
+            var all = state.get().registry().rehearsals();
+            Optional<PlanResult.Refused> obstacle = RehearsalRules.obstacle(all, plan);
+            if (obstacle.isEmpty() && config.checks(plan.cluster()).rehearsal()) {
+                obstacle = new PlanEvidence(plan, config.recipes().find(plan.product(), plan.recipeDigest()), all).unrehearsed();
+            }
             if (obstacle.isPresent()) {
                 throw Refusal.of(obstacle.get());
             }
@@ -277,6 +281,7 @@ public final class PlanRequirements {
                             "approve",
                             "approve the plan, as an operator other than " + plan.createdBy(),
                             "rota plan approve " + shortId()));
+                case REHEARSAL_REQUIRED -> List.of(new Answer("rehearse", "try the upgrade on a copy", "rota rehearse " + shortId()));
                 case REHEARSAL_RUNNING, REHEARSAL_FAILED ->
                     RehearsalRules.deciding(state.get().registry().rehearsals(), plan).stream()
                             .map(r -> new Answer("rehearsal", "show the rehearsal", "rota rehearse show " + r.id()))

@@ -182,9 +182,11 @@ public final class RehearsalCommands {
         Duration sum = Duration.ZERO;
         for (var stage : section.stages().entrySet()) {
             int runs = switch (stage.getKey()) {
-                case BACKUP, RESTORE -> 1;
+                case BACKUP, RESTORE, MIXED -> 1;
+case PREVIOUS, ROWS -> 3;
+case STOP -> hops + (section.stages().containsKey(Recipe.Rehearsal.Stage.PREVIOUS) ? 2 : 0);
                 case SCHEMA -> hops + 1;
-                case STAGE, MIGRATE, START, VERIFY, STOP -> hops;
+                case STAGE, MIGRATE, START, VERIFY -> hops;
             };
             sum = sum.plus(stage.getValue().within().multipliedBy(runs));
         }

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.wire.agent.v1.RehearsalAnswer;
+import java.util.stream.Stream;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -77,7 +81,7 @@ final class RehearsalMessages {
                 + (p.getAction().isEmpty() ? "" : ": " + cut(p.getAction(), LINE));
     }
 
-    static RehearsalReport report(Rehearsal rehearsal, RehearsalResult r, Instant at) {
+    static RehearsalReport report(Rehearsal rehearsal, RehearsalResult r, int featureLevel, Instant at) {
         int hops = rehearsal.hops().size();
         if (r.getOutcome() == RehearsalOutcome.REHEARSAL_OUTCOME_PASSED && r.getHopsCount() != hops) {
             return RehearsalReport.interrupted(
@@ -102,7 +106,7 @@ final class RehearsalMessages {
                 duration(r.getRestoreMs()),
                 r.getHopsList().stream()
                         .limit(hops)
-                        .map(hop -> result(hop, MAX_CHANGES / hops))
+                        .map(hop -> featureLevel < FeatureLevel.SMOKE_TESTS ? withoutAnswers(hop) : hop).map(hop -> result(hop, MAX_CHANGES / hops))
                         .toList(),
                 r.getLeftOutList().stream()
                         .limit(MAX_LEFT_OUT)
@@ -129,7 +133,21 @@ final class RehearsalMessages {
                 duration(hop.getStartMs()),
                 hop.getSchemaCompared(),
                 changes,
-                hop.getSchemaChangesOmitted() + hop.getSchemaChangesCount() - changes.size());
+                hop.getSchemaChangesOmitted() + hop.getSchemaChangesCount() - changes.size(), answer(hop.getTogether()), answer(hop.getRollback()));
+    }
+
+    private static Answer answer(RehearsalAnswer a) {
+        return Answer.of(a.getVerdict(), cut(a.getCause(), LINE));
+    }
+
+    /** Older coordinators would drop the answers. They know a breaking schema change, which is at least as strict as a "no". */
+    private static RehearsedHop withoutAnswers(RehearsedHop hop) {
+        RehearsedHop.Builder b = hop.toBuilder().clearTogether().clearRollback();
+        Stream.of(answer(hop.getTogether()), answer(hop.getRollback()))
+                .filter(a -> a.verdict() == RehearsalReport.Verdict.NO)
+                .limit(1)
+                .forEach(a -> b.setSchemaCompared(true).addSchemaChangesBuilder().setStore("copy").setObject("data").setChange(a.cause()).setBreaksOldNodes(true));
+        return b.build();
     }
 
     private static Duration duration(long unsignedMillis) {

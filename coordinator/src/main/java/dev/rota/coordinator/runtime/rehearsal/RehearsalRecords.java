@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import dev.rota.coordinator.domain.rehearsal.HopTrial;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport;
@@ -52,7 +53,15 @@ final class RehearsalRecords {
             case FAILED -> " failed and blocks the upgrade: " + report.message();
             case REFUSED, INTERRUPTED -> " was " + r.state() + ": " + report.message();
         };
-        announce(r, r.state(), title(r) + result + (hazard ? "; a schema change rules out a soft upgrade" : ""));
+        HopTrial last = new HopTrial(r, r.hops().size() - 1);
+        if (hazard) {
+            result += "; a schema change rules out a soft upgrade";
+        } else if (last.together().verdict() == Verdict.NO) {
+            result += "; the releases do not work together, which rules out a soft upgrade";
+        } else if (last.rollback().verdict() == Verdict.NO) {
+            result += "; a rollback needs the backup";
+        }
+        announce(r, r.state(), title(r) + result);
         return r;
     }
 

@@ -1,5 +1,11 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.rehearsal.HopTrial;
@@ -26,6 +32,21 @@ public final class RehearsalViews {
             to.addAllWarnings(RehearsalRules.unnamedHazards(all, plan));
             to.addAllWarnings(RehearsedDurations.warnings(all, plan));
         });
+    }
+
+    /** Adds the evidence for each promise that the view of an upgrade makes. */
+    public static void addEvidence(PlanEvidence evidence, dev.rota.wire.operator.v1.Plan.Builder to) {
+        Plan plan = evidence.plan();
+        for (int i = 0; i < to.getHopsCount() && plan.operation() instanceof Operation.Upgrade; i++) {
+            PlannedHop hop = plan.hops().get(i);
+            if (hop.mode() == Mode.SOFT) {
+                to.getHopsBuilder(i).setSoftEvidence(evidence.soft(hop).label()).setRehearsable(evidence.rehearsable(hop));
+            }
+            int end = plan.first(hop, Phase.FINALIZE).orElse(plan.endOf(hop));
+            if (to.getBatchesList().subList(hop.firstBatch(), end).stream().allMatch(b -> b.getReversibility().equals(Reversibility.REVERSIBLE.label()))) {
+                to.getHopsBuilder(i).setRollbackEvidence(evidence.rollback(hop).label());
+            }
+        }
     }
 
     /** A rehearsal without its progress. */
@@ -77,6 +98,8 @@ public final class RehearsalViews {
                     .setStartMs(result.start().toMillis())
                     .setSchemaCompared(result.schemaCompared())
                     .setSchemaChangesOmitted(result.changesOmitted());
+            b.getTogetherBuilder().setVerdict(trial.together().label()).setCause(trial.together().cause());
+            b.getRollbackBuilder().setVerdict(trial.rollback().label()).setCause(trial.rollback().cause());
             for (RehearsalReport.SchemaChange c : result.changes()) {
                 b.addSchemaChangesBuilder()
                         .setStore(c.store())

@@ -1,5 +1,10 @@
 package dev.rota.coordinator.plan.upgrade;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.Optional;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
+import static dev.rota.coordinator.fixture.RehearsalSamples.answered;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import static dev.rota.coordinator.fixture.Installations.ADD;
 import static dev.rota.coordinator.fixture.Installations.TIGHTEN;
 import static dev.rota.coordinator.fixture.Installations.facts;
@@ -131,7 +136,7 @@ final class RehearsedPlanTest {
         rehearse(
                 oneHop(),
                 Outcome.PASSED,
-                new HopResult(true, true, true, Duration.ZERO, Duration.ZERO, false, List.of(), 0));
+                new HopResult(true, true, true, Duration.ZERO, Duration.ZERO, false, List.of(), 0, Answer.NONE, Answer.NONE));
         assertThat(plan(oneHop()).mode()).isEqualTo(Mode.FULL_STOP);
 
         rehearse(oneHop(), Outcome.PASSED, verified(ADDED));
@@ -265,5 +270,53 @@ final class RehearsedPlanTest {
 
         assertThat(statements(s)).isEmpty();
         assertThat(RehearsalScope.notTried(s.plan())).containsExactly("2 manual steps");
+    }
+
+    @Test
+    void releasesThatDoNotWorkTogetherNeedAFullStopUntilTheyDo() {
+        Plan soft = plan(oneHop());
+        rehearse(oneHop(), Outcome.PASSED, answered("no", "yes"));
+        rehearse(oneHop(), Outcome.PASSED, answered("unanswered", "unanswered"));
+
+        assertThat(obstacle(soft)).isEqualTo("STALE_PLAN");
+        assertThat(plan(oneHop()).mode()).isEqualTo(Mode.FULL_STOP);
+        rehearse(oneHop(), Outcome.PASSED, answered("yes", "yes"));
+        assertThat(plan(oneHop()).mode()).isEqualTo(Mode.SOFT);
+    }
+
+    @Test
+    void rewrittenRowsLeaveTheHopSoftButItsRollbackNeedsTheBackup() {
+        Situation downgradable = Situation.of("shop", "1.0", "2.0", "n1", "n2");
+        Plan before = plan(downgradable);
+        rehearse(downgradable, Outcome.PASSED, answered("yes", "no"));
+        Plan after = plan(downgradable);
+
+        assertThat(after.mode()).isEqualTo(Mode.SOFT);
+        assertThat(RollbackFeasibility.afterEachBatch(before)).last().isEqualTo(Reversibility.REVERSIBLE);
+        assertThat(RollbackFeasibility.afterEachBatch(after)).last().isNotEqualTo(Reversibility.REVERSIBLE);
+        assertThat(obstacle(before)).isEqualTo("STALE_PLAN");
+        assertThat(obstacle(after)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {tested: ["1.0", "2.0"], for: [soft]}                       | none       | TESTED    | UNPROVEN  | false
+            {tested: ["1.0", "1.5", "2.0"], for: [soft]}                | unanswered | UNPROVEN  | UNPROVEN  | false
+            {tested: ["1.0", "2.0"], when: {storage: sql}, for: [soft]} | none       | UNPROVEN  | UNPROVEN  | false
+            {promised: the manual, for: [soft, rollback]}               | unanswered | PROMISED  | PROMISED  | true
+            {promised: the manual, for: [soft]}                         | yes        | REHEARSED | REHEARSED | true
+            {promised: the manual, for: [soft, rollback]}               | no         | UNPROVEN  | UNPROVEN  | true
+            """)
+    void aPlanStatesItsBestEvidence(String listed, String answer, PlanEvidence.Source soft, PlanEvidence.Source rollback, boolean meetsRequirement) {
+        Situation s = oneHop().recipeText(text -> text + "evidence: [" + listed + "]\n");
+        if (!answer.equals("none")) {
+            rehearse(s, Outcome.PASSED, answered(answer, answer));
+        }
+        Plan plan = plan(s);
+        PlanEvidence evidence = new PlanEvidence(plan, Optional.of(s.inputs().recipe()), rehearsals);
+
+        assertThat(evidence.soft(plan.hops().get(0))).isEqualTo(soft);
+        assertThat(evidence.rollback(plan.hops().get(0))).isEqualTo(rollback);
+        assertThat(evidence.unrehearsed().isEmpty()).isEqualTo(meetsRequirement);
     }
 }

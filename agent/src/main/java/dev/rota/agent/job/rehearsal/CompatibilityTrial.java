@@ -1,0 +1,120 @@
+package dev.rota.agent.job.rehearsal;
+
+import dev.rota.contract.Recipe.Rehearsal.Stage;
+import dev.rota.wire.agent.v1.RehearsalAnswer;
+import dev.rota.wire.agent.v1.RehearsedHop;
+import dev.rota.wire.agent.v1.SchemaChange;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds out whether the releases of a hop work together, and whether the old one works on what the new one left. A control run of the old
+ * release comes first: what fails without the upgrade says nothing about it. No failure here fails the rehearsal.
+ */
+final class CompatibilityTrial {
+    /** The fact with which a stage says that it cannot run its test. */
+    private static final String UNANSWERED = "rehearsal.unanswered";
+
+    private static final RehearsalAnswer YES = RehearsalAnswer.newBuilder().setVerdict("yes").build();
+
+    /** The stages of one hop in the sandbox. */
+    interface Stages {
+        /** Whether any action of the stage applies to the hop. */
+        boolean has(Stage stage);
+
+        /** Returns the stage's facts. */
+        Map<String, String> run(Stage stage) throws RehearsalFailure, InterruptedException;
+    }
+
+    private final Stages stages;
+    private final boolean sharedData;
+    private Optional<String> noControl = Optional.empty();
+    private Optional<String> noRows = Optional.empty();
+
+    /** With {@code sharedData}, old nodes use what a new one has written, because they share a store or copy it when they join. */
+    CompatibilityTrial(Stages stages, boolean sharedData) {
+        this.stages = stages;
+        this.sharedData = sharedData;
+    }
+
+    static RehearsalAnswer unanswered(String cause) {
+        return RehearsalAnswer.newBuilder().setVerdict("unanswered").setCause(cause).build();
+    }
+
+    private static RehearsalAnswer no(String cause) {
+        return RehearsalAnswer.newBuilder().setVerdict("no").setCause(cause).build();
+    }
+
+    /** Runs the old release twice before the hop, and leaves it stopped. */
+    void control() throws InterruptedException {
+        for (int run = 0; run < 2 && noControl.isEmpty() && stages.has(Stage.PREVIOUS); run++) {
+            noControl = obstacle(Stage.PREVIOUS);
+            if (noControl.isEmpty()) {
+                var unused = rewrittenRows();
+            }
+            Optional<String> running = obstacle(Stage.STOP);
+            noControl = noControl.or(() -> running);
+        }
+    }
+
+    /** Adds both answers, while the new release runs. The copy is of no use afterwards. */
+    void answer(RehearsedHop.Builder report) throws InterruptedException {
+        Optional<RehearsalAnswer> known = withoutTrial(report);
+        if (known.isPresent()) {
+            report.setTogether(known.get()).setRollback(known.get());
+            return;
+        }
+        String rewritten = rewrittenRows();
+        Optional<String> running = obstacle(Stage.STOP);
+        RehearsalAnswer old = running.isPresent() ? unanswered("the new release did not stop: " + running.get()) : ask(Stage.PREVIOUS);
+        if (old.equals(YES)) {
+            report.setTogether(ask(Stage.MIXED))
+                    .setRollback(noRows.map(cause -> unanswered("the old release works, but the rows were not compared: " + cause)).orElse(YES));
+        } else {
+            report.setTogether(sharedData ? old : unanswered("the old release does not run on the copy")).setRollback(old);
+        }
+        if (!rewritten.isEmpty()) {
+            report.setRollback(no("rows were rewritten or removed: " + rewritten));
+        }
+    }
+
+    private Optional<RehearsalAnswer> withoutTrial(RehearsedHop.Builder report) {
+        if (report.getSchemaChangesList().stream().anyMatch(SchemaChange::getBreaksOldNodes)) {
+            return Optional.of(no("the new schema breaks old nodes"));
+        }
+        return stages.has(Stage.PREVIOUS)
+                ? noControl.map(cause -> unanswered("the control run without the upgrade failed: " + cause))
+                : Optional.of(unanswered(missing(Stage.PREVIOUS)));
+    }
+
+    private String rewrittenRows() throws InterruptedException {
+        if (!stages.has(Stage.ROWS)) {
+            noRows = Optional.of(missing(Stage.ROWS));
+        }
+        try {
+            return noRows.isPresent() ? "" : stages.run(Stage.ROWS).getOrDefault(StageWorker.LISTING, "");
+        } catch (RehearsalFailure e) {
+            noRows = Optional.of(String.valueOf(e.getMessage()));
+            return "";
+        }
+    }
+
+    private Optional<String> obstacle(Stage stage) throws InterruptedException {
+        return Optional.of(ask(stage)).filter(answer -> !answer.equals(YES)).map(RehearsalAnswer::getCause);
+    }
+
+    private RehearsalAnswer ask(Stage stage) throws InterruptedException {
+        if (!stages.has(stage)) {
+            return unanswered(missing(stage));
+        }
+        try {
+            return Optional.ofNullable(stages.run(stage).get(UNANSWERED)).map(CompatibilityTrial::unanswered).orElse(YES);
+        } catch (RehearsalFailure e) {
+            return no(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String missing(Stage stage) {
+        return "the recipe has no stage '" + stage.label() + "' for this hop";
+    }
+}

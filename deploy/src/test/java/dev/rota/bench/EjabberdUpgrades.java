@@ -1,0 +1,102 @@
+package dev.rota.bench;
+
+import com.google.gson.JsonObject;
+import dev.rota.demo.Installation;
+import dev.rota.demo.Json;
+import dev.rota.demo.LoadFigures;
+import dev.rota.demo.Network;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Stage;
+import dev.rota.demo.SystemdHosts;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.ejabberd.PackagedEjabberd;
+import dev.rota.demo.ejabberd.PackagedSetup;
+import dev.rota.e2e.EjabberdReleases;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The first soft upgrade and the first full stop of three packaged ejabberd nodes, under the demo's load. */
+final class EjabberdUpgrades implements Benchmark {
+    @Override
+    public String name() {
+        return "ejabberd";
+    }
+
+    @Override
+    public void run(Ground ground) throws IOException, InterruptedException, Skipped {
+        try {
+            soft(ground);
+            fullStop(ground);
+        } catch (Unavailable e) {
+            throw (Skipped) new Skipped(String.valueOf(e.getMessage())).initCause(e);
+        }
+    }
+
+    private static void soft(Ground ground) throws IOException, InterruptedException, Unavailable {
+        try (Stage stage = stage(ground, "soft")) {
+            PackagedEjabberd product = (PackagedEjabberd) stage.product();
+            product.parameters(Map.of("test_account", "smoke@localhost", "test_password", "for-smoke-tests"));
+            stage.bringUp();
+            product.control("n1", "register", "smoke", "localhost", "for-smoke-tests").orThrow("ejabberdctl register");
+            boolean real = EjabberdReleases.has("23.04");
+            if (real) {
+                EjabberdReleases.addToCatalogue(stage.rota(), "23.04");
+            } else {
+                stage.rota().addReleases();
+            }
+            product.startLoad();
+            JsonObject rollout = upgrade(stage.rota(), "23.04");
+            double own = Json.number(rollout, "overheadMs") / 1000.0;
+            double inProduct = Json.number(rollout, "productMs") / 1000.0;
+            System.out.printf(Locale.ROOT, "soft upgrade from 23.01 to %s: %.1f s in the product, %.1f s overhead: %.1f%% (target: 10%%)%n",
+                    real ? "23.04" : "itself, relabelled", inProduct, own, 100 * own / inProduct);
+            System.out.println("  " + product.stopLoad() + " " + product.reportExtras());
+        }
+    }
+
+    private static void fullStop(Ground ground) throws IOException, InterruptedException, Unavailable {
+        try (Stage stage = stage(ground, "full")) {
+            stage.bringUp();
+            stage.rota().addReleases();
+            double bare = byHand(stage.product().systemdHosts().orElseThrow());
+            stage.product().startLoad();
+            String mode = Json.text(upgrade(stage.rota(), "24.12"), "mode");
+            LoadFigures load = stage.product().stopLoad();
+            double down = load.maxGapMs() / 1000.0;
+            System.out.printf(Locale.ROOT, "%s from 23.01 to 24.12: %.1f s down; bare stop, installation and start: %.1f s; %.2f times (target: 1.2)%n  %s%n",
+                    mode, down, bare, down / bare, load);
+        }
+    }
+
+    /** Upgrades the idle node on the spare host, and returns the seconds. */
+    private static double byHand(SystemdHosts hosts) throws IOException, InterruptedException {
+        hosts.sh("services", "systemctl start ejabberd");
+        long begun = System.nanoTime();
+        hosts.sh("services", """
+                systemctl stop ejabberd
+                DEBIAN_FRONTEND=noninteractive apt-get install -qy -o Dpkg::Options::=--force-confold /srv/ejabberd-24.12/*.deb
+                systemctl start ejabberd
+                """);
+        double seconds = (System.nanoTime() - begun) / 1e9;
+        hosts.sh("services", "ejabberdctl status | grep -F 24.12 && systemctl stop ejabberd");
+        return seconds;
+    }
+
+    private static JsonObject upgrade(Installation rota, String version) throws IOException, InterruptedException {
+        rota.importNotes();
+        Processes.Outcome outcome = rota.rota("apply", Json.text(rota.plan(version), "id"), "--wait");
+        while (outcome.exit() != 0 && rota.confirmManualSteps()) {
+            outcome = rota.rota("rollouts", "watch", "chat");
+        }
+        outcome.orThrow("the upgrade");
+        return rota.rollout();
+    }
+
+    private static Stage stage(Ground ground, String name) throws IOException {
+        return new Stage(ground.repository(), Files.createDirectory(ground.directory().resolve(name)),
+                site -> new PackagedEjabberd(site, new PackagedSetup("23.01", false, false), false), 3, Optional.empty(), 1, Network.LOOPBACK);
+    }
+}
