@@ -57,14 +57,16 @@ class EjabberdReleasesIT {
             seed(cluster);
             for (String[] hop : HOPS.lines().map(line -> line.split(" +", -1)).takeWhile(hop -> EjabberdReleases.has(hop[0])).toList()) {
                 EjabberdReleases.addToCatalogue(cluster.rota(), hop[0]);
-                EjabberdRehearsal rehearsal = EjabberdRehearsal.of(cluster.rota(), hop[0]).assertPassed();
-                System.out.println(storage + " " + rehearsal.hop());
+                EjabberdRehearsal rehearsal = EjabberdRehearsal.of(cluster.rota(), hop[0]);
+                System.out.println(storage + " " + rehearsal.report());
+                softly.check(rehearsal::assertPassed);
                 softly.assertThat(rehearsal.verdict("together") + "/" + rehearsal.verdict("rollback"))
                         .as("%s", rehearsal.hop())
                         .isEqualTo(hop[sql ? 2 : 1]);
                 cluster.sh("n1", "systemctl stop ejabberd; " + EjabberdReleases.installation(cluster, hop[0]) + "; systemctl start ejabberd");
                 await().atMost(Scene.LONG).until(() -> Json.text(cluster.rota().nodes().get(0), "version").startsWith(hop[0]));
                 cluster.rota().awaitServing();
+cluster.rota("nodes", "accept", "chat", "--reason", "upgraded by hand").orThrow("rota nodes accept");
             }
         }
         softly.assertAll();

@@ -1,5 +1,6 @@
 package dev.rota.e2e;
 
+import dev.rota.demo.RecipeSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.demo.Json;
@@ -16,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 class EvidenceIT {
     @Test
     void rehearsalsAndSmokeTestsFindWhatHealthChecksMiss(@TempDir Path directory) throws IOException, InterruptedException {
-        try (SampleScene scene = new SampleScene(directory, Optional.empty())) {
+        Path recipes = Files.createDirectory(directory.resolve("recipes"));
+        Files.writeString(recipes.resolve("sample.yaml"), RecipeSource.read(Scene.repository(), "sample") + "downgrade: true\n");
+        try (SampleScene scene = new SampleScene(directory, Optional.of(recipes))) {
             assertThat(scene.product().put("key", "value")).isTrue();
             Path faults = scene.product().home("n1").resolve("fault");
             assertThat(shown(scene)).contains("soft mode is unproven");

@@ -79,7 +79,7 @@ class RecipeSecretsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ejabberd, balancer_authorization", "seafile, balancer_authorization", "mattermost, announce token"})
+    @CsvSource({"ejabberd, balancer_authorization test_password", "seafile, test_token balancer_authorization", "mattermost, announce token test_token"})
     void builtInRecipesMarkTheirSecrets(String name, String parameters) {
         assertThat(Recipes.load(null).find(name).orElseThrow().secretParameters())
                 .containsExactly(parameters.split(" ", -1));

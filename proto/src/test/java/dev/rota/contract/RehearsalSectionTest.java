@@ -91,7 +91,7 @@ class RehearsalSectionTest {
             evidence: [{tested: ["2.0", "1.0"], for: [soft]}] | oldest first
             evidence: [{tested: ["1.0"], for: [soft]}] | at least two releases
             evidence: [{for: [soft]}] | either tested
-            evidence: [{promised: the manual}] | 'for' is missing
+            evidence: [{promised: the manual}] | key 'for' is missing
             evidence: [{promised: the manual, for: [fast]}] | rollback
             smoke: [{title: a, file: /a}, {title: a, file: /b}] | already a smoke test 'a'
             smoke: [{title: a}] | a condition

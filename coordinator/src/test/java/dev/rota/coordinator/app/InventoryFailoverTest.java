@@ -169,13 +169,13 @@ class InventoryFailoverTest {
     @Test
     void aReloadAppliesAValidFileAndDoctorReportsTheRest() throws Exception {
         String leader = leader();
-        var dropped = welcomed(connect(leader, "n2", "b"));
         String changed = CLUSTERS.replace("n2", "n3");
 
         reload(leader, changed + "clock_skew: soon\n");
         assertThat(nodes(leader)).containsExactly("n1", "n2");
         assertThat(problems(leader, "CONFIGURATION")).singleElement().asString().contains(leader, "changed nothing");
 
+        var dropped = welcomed(connect(leader, "n2", "b"));
         Path told = directory.resolve("told");
         String target = "notifications: {ops: {run: [sh, -c, 'cat >>\"$0\"', '%s']}}\n";
         for (String name : running.keySet()) {

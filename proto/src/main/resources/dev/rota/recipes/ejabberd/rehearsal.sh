@@ -71,8 +71,9 @@ describe() {
 run_copy() (
   release=$1 text=$2
   shift 2
-  while IFS= read -r argument; do set -- "$@" "$argument"; done <"$ROTA_STATE/rehearsal-arguments"
+  # Of two values, Erlang takes the first.
   [ -z "$database" ] || set -- "$@" -mnesia dir "\"$database\""
+  while IFS= read -r argument; do set -- "$@" "$argument"; done <"$ROTA_STATE/rehearsal-arguments"
   installed_libraries=$(described libraries)
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" "$@" ;; *) set -- -sname "$ROTA_NODE" "$@" ;; esac
   unset NOTIFY_SOCKET

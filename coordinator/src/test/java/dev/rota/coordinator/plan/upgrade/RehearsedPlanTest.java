@@ -286,7 +286,7 @@ final class RehearsedPlanTest {
 
     @Test
     void rewrittenRowsLeaveTheHopSoftButItsRollbackNeedsTheBackup() {
-        Situation downgradable = Situation.of("shop", "1.0", "2.0", "n1", "n2");
+        Situation downgradable = oneHop().recipeText(text -> text + "downgrade: true\n");
         Plan before = plan(downgradable);
         rehearse(downgradable, Outcome.PASSED, answered("yes", "no"));
         Plan after = plan(downgradable);
