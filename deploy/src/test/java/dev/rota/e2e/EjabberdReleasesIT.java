@@ -25,7 +25,7 @@ class EjabberdReleasesIT {
     /** The target of each hop, then the verdicts together/rollback with Mnesia and with PostgreSQL. */
     private static final String HOPS = """
             23.04 yes/yes yes/yes
-            23.10 yes/no  yes/no
+            23.10 yes/no  no/no
             24.02 no/no   no/no
             24.06 yes/yes yes/yes
             24.07 yes/yes yes/yes
@@ -57,6 +57,10 @@ class EjabberdReleasesIT {
             seed(cluster);
             for (String[] hop : HOPS.lines().map(line -> line.split(" +", -1)).takeWhile(hop -> EjabberdReleases.has(hop[0])).toList()) {
                 EjabberdReleases.addToCatalogue(cluster.rota(), hop[0]);
+                if (hop[0].equals("24.02")) {
+                    // The default from 24.06 on. Without it, and without the SQL of the notes, 24.02 cannot archive messages.
+                    cluster.sh("n1", "echo 'update_sql_schema: true' >> /etc/ejabberd/ejabberd.yml");
+                }
                 EjabberdRehearsal rehearsal = EjabberdRehearsal.of(cluster.rota(), hop[0]);
                 System.out.println(storage + " " + rehearsal.report());
                 softly.check(rehearsal::assertPassed);

@@ -110,7 +110,8 @@ final class CompatibilityTrial {
         try {
             return Optional.ofNullable(stages.run(stage).get(UNANSWERED)).map(CompatibilityTrial::unanswered).orElse(YES);
         } catch (RehearsalFailure e) {
-            return no(String.valueOf(e.getMessage()));
+            // Plans repeat the cause, and the command's paths are gone with the copy.
+            return no(String.valueOf(e.getMessage()).replaceFirst(" \\('[^']*' exited with code \\d+\\)$", ""));
         }
     }
 

@@ -284,6 +284,11 @@ public final class TransitionTable {
                         .control(Control.ABORT)
                         .answer("n1", Outcome.FAILED)
                         .rollout());
+        Drive silent = soft().untilWorking("n1", Phase.UNDRAIN).control(Control.ABORT);
+        var late = silent.key("n1");
+        silent.wait(Duration.ofHours(1)).tick();
+        silent.send(new Event.StepReported(late, Drive.report(Outcome.DONE, false), silent.now()));
+        all.put("Stuck (a late result has ended the turn, aborting)", silent.rollout());
         all.put("Stuck (gate)", gateHeld().rollout());
         all.put(
                 "Stuck (before its turn has changed anything)",
