@@ -114,7 +114,8 @@ final class Api implements HttpHandler {
             case "/digest" -> Answer.ok(member.store().digest() + "\n");
             case "/rows" ->
                 Answer.ok(member.store().snapshot().stream()
-                        .map(e -> "entries\t" + e.key().hashCode() + " " + e.value().hashCode() + "\n")
+                        .map(e -> "entries\t" + e.key().hashCode() + " "
+                                + e.value().hashCode() + "\n")
                         .collect(Collectors.joining()));
             case "/replicas" ->
                 Answer.ok(member.store().buckets().entrySet().stream()

@@ -96,7 +96,8 @@ public final class SampleControl {
         try (Store store = new Store(settings.data().resolve("store.log"))) {
             if (faults.on(Faults.REWRITE)) {
                 store.apply(store.snapshot().stream()
-                        .map(e -> new Entry(e.key(), e.counter() + 1, e.writer(), e.value().map(value -> '"' + value + '"')))
+                        .map(e -> new Entry(
+                                e.key(), e.counter() + 1, e.writer(), e.value().map(value -> '"' + value + '"')))
                         .toList());
             }
             System.out.println(store.snapshot().size() + " entries");

@@ -12,7 +12,14 @@ import java.util.List;
 public final class Bench {
     private static final String ALL = "all";
     private static final List<Benchmark> BENCHMARKS = List.of(
-            new Commits(), new Notes(), new Windows(), new Agents(), new Scale(), new Console(), new Failover(), new EjabberdUpgrades());
+            new Commits(),
+            new Notes(),
+            new Windows(),
+            new Agents(),
+            new Scale(),
+            new Console(),
+            new Failover(),
+            new EjabberdUpgrades());
 
     private Bench() {}
 

@@ -40,7 +40,8 @@ final class EjabberdUpgrades implements Benchmark {
             PackagedEjabberd product = (PackagedEjabberd) stage.product();
             product.parameters(Map.of("test_account", "smoke@localhost", "test_password", "for-smoke-tests"));
             stage.bringUp();
-            product.control("n1", "register", "smoke", "localhost", "for-smoke-tests").orThrow("ejabberdctl register");
+            product.control("n1", "register", "smoke", "localhost", "for-smoke-tests")
+                    .orThrow("ejabberdctl register");
             boolean real = EjabberdReleases.has("23.04");
             if (real) {
                 EjabberdReleases.addToCatalogue(stage.rota(), "23.04");
@@ -51,8 +52,13 @@ final class EjabberdUpgrades implements Benchmark {
             JsonObject rollout = upgrade(stage.rota(), "23.04");
             double own = Json.number(rollout, "overheadMs") / 1000.0;
             double inProduct = Json.number(rollout, "productMs") / 1000.0;
-            System.out.printf(Locale.ROOT, "soft upgrade from 23.01 to %s: %.1f s in the product, %.1f s overhead: %.1f%% (target: 10%%)%n",
-                    real ? "23.04" : "itself, relabelled", inProduct, own, 100 * own / inProduct);
+            System.out.printf(
+                    Locale.ROOT,
+                    "soft upgrade from 23.01 to %s: %.1f s in the product, %.1f s overhead: %.1f%% (target: 10%%)%n",
+                    real ? "23.04" : "itself, relabelled",
+                    inProduct,
+                    own,
+                    100 * own / inProduct);
             System.out.println("  " + product.stopLoad() + " " + product.reportExtras());
         }
     }
@@ -66,8 +72,14 @@ final class EjabberdUpgrades implements Benchmark {
             String mode = Json.text(upgrade(stage.rota(), "24.12"), "mode");
             LoadFigures load = stage.product().stopLoad();
             double down = load.maxGapMs() / 1000.0;
-            System.out.printf(Locale.ROOT, "%s from 23.01 to 24.12: %.1f s down; bare stop, installation and start: %.1f s; %.2f times (target: 1.2)%n  %s%n",
-                    mode, down, bare, down / bare, load);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%s from 23.01 to 24.12: %.1f s down; bare stop, installation and start: %.1f s; %.2f times (target: 1.2)%n  %s%n",
+                    mode,
+                    down,
+                    bare,
+                    down / bare,
+                    load);
         }
     }
 
@@ -96,7 +108,13 @@ final class EjabberdUpgrades implements Benchmark {
     }
 
     private static Stage stage(Ground ground, String name) throws IOException {
-        return new Stage(ground.repository(), Files.createDirectory(ground.directory().resolve(name)),
-                site -> new PackagedEjabberd(site, new PackagedSetup("23.01", false, false), false), 3, Optional.empty(), 1, Network.LOOPBACK);
+        return new Stage(
+                ground.repository(),
+                Files.createDirectory(ground.directory().resolve(name)),
+                site -> new PackagedEjabberd(site, new PackagedSetup("23.01", false, false), false),
+                3,
+                Optional.empty(),
+                1,
+                Network.LOOPBACK);
     }
 }

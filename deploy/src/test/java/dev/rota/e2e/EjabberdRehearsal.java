@@ -22,13 +22,13 @@ record EjabberdRehearsal(JsonObject report) {
 
     /** Moves the data to PostgreSQL, and gives {@code n1} the server programs for its copy. */
     static void usePostgresql(PackagedCluster cluster) throws IOException, InterruptedException {
-cluster.product().usePostgresql();
-            cluster.sh("n1", """
+        cluster.product().usePostgresql();
+        cluster.sh("n1", """
                     mkdir -p /etc/postgresql-common/createcluster.d
                     echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.d/none.conf
                     """);
-            cluster.hosts().install("n1", "postgresql");
-}
+        cluster.hosts().install("n1", "postgresql");
+    }
 
     EjabberdRehearsal assertPassed() {
         assertThat(Json.text(report, "state")).as("%s", report).isEqualTo("passed");

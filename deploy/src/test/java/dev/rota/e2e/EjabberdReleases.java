@@ -1,8 +1,8 @@
 package dev.rota.e2e;
 
-import dev.rota.demo.Installation;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rota.demo.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +39,7 @@ public final class EjabberdReleases {
         for (Path file : packages(version)) {
             Files.copy(file, directory.resolve(file.getFileName()));
         }
-        return "DEBIAN_FRONTEND=noninteractive UCF_FORCE_CONFFOLD=1 apt-get install -qy -o Dpkg::Options::=--force-confold /shared/" + version + "/*.deb";
+        return "DEBIAN_FRONTEND=noninteractive UCF_FORCE_CONFFOLD=1 apt-get install -qy -o Dpkg::Options::=--force-confold /shared/"
+                + version + "/*.deb";
     }
 }

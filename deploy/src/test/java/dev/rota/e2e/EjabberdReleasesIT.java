@@ -45,7 +45,8 @@ class EjabberdReleasesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"mnesia", "postgresql"})
-    void rehearsesEveryHop(String storage, @TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+    void rehearsesEveryHop(String storage, @TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         boolean sql = storage.equals("postgresql");
         SoftAssertions softly = new SoftAssertions();
         try (PackagedCluster cluster = boot(directory, 1, "23.04")) {
@@ -55,10 +56,14 @@ class EjabberdReleasesIT {
             cluster.hosts().install("n1", "bubblewrap");
             cluster.start(Map.of());
             seed(cluster);
-            for (String[] hop : HOPS.lines().map(line -> line.split(" +", -1)).takeWhile(hop -> EjabberdReleases.has(hop[0])).toList()) {
+            for (String[] hop : HOPS.lines()
+                    .map(line -> line.split(" +", -1))
+                    .takeWhile(hop -> EjabberdReleases.has(hop[0]))
+                    .toList()) {
                 EjabberdReleases.addToCatalogue(cluster.rota(), hop[0]);
                 if (hop[0].equals("24.02")) {
-                    // The default from 24.06 on. Without it, and without the SQL of the notes, 24.02 cannot archive messages.
+                    // The default from 24.06 on. Without it, and without the SQL of the notes, 24.02 cannot archive
+                    // messages.
                     cluster.sh("n1", "echo 'update_sql_schema: true' >> /etc/ejabberd/ejabberd.yml");
                 }
                 EjabberdRehearsal rehearsal = EjabberdRehearsal.of(cluster.rota(), hop[0]);
@@ -67,17 +72,24 @@ class EjabberdReleasesIT {
                 softly.assertThat(rehearsal.verdict("together") + "/" + rehearsal.verdict("rollback"))
                         .as("%s", rehearsal.hop())
                         .isEqualTo(hop[sql ? 2 : 1]);
-                cluster.sh("n1", "systemctl stop ejabberd; " + EjabberdReleases.installation(cluster, hop[0]) + "; systemctl start ejabberd");
-                await().atMost(Scene.LONG).until(() -> Json.text(cluster.rota().nodes().get(0), "version").startsWith(hop[0]));
+                cluster.sh(
+                        "n1",
+                        "systemctl stop ejabberd; " + EjabberdReleases.installation(cluster, hop[0])
+                                + "; systemctl start ejabberd");
+                await().atMost(Scene.LONG)
+                        .until(() -> Json.text(cluster.rota().nodes().get(0), "version")
+                                .startsWith(hop[0]));
                 cluster.rota().awaitServing();
-cluster.rota("nodes", "accept", "chat", "--reason", "upgraded by hand").orThrow("rota nodes accept");
+                cluster.rota("nodes", "accept", "chat", "--reason", "upgraded by hand")
+                        .orThrow("rota nodes accept");
             }
         }
         softly.assertAll();
     }
 
     @Test
-    void smokeTestsHoldASoftUpgradeThatLocksUsersOut(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+    void smokeTestsHoldASoftUpgradeThatLocksUsersOut(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = boot(directory, 3, "25.03")) {
             String install = EjabberdReleases.installation(cluster, "24.12");
             for (String node : cluster.product().nodes()) {
@@ -88,13 +100,15 @@ cluster.rota("nodes", "accept", "chat", "--reason", "upgraded by hand").orThrow(
             EjabberdReleases.addToCatalogue(cluster.rota(), "25.03");
             EjabberdOperator operator = new EjabberdOperator(cluster);
             JsonObject plan = cluster.rota().plan("25.03");
-            assertThat(Json.text(Json.list(plan, "hops").get(0).getAsJsonObject(), "softEvidence")).isEqualTo("unproven");
+            assertThat(Json.text(Json.list(plan, "hops").get(0).getAsJsonObject(), "softEvidence"))
+                    .isEqualTo("unproven");
 
             cluster.expect(Scene.HELD, cluster.apply(plan));
 
             assertThat(Json.text(cluster.hold(), "code")).as(cluster.why()).isEqualTo("SMOKE_FAILED");
             for (String old : List.of("n2", "n3")) {
-                assertThat(operator.erlang(old, "persistent_term:get(rota_drained, false)")).isEqualTo("false");
+                assertThat(operator.erlang(old, "persistent_term:get(rota_drained, false)"))
+                        .isEqualTo("false");
             }
             assertThat(cluster.rota("doctor", "chat").output()).doesNotContain("No problems found");
             String recovery = "plan chat --rollback-of chat-1 --from-backups --accept-loss";
@@ -106,9 +120,13 @@ cluster.rota("nodes", "accept", "chat", "--reason", "upgraded by hand").orThrow(
         }
     }
 
-    private static PackagedCluster boot(Path directory, int nodes, String needed) throws IOException, InterruptedException {
+    private static PackagedCluster boot(Path directory, int nodes, String needed)
+            throws IOException, InterruptedException {
         assertThat(EjabberdReleases.packages(needed)).isNotEmpty();
-        PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_23_01, nodes,
+        PackagedCluster cluster = PackagedCluster.boot(
+                directory,
+                PackagedCluster.EJABBERD_23_01,
+                nodes,
                 recipe -> recipe.replaceAll("(?m)^(hazards|evidence|notes):\n(  .*\n)+", ""));
         for (String node : cluster.product().nodes()) {
             cluster.sh(node, "sed -i '/^modules:/a\\  mod_mam: {default: always}' /etc/ejabberd/ejabberd.yml");

@@ -31,7 +31,9 @@ class EjabberdSafetyIT {
     void aNodeLeavesOnlyWhenAllItsRowsAreOnAnother() throws IOException, InterruptedException, Unavailable {
         for (String node : cluster.product().nodes()) {
             cluster.sh(node, "sed -i 's/^modules:/&\\n  mod_mam: {default: never}/' /etc/ejabberd/ejabberd.yml");
-            cluster.sh(node, "sed -i '/starttls_required/d; s/resend_on_timeout: .*/resend_on_timeout: false/' /etc/ejabberd/ejabberd.yml");
+            cluster.sh(
+                    node,
+                    "sed -i '/starttls_required/d; s/resend_on_timeout: .*/resend_on_timeout: false/' /etc/ejabberd/ejabberd.yml");
         }
         cluster.start(Map.of());
         operator.seed();

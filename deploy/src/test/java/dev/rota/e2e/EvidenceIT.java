@@ -1,9 +1,9 @@
 package dev.rota.e2e;
 
-import dev.rota.demo.RecipeSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.demo.Json;
+import dev.rota.demo.RecipeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,20 +16,24 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class EvidenceIT {
     @Test
-    void rehearsalsAndSmokeTestsFindWhatHealthChecksMiss(@TempDir Path directory) throws IOException, InterruptedException {
+    void rehearsalsAndSmokeTestsFindWhatHealthChecksMiss(@TempDir Path directory)
+            throws IOException, InterruptedException {
         Path recipes = Files.createDirectory(directory.resolve("recipes"));
-        Files.writeString(recipes.resolve("sample.yaml"), RecipeSource.read(Scene.repository(), "sample") + "downgrade: true\n");
+        Files.writeString(
+                recipes.resolve("sample.yaml"), RecipeSource.read(Scene.repository(), "sample") + "downgrade: true\n");
         try (SampleScene scene = new SampleScene(directory, Optional.of(recipes))) {
             assertThat(scene.product().put("key", "value")).isTrue();
             Path faults = scene.product().home("n1").resolve("fault");
             assertThat(shown(scene)).contains("soft mode is unproven");
 
             Path rewrite = Files.writeString(faults.resolve("rewrite"), "1.1");
-            assertThat(RehearsalReports.stale(scene.rota(), scene.plan("1.1"))).contains("needs the backup: rows were rewritten");
+            assertThat(RehearsalReports.stale(scene.rota(), scene.plan("1.1")))
+                    .contains("needs the backup: rows were rewritten");
             assertThat(shown(scene)).doesNotContain("keeps the data");
             Files.delete(rewrite);
 
-            assertThat(RehearsalReports.passed(scene.rota(), scene.plan("1.1"))).contains("nodes work together", "no row was rewritten");
+            assertThat(RehearsalReports.passed(scene.rota(), scene.plan("1.1")))
+                    .contains("nodes work together", "no row was rewritten");
             assertThat(shown(scene)).contains("soft mode is rehearsed", "rollback with the data is rehearsed");
 
             Files.writeString(faults.resolve("unreadable"), "1.1");
@@ -40,7 +44,8 @@ class EvidenceIT {
             scene.expect(Scene.ENDED_BADLY, scene.rota("rollouts", "watch", scene.cluster()));
             assertThat(scene.rota("doctor").output()).contains("SMOKE_FAILED");
 
-            String rollback = scene.planned("plan", scene.cluster(), "--rollback-of", Json.text(scene.rollout(), "id"), "--mode", "full-stop");
+            String rollback = scene.planned(
+                    "plan", scene.cluster(), "--rollback-of", Json.text(scene.rollout(), "id"), "--mode", "full-stop");
             assertThat(scene.rota().query("plan", "show", rollback).toString()).contains("try the rollback on n1");
             scene.apply(rollback, Scene.DONE);
             scene.assertRuns("1.0");
@@ -50,6 +55,8 @@ class EvidenceIT {
     }
 
     private static String shown(SampleScene scene) throws IOException, InterruptedException {
-        return scene.rota("plan", scene.cluster(), "--to", "1.1").orThrow("rota plan").replaceAll("\\s+", " ");
+        return scene.rota("plan", scene.cluster(), "--to", "1.1")
+                .orThrow("rota plan")
+                .replaceAll("\\s+", " ");
     }
 }

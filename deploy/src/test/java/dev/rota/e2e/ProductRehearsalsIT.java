@@ -72,7 +72,8 @@ class ProductRehearsalsIT {
             seafile.heal();
             assertThat(passed(scene.rota(), plan))
                     .contains("BREAKS OLD NODES: FileText.content", "org_saml_config", "the libraries' files");
-            assertThat(passed(scene.rota(), scene.plan("9.0.16"))).contains("no row was rewritten", "unanswered: the recipe has no stage 'mixed'");
+            assertThat(passed(scene.rota(), scene.plan("9.0.16")))
+                    .contains("no row was rewritten", "unanswered: the recipe has no stage 'mixed'");
 
             scene.assertNobodyNoticed();
             scene.assertRuns(seafile.installedVersion());
@@ -94,9 +95,11 @@ class ProductRehearsalsIT {
             talk.heal();
             assertThat(passed(scene.rota(), plan))
                     .contains("posts.remindat", "BREAKS OLD NODES: pluginkeyvaluestore.pvalue", "uploaded files");
-            assertThat(passed(scene.rota(), scene.plan("11.4.2"))).contains("nodes work together", "no row was rewritten");
+            assertThat(passed(scene.rota(), scene.plan("11.4.2")))
+                    .contains("nodes work together", "no row was rewritten");
             Files.writeString(directory.resolve("n1/fault/passwords"), "11.4.2");
-            assertThat(passed(scene.rota(), scene.plan("11.4.2"))).contains("do not work together", "invalid_credentials");
+            assertThat(passed(scene.rota(), scene.plan("11.4.2")))
+                    .contains("do not work together", "invalid_credentials");
 
             scene.assertNobodyNoticed();
             scene.assertRuns(talk.installedVersion());

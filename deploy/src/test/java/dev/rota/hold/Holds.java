@@ -247,7 +247,8 @@ final class Holds {
                 o.survey(),
                 o.voters(),
                 Optional.of(objection),
-                o.notStopped(), Optional.empty());
+                o.notStopped(),
+                Optional.empty());
     }
 
     private static String unfit(String code, String message) {

@@ -1,15 +1,15 @@
 package dev.rota.hold;
 
-import dev.rota.coordinator.fixture.Observations;
-import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.MetricResult;
 import dev.rota.coordinator.domain.monitoring.ProbeResult;
 import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Watched;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,8 @@ final class OutsideHolds {
                 Watched.drive(Holds.chat(), Watched.metrics(Watched.ERRORS)).untilObserving("n2");
         all.put("metrics-observed", Holds.why(observed));
         all.put("metrics-failed", Holds.why(observed.measure("n2", query -> MetricResult.of(Map.of("", 0.2)))));
-        Drive tested = Watched.drive(Holds.chat(), Holds.chat().plan().oversight().withSmokeTests(List.of("login"), List.of()))
+        Drive tested = Watched.drive(
+                        Holds.chat(), Holds.chat().plan().oversight().withSmokeTests(List.of("login"), List.of()))
                 .until(r -> r.node("n1") instanceof Gating g && g.purpose() == GatePurpose.SMOKE);
         for (int look = 0; look < 2; look++) {
             tested.wait(Duration.ofSeconds(40L * look)).look("n1", view -> {

@@ -36,11 +36,19 @@ final class HazardReader {
         List<Version> releases = map.get("tested").map(YamlNode::list).orElse(List.of()).stream()
                 .flatMap(release -> PathReader.version(release).stream())
                 .toList();
-        if (map.has("tested") && (releases.size() < 2 || !releases.equals(releases.stream().sorted().distinct().toList()))) {
+        if (map.has("tested")
+                && (releases.size() < 2
+                        || !releases.equals(
+                                releases.stream().sorted().distinct().toList()))) {
             map.require("tested").problem("expected at least two releases, oldest first");
         }
-        List<String> claims = map.require("for", "for: [soft, rollback]").list(claim -> claim.oneOf("soft", "rollback"));
-        return new Recipe.HopEvidence(releases, map.get("when").map(HazardReader::when).orElseGet(TreeMap::new), claims.contains("soft"), claims.contains("rollback"));
+        List<String> claims =
+                map.require("for", "for: [soft, rollback]").list(claim -> claim.oneOf("soft", "rollback"));
+        return new Recipe.HopEvidence(
+                releases,
+                map.get("when").map(HazardReader::when).orElseGet(TreeMap::new),
+                claims.contains("soft"),
+                claims.contains("rollback"));
     }
 
     static SortedMap<String, String> when(YamlNode node) {

@@ -140,7 +140,8 @@ final class PhaseReader {
         }
         Stream.of("rows", "mixed")
                 .filter(stage -> map.has(stage) && !map.has("previous"))
-                .forEach(stage -> map.problems().add(map.at(stage), "the stage '" + stage + "' needs the stage 'previous'"));
+                .forEach(stage ->
+                        map.problems().add(map.at(stage), "the stage '" + stage + "' needs the stage 'previous'"));
         return new Recipe.Rehearsal(
                 map.get("left_out").map(n -> n.list(here::word)).orElse(List.of()),
                 map.get("needs")

@@ -61,7 +61,7 @@ final class RecipeReader {
                 "version",
                 "path",
                 "procedure",
-"evidence",
+                "evidence",
                 "notes",
                 "hazards",
                 "manual",
@@ -224,8 +224,12 @@ final class RecipeReader {
     }
 
     private Recipe.Procedure procedure() {
-        Recipe.Procedure modes = root.get("procedure").map(RecipeReader::procedure).orElse(new Recipe.Procedure(true, true));
-        return new Recipe.Procedure(modes.softUpdate(), modes.softUpgrade(), root.get("evidence").map(n -> n.list(HazardReader::evidence)).orElse(List.of()));
+        Recipe.Procedure modes =
+                root.get("procedure").map(RecipeReader::procedure).orElse(new Recipe.Procedure(true, true));
+        return new Recipe.Procedure(
+                modes.softUpdate(),
+                modes.softUpgrade(),
+                root.get("evidence").map(n -> n.list(HazardReader::evidence)).orElse(List.of()));
     }
 
     private static Recipe.Procedure procedure(YamlNode node) {

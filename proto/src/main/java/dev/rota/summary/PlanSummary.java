@@ -1,9 +1,5 @@
 package dev.rota.summary;
 
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Map;
 import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
@@ -14,7 +10,11 @@ import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Undo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the parts of a plan, one sentence each. The sentences contain unescaped text of notes and operators. */
 public final class PlanSummary {
@@ -144,7 +144,9 @@ public final class PlanSummary {
 
     /** What the plan's mode and rollback rest on: of several hops, the weakest evidence. Empty if it promises neither. */
     public static String evidence(Plan plan) {
-        return Stream.concat(weakest(plan, Hop::getSoftEvidence).map(e -> "soft mode is " + e), weakest(plan, Hop::getRollbackEvidence).map(e -> "rollback with the data is " + e))
+        return Stream.concat(
+                        weakest(plan, Hop::getSoftEvidence).map(e -> "soft mode is " + e),
+                        weakest(plan, Hop::getRollbackEvidence).map(e -> "rollback with the data is " + e))
                 .collect(Collectors.joining("; "));
     }
 

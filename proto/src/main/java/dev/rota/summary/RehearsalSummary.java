@@ -1,11 +1,11 @@
 package dev.rota.summary;
 
-import dev.rota.wire.operator.v1.RehearsedAnswer;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlanRehearsal;
 import dev.rota.wire.operator.v1.Rehearsal;
 import dev.rota.wire.operator.v1.RehearsalHopReport;
+import dev.rota.wire.operator.v1.RehearsedAnswer;
 import dev.rota.wire.operator.v1.RehearsedSchemaChange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,12 +40,17 @@ public final class RehearsalSummary {
 
     /** Whether old and new nodes work together. Empty for a hop whose new release did not start. */
     public static String together(RehearsalHopReport hop) {
-        return answer(hop, hop.getTogether(), "old and new nodes work together", "old and new nodes do not work together");
+        return answer(
+                hop, hop.getTogether(), "old and new nodes work together", "old and new nodes do not work together");
     }
 
     /** Likewise, whether a rollback can keep the data. */
     public static String rollback(RehearsalHopReport hop) {
-        return answer(hop, hop.getRollback(), "the old release works on the new data, and no row was rewritten", "needs the backup");
+        return answer(
+                hop,
+                hop.getRollback(),
+                "the old release works on the new data, and no row was rewritten",
+                "needs the backup");
     }
 
     private static String answer(RehearsalHopReport hop, RehearsedAnswer a, String yes, String no) {

@@ -79,7 +79,11 @@ class RecipeSecretsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ejabberd, balancer_authorization test_password", "seafile, test_token balancer_authorization", "mattermost, announce token test_token"})
+    @CsvSource({
+        "ejabberd, balancer_authorization test_password",
+        "seafile, test_token balancer_authorization",
+        "mattermost, announce token test_token"
+    })
     void builtInRecipesMarkTheirSecrets(String name, String parameters) {
         assertThat(Recipes.load(null).find(name).orElseThrow().secretParameters())
                 .containsExactly(parameters.split(" ", -1));

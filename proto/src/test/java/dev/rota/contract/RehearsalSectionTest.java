@@ -98,6 +98,8 @@ class RehearsalSectionTest {
             doctor: [nothing] | action in the phase check
             """)
     void refusesEvidenceAndTestsThatSayNothing(String line, String message) {
-        assertThatThrownBy(() -> load(RECIPE + line + "\n")).isInstanceOf(ConfigException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> load(RECIPE + line + "\n"))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(message);
     }
 }

@@ -1,9 +1,9 @@
 package dev.rota.agent.app;
 
-import dev.rota.wire.agent.v1.RehearsalAnswer;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
 import dev.rota.contract.Text;
+import dev.rota.wire.agent.v1.RehearsalAnswer;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.RehearsedHop;
 import java.time.Duration;
@@ -53,7 +53,8 @@ final class RehearsalReport {
     }
 
     private static String answer(RehearsalAnswer a) {
-        return (a.getVerdict().isEmpty() ? "unanswered" : a.getVerdict()) + (a.getCause().isEmpty() ? "" : ": " + a.getCause());
+        return (a.getVerdict().isEmpty() ? "unanswered" : a.getVerdict())
+                + (a.getCause().isEmpty() ? "" : ": " + a.getCause());
     }
 
     private static String time(long milliseconds) {

@@ -1,6 +1,5 @@
 package dev.rota.agent.secret;
 
-import java.util.stream.Stream;
 import dev.rota.secret.Redactor;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Backup;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Removes secrets from the agent's messages. Text for people loses all of them. Names, versions and digests, which the

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.HopResult;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.SchemaChange;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
@@ -89,8 +89,12 @@ final class RehearsalCodec {
                 .setSchemaCompared(r.schemaCompared())
                 .setChangesOmitted(r.changesOmitted());
         if (!r.together().equals(Answer.NONE) || !r.rollback().equals(Answer.NONE)) {
-            b.getTogetherBuilder().setVerdict(r.together().label()).setCause(r.together().cause());
-            b.getRollbackBuilder().setVerdict(r.rollback().label()).setCause(r.rollback().cause());
+            b.getTogetherBuilder()
+                    .setVerdict(r.together().label())
+                    .setCause(r.together().cause());
+            b.getRollbackBuilder()
+                    .setVerdict(r.rollback().label())
+                    .setCause(r.rollback().cause());
         }
         for (SchemaChange c : r.changes()) {
             b.addChangesBuilder()
@@ -158,6 +162,8 @@ final class RehearsalCodec {
                 r.getChangesList().stream()
                         .map(c -> new SchemaChange(c.getStore(), c.getObject(), c.getChange(), c.getBreaksOldNodes()))
                         .toList(),
-                r.getChangesOmitted(), Answer.of(r.getTogether().getVerdict(), r.getTogether().getCause()), Answer.of(r.getRollback().getVerdict(), r.getRollback().getCause()));
+                r.getChangesOmitted(),
+                Answer.of(r.getTogether().getVerdict(), r.getTogether().getCause()),
+                Answer.of(r.getRollback().getVerdict(), r.getRollback().getCause()));
     }
 }

@@ -72,7 +72,9 @@ final class InventoryReader {
                 "metric_gates",
                 "quorum",
                 "defaults",
-                "approval", "rehearsal", "review");
+                "approval",
+                "rehearsal",
+                "review");
         List<Node> members = map.get("nodes").map(list -> list.list(this::node)).orElse(List.of());
         Optional<YamlNode> recipe = members.isEmpty() ? map.get("recipe") : Optional.of(map.require("recipe"));
         if (members.size() > ClusterLimits.MAX_NODES) {
@@ -92,12 +94,15 @@ final class InventoryReader {
                                 .orElse(PlanDefaults.NONE),
                         required(map, "approval"),
                         review(map, reviewByDefault),
-                        map.get("metric_gates").map(gates -> MetricGatesReader.read(gates, secrets)), required(map, "rehearsal")));
+                        map.get("metric_gates").map(gates -> MetricGatesReader.read(gates, secrets)),
+                        required(map, "rehearsal")));
         return new Cluster(name, recipe.map(this::recipe).orElse(""), members, assume(map.get("assume")));
     }
 
     private static boolean required(YamlMap map, String key) {
-        return map.get(key).filter(rule -> rule.oneOf("none", "required").equals("required")).isPresent();
+        return map.get(key)
+                .filter(rule -> rule.oneOf("none", "required").equals("required"))
+                .isPresent();
     }
 
     private static SortedMap<String, String> assume(Optional<YamlNode> node) {

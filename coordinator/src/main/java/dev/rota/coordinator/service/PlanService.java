@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 
 import dev.rota.contract.Phase;
@@ -12,6 +11,7 @@ import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MeasuredDurations.Took;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
@@ -139,7 +139,8 @@ public final class PlanService {
         ReviewViews.add(
                 plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         RehearsalViews.add(state.get().registry().rehearsals(), plan, b);
-        RehearsalViews.addEvidence(new PlanEvidence(plan, recipe, state.get().registry().rehearsals()), b);
+        RehearsalViews.addEvidence(
+                new PlanEvidence(plan, recipe, state.get().registry().rehearsals()), b);
         ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {
             ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.wire.agent.v1.Observation;
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
@@ -18,6 +17,7 @@ import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.EventLoops;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.wire.agent.v1.Heartbeat;
+import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.nio.file.Files;
 import java.nio.file.Path;

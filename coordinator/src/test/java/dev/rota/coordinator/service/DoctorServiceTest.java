@@ -120,10 +120,16 @@ class DoctorServiceTest {
     @Test
     void failingSmokeTestsAndChecksAreFound() {
         Observation.Builder found = Observation.newBuilder();
-        found.getSmokeBuilder().addTests("login").putFailures("login", "refused").addFailedChecks("no space");
+        found.getSmokeBuilder()
+                .addTests("login")
+                .putFailures("login", "refused")
+                .addFailedChecks("no space");
         calls.shop().survey(found);
 
-        assertThat(problems()).filteredOn(p -> p.getNode().equals("n2")).extracting(Problem::getCode).containsExactly("SMOKE_FAILED", "CHECK_FAILED");
+        assertThat(problems())
+                .filteredOn(p -> p.getNode().equals("n2"))
+                .extracting(Problem::getCode)
+                .containsExactly("SMOKE_FAILED", "CHECK_FAILED");
     }
 
     @Test

@@ -44,7 +44,7 @@ Read = fun() ->
     [Show("roster items", fun() -> length([mod_roster:encode_item(Item) || Item <- mod_roster:get_roster(User, Host)]) end) || Has(mod_roster)],
     [Show("vCards", fun() -> length(mod_vcard:get_vcard(User, Host)) end) || Has(mod_vcard)],
     [Show("offline messages", fun() -> length(mod_offline:get_offline_els(User, Host)) end) || Has(mod_offline)],
-    [Show("archived messages", fun() -> length(element(1, mod_mam:select(Host, Jid, Jid, [], undefined, chat))) end) || Has(mod_mam)],
+    [Show("archived messages", fun() -> length(element(1, mod_mam:select(Host, Jid, Jid, [], undefined, chat, all))) end) || Has(mod_mam)],
     [begin
         Show("the room is stored", fun() -> proplists:get_value(title, mod_muc:restore_room(Host, Service, User)) =:= User end),
         Self = self(),

@@ -15,7 +15,8 @@ final class CompatibilityTrial {
     /** The fact with which a stage says that it cannot run its test. */
     private static final String UNANSWERED = "rehearsal.unanswered";
 
-    private static final RehearsalAnswer YES = RehearsalAnswer.newBuilder().setVerdict("yes").build();
+    private static final RehearsalAnswer YES =
+            RehearsalAnswer.newBuilder().setVerdict("yes").build();
 
     /** The stages of one hop in the sandbox. */
     interface Stages {
@@ -38,7 +39,10 @@ final class CompatibilityTrial {
     }
 
     static RehearsalAnswer unanswered(String cause) {
-        return RehearsalAnswer.newBuilder().setVerdict("unanswered").setCause(cause).build();
+        return RehearsalAnswer.newBuilder()
+                .setVerdict("unanswered")
+                .setCause(cause)
+                .build();
     }
 
     private static RehearsalAnswer no(String cause) {
@@ -66,12 +70,17 @@ final class CompatibilityTrial {
         }
         String rewritten = rewrittenRows();
         Optional<String> running = obstacle(Stage.STOP);
-        RehearsalAnswer old = running.isPresent() ? unanswered("the new release did not stop: " + running.get()) : ask(Stage.PREVIOUS);
+        RehearsalAnswer old = running.isPresent()
+                ? unanswered("the new release did not stop: " + running.get())
+                : ask(Stage.PREVIOUS);
         if (old.equals(YES)) {
             report.setTogether(ask(Stage.MIXED))
-                    .setRollback(noRows.map(cause -> unanswered("the old release works, but the rows were not compared: " + cause)).orElse(YES));
+                    .setRollback(noRows.map(cause ->
+                                    unanswered("the old release works, but the rows were not compared: " + cause))
+                            .orElse(YES));
         } else {
-            report.setTogether(sharedData ? old : unanswered("the old release does not run on the copy")).setRollback(old);
+            report.setTogether(sharedData ? old : unanswered("the old release does not run on the copy"))
+                    .setRollback(old);
         }
         if (!rewritten.isEmpty()) {
             report.setRollback(no("rows were rewritten or removed: " + rewritten));
@@ -108,7 +117,9 @@ final class CompatibilityTrial {
             return unanswered(missing(stage));
         }
         try {
-            return Optional.ofNullable(stages.run(stage).get(UNANSWERED)).map(CompatibilityTrial::unanswered).orElse(YES);
+            return Optional.ofNullable(stages.run(stage).get(UNANSWERED))
+                    .map(CompatibilityTrial::unanswered)
+                    .orElse(YES);
         } catch (RehearsalFailure e) {
             // Plans repeat the cause, and the command's paths are gone with the copy.
             return no(String.valueOf(e.getMessage()).replaceFirst(" \\('[^']*' exited with code \\d+\\)$", ""));

@@ -1,7 +1,5 @@
 package dev.rota.agent.job.rehearsal;
 
-import java.util.stream.Stream;
-import dev.rota.contract.Phase;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.TemplateExpander;
@@ -15,6 +13,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.secret.MessageRedactor;
 import dev.rota.contract.Digest;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.Rehearsal.Stage;
 import dev.rota.contract.Recipes;
@@ -37,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -220,7 +220,11 @@ public final class RehearsalRun {
                         .lines()
                         .filter(line -> line.contains(" in the sandbox"))
                         .forEach(result::addLeftOut);
-                stages.upgrade(inside, hops, contexts.recipe().dataShared() || contexts.recipe().phases().containsKey(Phase.JOIN));
+                stages.upgrade(
+                        inside,
+                        hops,
+                        contexts.recipe().dataShared()
+                                || contexts.recipe().phases().containsKey(Phase.JOIN));
             }
         }
     }
@@ -293,8 +297,7 @@ public final class RehearsalRun {
         b.getHopsBuilderList().stream()
                 .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder()))
                 .forEach(answer -> answer.setCause(cut(answer.getCause(), MAX_LINE)));
-        return b
-                .setMessage(cut(full.getMessage(), MAX_MESSAGE))
+        return b.setMessage(cut(full.getMessage(), MAX_MESSAGE))
                 .setOutputTail(output.substring(Math.max(0, output.length() - MAX_OUTPUT)))
                 .clearLeftOut()
                 .addAllLeftOut(lines)

@@ -1,8 +1,8 @@
 package dev.rota.agent.job.rehearsal;
 
-import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
+import dev.rota.agent.exec.RunAs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +26,18 @@ final class RowComparison {
     String add(Path listing, Duration limit) throws IOException, InterruptedException {
         String script = "cd \"${0%/*}\"; sort -S 32M -T . -o \"$0\" \"$0\"; " + STEPS.get(listings++);
         CommandRunner.Result result = CommandRunner.run(
-                new CommandLine(List.of("sh", "-ec", script, listing.toString()), Map.of("LC_ALL", "C"), Optional.empty(), Optional.empty(), RunAs.self()),
+                new CommandLine(
+                        List.of("sh", "-ec", script, listing.toString()),
+                        Map.of("LC_ALL", "C"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        RunAs.self()),
                 limit);
         if (result.timedOut() || result.exit() != 0) {
-            throw new IOException(result.timedOut() ? "the comparison timed out" : result.output().strip());
+            throw new IOException(
+                    result.timedOut()
+                            ? "the comparison timed out"
+                            : result.output().strip());
         }
         return String.join(", ", result.output().lines().toList());
     }

@@ -97,7 +97,8 @@ final class StageSequence {
     }
 
     /** Runs the stages in the sandbox. */
-    void upgrade(WorkerConnection inside, List<RunStep> hops, boolean sharedData) throws RehearsalFailure, InterruptedException {
+    void upgrade(WorkerConnection inside, List<RunStep> hops, boolean sharedData)
+            throws RehearsalFailure, InterruptedException {
         run(inside, Stage.RESTORE, hops.get(0), result::setRestoreMs);
         result.setRestored(true);
         Optional<Schema> schema = schema(inside, hops.get(0));
@@ -121,7 +122,8 @@ final class StageSequence {
             if (last) {
                 trial.answer(report);
             } else {
-                var open = CompatibilityTrial.unanswered("only the last hop of a rehearsal is tried with the old release");
+                var open =
+                        CompatibilityTrial.unanswered("only the last hop of a rehearsal is tried with the old release");
                 report.setTogether(open).setRollback(open);
             }
         }
@@ -226,7 +228,7 @@ final class StageSequence {
                     step.getOutputTail());
         }
         milliseconds.accept(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-return step.getFactsMap();
+        return step.getFactsMap();
     }
 
     static RunStep named(RunStep hop, String stage) {

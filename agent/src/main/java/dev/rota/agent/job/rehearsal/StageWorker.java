@@ -144,7 +144,9 @@ public final class StageWorker {
                 order);
         if (stage == Stage.ROWS) {
             return result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE
-                    ? result.toBuilder().putFacts(LISTING, rows.add(listing, spec.within())).build()
+                    ? result.toBuilder()
+                            .putFacts(LISTING, rows.add(listing, spec.within()))
+                            .build()
                     : result;
         }
         if (Files.size(listing) > MAX_LISTING) {

@@ -39,7 +39,9 @@ class SmokeRunTest {
 
     @Test
     void namesEachFailureOfTheTestsThatApply() throws IOException, InterruptedException {
-        assertThat(SmokeRun.of(bench.context, pool, true).failures()).containsKey("login").containsEntry("test 3/rooms", "gone");
+        assertThat(SmokeRun.of(bench.context, pool, true).failures())
+                .containsKey("login")
+                .containsEntry("test 3/rooms", "gone");
         bench.file("login", "");
 
         SmokeRun run = SmokeRun.of(bench.context, pool, true);
@@ -50,7 +52,10 @@ class SmokeRunTest {
 
     @Test
     void theDoctorRunsOnlyTheListedChecks() throws IOException, InterruptedException {
-        assertThat(EarlyChecks.failures(bench.context, pool)).singleElement().asString().startsWith("'licence': ");
+        assertThat(EarlyChecks.failures(bench.context, pool))
+                .singleElement()
+                .asString()
+                .startsWith("'licence': ");
         bench.file("licence", "");
         assertThat(EarlyChecks.failures(bench.context, pool)).isEmpty();
     }

@@ -39,24 +39,28 @@ class CompatibilityTrialTest {
             mixed 1 declines,  true,  unanswered, yes
             mixed 1 fails,     true,  no,         yes
             """)
-    void saysYesOnlyOfWhatItChecked(String fault, boolean shared, String together, String rollback) throws InterruptedException {
+    void saysYesOnlyOfWhatItChecked(String fault, boolean shared, String together, String rollback)
+            throws InterruptedException {
         Map<Stage, Integer> runs = new EnumMap<>(Stage.class);
-        CompatibilityTrial trial = new CompatibilityTrial(new CompatibilityTrial.Stages() {
-            @Override
-            public boolean has(Stage stage) {
-                return !fault.equals(stage.label() + " missing");
-            }
+        CompatibilityTrial trial = new CompatibilityTrial(
+                new CompatibilityTrial.Stages() {
+                    @Override
+                    public boolean has(Stage stage) {
+                        return !fault.equals(stage.label() + " missing");
+                    }
 
-            @Override
-            public Map<String, String> run(Stage stage) throws RehearsalFailure {
-                return switch (fault.replace(stage.label() + " " + runs.merge(stage, 1, Integer::sum) + " ", "")) {
-                    case "fails" -> throw RehearsalFailure.failed("EXIT_STATUS", fault);
-                    case "differs" -> Map.of(StageWorker.LISTING, "1 in users");
-                    case "declines" -> Map.of("rehearsal.unanswered", "no licence");
-                    default -> Map.of();
-                };
-            }
-        }, shared);
+                    @Override
+                    public Map<String, String> run(Stage stage) throws RehearsalFailure {
+                        return switch (fault.replace(
+                                stage.label() + " " + runs.merge(stage, 1, Integer::sum) + " ", "")) {
+                            case "fails" -> throw RehearsalFailure.failed("EXIT_STATUS", fault);
+                            case "differs" -> Map.of(StageWorker.LISTING, "1 in users");
+                            case "declines" -> Map.of("rehearsal.unanswered", "no licence");
+                            default -> Map.of();
+                        };
+                    }
+                },
+                shared);
         RehearsedHop.Builder report = RehearsedHop.newBuilder();
 
         trial.control();
@@ -82,6 +86,9 @@ class CompatibilityTrialTest {
     }
 
     private String list(String listing) throws IOException, InterruptedException {
-        return rows.add(Files.writeString(directory.resolve("listing"), listing.replace(':', '\t').replace(' ', '\n')), Duration.ofMinutes(1));
+        return rows.add(
+                Files.writeString(
+                        directory.resolve("listing"), listing.replace(':', '\t').replace(' ', '\n')),
+                Duration.ofMinutes(1));
     }
 }

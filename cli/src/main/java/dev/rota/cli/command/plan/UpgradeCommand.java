@@ -1,8 +1,5 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.contract.RefusalCode;
-import dev.rota.wire.operator.v1.Hop;
-import java.util.Optional;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -13,11 +10,14 @@ import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Requirement;
 import dev.rota.wire.operator.v1.Status;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -103,21 +103,28 @@ public final class UpgradeCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         upload.ensure(context(), client, source, product(client), to);
         return rehearse.plan(context(), client, upgrade.request(cluster, to))
-                .flatMap(plan -> offerRehearsal(client, plan)).map(plan -> apply(client, plan))
+                .flatMap(plan -> offerRehearsal(client, plan))
+                .map(plan -> apply(client, plan))
                 .orElse(ExitCode.INTERRUPTED);
     }
 
     /** Empty after Ctrl-C. */
     private Optional<Plan> offerRehearsal(OperatorClient client, Plan plan) {
-        boolean required = plan.getRequirementsList().stream().anyMatch(r -> RefusalCode.REHEARSAL_REQUIRED.matches(r.getCode()));
+        boolean required =
+                plan.getRequirementsList().stream().anyMatch(r -> RefusalCode.REHEARSAL_REQUIRED.matches(r.getCode()));
         Optional<Hop> open = plan.getHopsList().stream()
-                .filter(hop -> hop.getRehearsable() && (required || hop.getSoftEvidence().equals("unproven")))
+                .filter(hop -> hop.getRehearsable()
+                        && (required || hop.getSoftEvidence().equals("unproven")))
                 .findFirst();
         if (yes || open.isEmpty()) {
             return Optional.of(plan);
         }
-        ExitCode answer = context().session().interrupts().guard(() -> ask("The soft upgrade from " + open.get().getFrom() + " to " + open.get().getTo()
-                + (required ? " must be rehearsed" : " is unproven") + ". Rehearse it on a copy now?"));
+        ExitCode answer = context()
+                .session()
+                .interrupts()
+                .guard(() -> ask("The soft upgrade from " + open.get().getFrom() + " to "
+                        + open.get().getTo() + (required ? " must be rehearsed" : " is unproven")
+                        + ". Rehearse it on a copy now?"));
         return answer == ExitCode.DONE
                 ? RehearseOption.rehearsed(context(), client, upgrade.request(cluster, to), plan)
                 : Optional.of(plan).filter(p -> answer != ExitCode.INTERRUPTED);
@@ -125,7 +132,9 @@ public final class UpgradeCommand extends RemoteCommand {
 
     private ExitCode ask(String question) {
         try {
-            return context().console().confirm(question, context().session().input()) ? ExitCode.DONE : ExitCode.REFUSED;
+            return context().console().confirm(question, context().session().input())
+                    ? ExitCode.DONE
+                    : ExitCode.REFUSED;
         } catch (InterruptedException e) {
             return ExitCode.INTERRUPTED;
         }

@@ -36,7 +36,8 @@ public final class RehearseOption {
     }
 
     /** Rehearses the plan that a request has given, and plans again; otherwise as {@link #plan}. */
-    public static Optional<Plan> rehearsed(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request, Plan first) {
+    public static Optional<Plan> rehearsed(
+            CommandContext context, OperatorClient client, CreatePlanRequest.Builder request, Plan first) {
         RehearsalClient rehearsals = new RehearsalClient(client);
         return RehearsalWatch.follow(context, rehearsals, rehearsals.start(context.requestId(), first.getId(), ""))
                 .map(ended -> {

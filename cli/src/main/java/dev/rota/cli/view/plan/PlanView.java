@@ -69,7 +69,8 @@ public final class PlanView {
                     .field("downtime", DowntimeForecast.of(plan))
                     .field("smoke tests", PlanSummary.smokeTests(plan))
                     .field("on failure", PlanSummary.failure(plan));
-            text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan)).field("evidence", PlanSummary.evidence(plan));
+            text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))
+                    .field("evidence", PlanSummary.evidence(plan));
             SafeguardsView.addFinalize(plan, text);
         }
         PlanRehearsalView.add(plan, text);

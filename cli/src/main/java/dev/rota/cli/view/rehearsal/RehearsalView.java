@@ -47,7 +47,7 @@ public final class RehearsalView {
             text.field(
                     r.getHopsCount() == 1 ? "change" : "hop " + (i + 1),
                     hop.getFrom() + " -> " + hop.getTo() + (tried ? ": " + RehearsalSummary.stages(hop) : ""));
-text.field("mixed", RehearsalSummary.together(hop)).field("rollback", RehearsalSummary.rollback(hop));
+            text.field("mixed", RehearsalSummary.together(hop)).field("rollback", RehearsalSummary.rollback(hop));
         }
         text.field("left out", String.join("; ", r.getLeftOutList()));
     }

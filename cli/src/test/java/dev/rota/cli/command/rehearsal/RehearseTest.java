@@ -392,15 +392,23 @@ final class RehearseTest {
     @CsvSource({"unproven, y, true, true", "unproven, n, true, false", "tested, n, false, false"})
     void anUpgradeOffersToRehearseAnUnprovenHop(String evidence, String answer, boolean offered, boolean rehearsed) {
         Plan.Builder plan = first.toBuilder().clearHops();
-        plan.addHopsBuilder().setFrom("23.10").setTo("24.02").setMode("soft").setSoftEvidence(evidence).setRehearsable(true);
+        plan.addHopsBuilder()
+                .setFrom("23.10")
+                .setTo("24.02")
+                .setMode("soft")
+                .setSoftEvidence(evidence)
+                .setRehearsable(true);
         first = plan.build();
         states.add(passed());
         rota.input = new Input(new BufferedReader(new StringReader(answer + "\nn\n")), true);
 
         Harness.Result result = run("upgrade chat --to 24.02");
 
-        assertThat(result.toString().contains("Rehearse it on a copy now?")).as("%s", result).isEqualTo(offered);
-        assertThat(requests.stream().anyMatch(StartRehearsalRequest.class::isInstance)).isEqualTo(rehearsed);
+        assertThat(result.toString().contains("Rehearse it on a copy now?"))
+                .as("%s", result)
+                .isEqualTo(offered);
+        assertThat(requests.stream().anyMatch(StartRehearsalRequest.class::isInstance))
+                .isEqualTo(rehearsed);
         assertThat(requests).noneMatch(ApplyPlanRequest.class::isInstance);
     }
 

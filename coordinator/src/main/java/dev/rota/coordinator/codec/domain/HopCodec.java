@@ -83,7 +83,8 @@ final class HopCodec {
         WayBackRecord.Builder b = WayBackRecord.newBuilder()
                 .setReadsNewerData(w.readsNewerData())
                 .setWhileMixed(w.whileMixed())
-                .setNeedsBackup(w.needsBackup()).setObstacle(w.obstacle());
+                .setNeedsBackup(w.needsBackup())
+                .setObstacle(w.obstacle());
         w.steps().forEach(step -> b.addSteps(PlanCodec.encode(step)));
         w.artifact().ifPresent(a -> b.setArtifact(PlanCodec.encode(a)));
         return b.build();
@@ -95,7 +96,8 @@ final class HopCodec {
                 r.hasArtifact() ? Optional.of(PlanCodec.decode(r.getArtifact())) : Optional.empty(),
                 r.getReadsNewerData(),
                 r.getWhileMixed(),
-                r.getObstacle(), r.getNeedsBackup());
+                r.getObstacle(),
+                r.getNeedsBackup());
     }
 
     static Mode mode(String label) {

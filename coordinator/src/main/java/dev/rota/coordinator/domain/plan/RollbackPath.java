@@ -19,7 +19,8 @@ public record RollbackPath(
         Optional<Release.ArtifactRef> artifact,
         boolean readsNewerData,
         boolean whileMixed,
-        String obstacle, boolean needsBackup) {
+        String obstacle,
+        boolean needsBackup) {
     /** Nothing is known. */
     public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
 

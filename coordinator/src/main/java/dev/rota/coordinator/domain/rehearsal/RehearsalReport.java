@@ -59,7 +59,9 @@ public record RehearsalReport(
             Duration start,
             boolean schemaCompared,
             List<SchemaChange> changes,
-            int changesOmitted, Answer together, Answer rollback) {
+            int changesOmitted,
+            Answer together,
+            Answer rollback) {
         /** Copies the list. */
         public HopResult {
             changes = List.copyOf(changes);
@@ -73,7 +75,9 @@ public record RehearsalReport(
 
         /** From its stored form. An unknown word is no answer. */
         public static Answer of(String verdict, String cause) {
-            return new Answer(verdict.equals("yes") ? Verdict.YES : verdict.equals("no") ? Verdict.NO : Verdict.UNANSWERED, cause);
+            return new Answer(
+                    verdict.equals("yes") ? Verdict.YES : verdict.equals("no") ? Verdict.NO : Verdict.UNANSWERED,
+                    cause);
         }
 
         public String label() {

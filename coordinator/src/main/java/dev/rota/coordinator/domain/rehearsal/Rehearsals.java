@@ -1,17 +1,17 @@
 package dev.rota.coordinator.domain.rehearsal;
 
-import java.util.function.Function;
-import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
-import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,7 +96,8 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
     /** An answer that only repeats a schema hazard ends with that hazard. */
     private static Optional<HopTrial> denial(Stream<HopTrial> newestFirst, Function<HopTrial, Answer> question) {
         return newestFirst
-                .filter(t -> question.apply(t).verdict() != Verdict.UNANSWERED && t.breakingChanges().isEmpty())
+                .filter(t -> question.apply(t).verdict() != Verdict.UNANSWERED
+                        && t.breakingChanges().isEmpty())
                 .findFirst()
                 .filter(t -> question.apply(t).verdict() == Verdict.NO);
     }
@@ -152,7 +153,8 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
         Predicate<HopTrial> same = t -> t.rehearsal().id().equals(own.id());
         boolean hazard = hazard(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
                 .filter(same)
-                .or(() -> conversion(own.cluster(), hop.from(), hop.to(), hop.artifactSha256()).filter(same))
+                .or(() -> conversion(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
+                        .filter(same))
                 .isPresent();
         List<HopTrial> alike = trials(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
                 .filter(t -> t.rehearsal().recipeDigest().equals(own.recipeDigest()))

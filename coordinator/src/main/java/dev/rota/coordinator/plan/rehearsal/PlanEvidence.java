@@ -1,17 +1,17 @@
 package dev.rota.coordinator.plan.rehearsal;
 
+import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.rehearsal.HopTrial;
-import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.rehearsal.Rehearsals;
-import dev.rota.contract.Recipe;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
+import dev.rota.coordinator.plan.PlanResult;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -35,11 +35,15 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
 
     /** That old and new nodes work together. Release notes that allow a soft upgrade are a promise. */
     public Source soft(PlannedHop hop) {
-        if (rehearsals.hazard(plan.cluster(), hop.from(), hop.to(), hop.artifact().sha256()).isPresent()) {
+        if (rehearsals
+                .hazard(plan.cluster(), hop.from(), hop.to(), hop.artifact().sha256())
+                .isPresent()) {
             return Source.UNPROVEN;
         }
         Source best = best(hop, HopTrial::together, Recipe.HopEvidence::soft);
-        boolean allowed = hop.reasons().stream().anyMatch(r -> r.code() == Reason.Code.PROCEDURE_DEFAULT && r.cited().isPresent());
+        boolean allowed = hop.reasons().stream()
+                .anyMatch(r ->
+                        r.code() == Reason.Code.PROCEDURE_DEFAULT && r.cited().isPresent());
         return best == Source.UNPROVEN && allowed ? Source.PROMISED : best;
     }
 
@@ -61,7 +65,8 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
                 .filter(evidence -> claim.test(evidence) && applies(evidence) && !hop.downgrade())
                 .map(Recipe.HopEvidence::tested)
                 .toList();
-        if (known.stream().anyMatch(releases -> Collections.indexOfSubList(releases, List.of(hop.from(), hop.to())) >= 0)) {
+        if (known.stream()
+                .anyMatch(releases -> Collections.indexOfSubList(releases, List.of(hop.from(), hop.to())) >= 0)) {
             return Source.TESTED;
         }
         return known.contains(List.of()) ? Source.PROMISED : Source.UNPROVEN;
@@ -70,12 +75,18 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
     /** A cluster with several values of a fact, such as two kinds of storage, is not the one that was tested. */
     private boolean applies(Recipe.HopEvidence evidence) {
         return evidence.when().entrySet().stream()
-                .allMatch(fact -> fact.getValue().equals(plan.evidence().detected().getOrDefault(fact.getKey(), plan.evidence().assumed().getOrDefault(fact.getKey(), ""))));
+                .allMatch(fact -> fact.getValue()
+                        .equals(plan.evidence()
+                                .detected()
+                                .getOrDefault(
+                                        fact.getKey(), plan.evidence().assumed().getOrDefault(fact.getKey(), ""))));
     }
 
     /** Whether a rehearsal could show that the hop is soft, and none has tried. */
     public boolean rehearsable(PlannedHop hop) {
-        return recipe.flatMap(Recipe::rehearsal).filter(section -> section.stages().containsKey(Recipe.Rehearsal.Stage.MIXED)).isPresent()
+        return recipe.flatMap(Recipe::rehearsal)
+                        .filter(section -> section.stages().containsKey(Recipe.Rehearsal.Stage.MIXED))
+                        .isPresent()
                 && rehearsals.verdict(plan, hop).isEmpty();
     }
 
@@ -84,11 +95,14 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
         for (PlannedHop hop : plan.hops()) {
             Optional<HopTrial> trial = rehearsals.verdict(plan, hop);
             if (hop.mode() == Mode.SOFT && (trial.isEmpty() || soft(hop) == Source.UNPROVEN)) {
-                String open = trial.map(t -> ", and rehearsal " + t.rehearsal().id() + " did not show that they work together").orElse("");
+                String open = trial.map(
+                                t -> ", and rehearsal " + t.rehearsal().id() + " did not show that they work together")
+                        .orElse("");
                 return Optional.of(new PlanResult.Refused(
                         RefusalCode.REHEARSAL_REQUIRED,
-                        "cluster " + plan.cluster() + " requires a rehearsal of the soft upgrade from " + hop.from() + " to " + hop.to()
-                                + open + "; run '" + command(hop) + "', or plan with --mode full-stop"));
+                        "cluster " + plan.cluster() + " requires a rehearsal of the soft upgrade from " + hop.from()
+                                + " to " + hop.to() + open + "; run '" + command(hop)
+                                + "', or plan with --mode full-stop"));
             }
         }
         return Optional.empty();

@@ -35,18 +35,20 @@ public final class RehearsalRules {
     }
 
     /** Why a rollback of the hop needs the backup, if a rehearsal found that. */
-    public static Optional<String> conversion(Rehearsals rehearsals, String cluster, Version from, Version to, Release.ArtifactRef artifact) {
+    public static Optional<String> conversion(
+            Rehearsals rehearsals, String cluster, Version from, Version to, Release.ArtifactRef artifact) {
         return rehearsals
                 .conversion(cluster, from, to, artifact.sha256())
-                .map(trial -> "rehearsal " + trial.rehearsal().id() + " found that a rollback from " + to + " to " + from
-                        + " needs the backup: " + trial.rollback().cause());
+                .map(trial -> "rehearsal " + trial.rehearsal().id() + " found that a rollback from " + to + " to "
+                        + from + " needs the backup: " + trial.rollback().cause());
     }
 
     private static String evidence(HopTrial trial) {
         List<RehearsalReport.SchemaChange> all = trial.breakingChanges();
         if (all.isEmpty()) {
-            return "rehearsal " + trial.rehearsal().id() + " found that " + trial.hop().from() + " and " + trial.hop().to()
-                    + " do not work together: " + trial.together().cause();
+            return "rehearsal " + trial.rehearsal().id() + " found that "
+                    + trial.hop().from() + " and " + trial.hop().to() + " do not work together: "
+                    + trial.together().cause();
         }
         return "rehearsal " + trial.rehearsal().id() + " found that nodes on "
                 + trial.hop().from() + " cannot use the schema of "
@@ -135,9 +137,12 @@ public final class RehearsalRules {
                 .map(Reason::sentence)
                 .findFirst()
                 .or(() -> plan.hops().stream()
-                        .filter(hop -> plan.rollbackOf().isEmpty() && !hop.rollbackPath().needsBackup())
-                        .filter(hop -> hop.mode() == Mode.SOFT || hop.rollbackPath().readsNewerData())
-                        .flatMap(hop -> conversion(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact()).stream())
+                        .filter(hop -> plan.rollbackOf().isEmpty()
+                                && !hop.rollbackPath().needsBackup())
+                        .filter(hop ->
+                                hop.mode() == Mode.SOFT || hop.rollbackPath().readsNewerData())
+                        .flatMap(hop ->
+                                conversion(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact()).stream())
                         .findFirst())
                 .or(() -> RehearsedDurations.shortAllowance(rehearsals, plan)
                         .filter(why -> plan.rollbackOf().isEmpty()));

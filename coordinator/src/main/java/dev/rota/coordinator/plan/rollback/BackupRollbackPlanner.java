@@ -159,7 +159,8 @@ public final class BackupRollbackPlanner {
                         .map(Inventory.Node::name)
                         .toList(),
                 Set.of(),
-                previous.source(), Optional.empty());
+                previous.source(),
+                Optional.empty());
         return builder.refused(hops, "rolling back rollout " + past.id())
                 .<PlanResult>map(r -> r)
                 .orElseGet(() -> new Planned(

@@ -118,7 +118,8 @@ final class RecoveryPlanBuilder {
             RollbackSource hop,
             List<String> arrived,
             Set<String> reverted,
-            RollbackLayout.Source source, Optional<String> trial) {
+            RollbackLayout.Source source,
+            Optional<String> trial) {
         RollbackLayout layout = new RollbackLayout(
                 in.recipe(),
                 order,

@@ -208,7 +208,8 @@ public final class RestorePlanner {
                 hop.rollbackOf().orElseThrow(),
                 List.of(),
                 Set.of(),
-                RollbackLayout.Source.INSTALLED, Optional.empty());
+                RollbackLayout.Source.INSTALLED,
+                Optional.empty());
     }
 
     private boolean healthy(String other) {

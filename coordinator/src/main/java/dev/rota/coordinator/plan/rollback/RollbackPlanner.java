@@ -1,7 +1,5 @@
 package dev.rota.coordinator.plan.rollback;
 
-import java.util.stream.Stream;
-import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
@@ -38,9 +36,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Plans the rollback of a whole rollout, last hop first. Hops that each restore a backup are merged, because only the
@@ -412,7 +412,9 @@ public final class RollbackPlanner {
                 order,
                 takenBack,
                 arrived,
-                reverted, target.source(), keptInFullStop ? trial(done, order, reverted) : Optional.empty());
+                reverted,
+                target.source(),
+                keptInFullStop ? trial(done, order, reverted) : Optional.empty());
         int start = batches.size();
         byHand(done, start + ManualSteps.firstEffect(own));
         if (decided.mode() == Mode.SOFT) {
@@ -441,15 +443,21 @@ public final class RollbackPlanner {
     /** The node that proves, before a second one stops, that the old release starts on the current data. Warns if none can. */
     private Optional<String> trial(RolloutSummary.Done done, List<String> order, Set<String> reverted) {
         List<String> down = order.stream()
-                .filter(n -> planned.isEmpty() && (detached().contains(n) || Optional.ofNullable(in.observations().get(n)).filter(NodeObservation::healthy).isEmpty()))
+                .filter(n -> planned.isEmpty()
+                        && (detached().contains(n)
+                                || Optional.ofNullable(in.observations().get(n))
+                                        .filter(NodeObservation::healthy)
+                                        .isEmpty()))
                 .toList();
         if (order.size() < 2 || down.size() == order.size()) {
             return Optional.empty();
         }
         if (done.hop().mode() == Mode.SOFT && reverted.isEmpty() && down.size() < 2) {
-            return Stream.concat(down.stream(), order.stream().filter(done.changed()::contains)).findFirst();
+            return Stream.concat(down.stream(), order.stream().filter(done.changed()::contains))
+                    .findFirst();
         }
-        warnings.add("all nodes stop before " + done.hop().from() + " is tried on the current data, because no node can be rolled back alone");
+        warnings.add("all nodes stop before " + done.hop().from()
+                + " is tried on the current data, because no node can be rolled back alone");
         return Optional.empty();
     }
 

@@ -279,7 +279,8 @@ final class HopPlanner {
         sqlSteps.addAll(layout.steps(first));
         places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
         batches.addAll(own);
-        Optional<String> conversion = RehearsalRules.conversion(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
+        Optional<String> conversion =
+                RehearsalRules.conversion(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
         conversion.filter(why -> rehearsed.isEmpty()).ifPresent(hopWarnings::add);
         boolean converts = rehearsed.isPresent() || conversion.isPresent();
         planned.add(new PlannedHop(

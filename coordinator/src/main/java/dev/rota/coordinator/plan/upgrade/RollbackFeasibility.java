@@ -93,8 +93,8 @@ public record RollbackFeasibility(
 
     /** The same once the old release can be installed after all, from the catalogue or the nodes' disks. */
     public RollbackFeasibility withOldRelease() {
-        RollbackPath open =
-                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "", path.needsBackup());
+        RollbackPath open = new RollbackPath(
+                path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "", path.needsBackup());
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -109,8 +109,13 @@ public record RollbackFeasibility(
             return this;
         }
         boolean mixed = holders.stream().anyMatch(n -> !changed.contains(n) && !upgradedBefore.contains(n));
-        RollbackPath known =
-                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData() || mixed, false, path.obstacle(), path.needsBackup());
+        RollbackPath known = new RollbackPath(
+                path.steps(),
+                path.artifact(),
+                path.readsNewerData() || mixed,
+                false,
+                path.obstacle(),
+                path.needsBackup());
         return new RollbackFeasibility(from, to, mode, known, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -127,10 +132,14 @@ public record RollbackFeasibility(
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK, from + " cannot be reinstalled (" + path.obstacle() + ")");
         }
-        if (path.needsBackup() && scope == Scope.NODE && progress.touchedData() && (rejoins() || path.readsNewerData())) {
+        if (path.needsBackup()
+                && scope == Scope.NODE
+                && progress.touchedData()
+                && (rejoins() || path.readsNewerData())) {
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK,
-                    "a rehearsal found that " + to + " converts the data; abort, and roll back the whole rollout from its backup");
+                    "a rehearsal found that " + to
+                            + " converts the data; abort, and roll back the whole rollout from its backup");
         }
         boolean allNodes = scope == Scope.ALL_NODES
                 || (mode == Mode.FULL_STOP && progress.phases().contains(Phase.INSTALL));
@@ -194,7 +203,9 @@ public record RollbackFeasibility(
         boolean migrated = progress.phases().contains(Phase.MIGRATE) && !reverts(Phase.MIGRATE);
         boolean ranOnOwnData =
                 !rejoins() && (includesEarlier || !progress.changed().isEmpty());
-        return oneWay || path.needsBackup() || (!path.readsNewerData() && (migrated || mode == Mode.FULL_STOP || ranOnOwnData));
+        return oneWay
+                || path.needsBackup()
+                || (!path.readsNewerData() && (migrated || mode == Mode.FULL_STOP || ranOnOwnData));
     }
 
     private boolean contracted(HopProgress progress) {

@@ -30,13 +30,7 @@ final class RollbackNotes {
 
     /** For a hop with these batches; {@code obstacle} is why its old release cannot be installed again, or empty. */
     static List<RollbackNote> of(
-            Recipe recipe,
-            Hop hop,
-            Mode mode,
-            HopNotes notes,
-            List<Batch> batches,
-            String obstacle,
-            boolean converts) {
+            Recipe recipe, Hop hop, Mode mode, HopNotes notes, List<Batch> batches, String obstacle, boolean converts) {
         boolean kept = !converts && RollbackPaths.keepsData(recipe, hop);
         RollbackNotes u = new RollbackNotes();
         batches.stream()

@@ -39,7 +39,12 @@ public final class RollbackPaths {
                 : Optional.of(before.get(before.size() - 1).artifact());
         RollbackPath path = of(recipe, hop, mode, artifact, estimates, obstacle, converts);
         return new RollbackPath(
-                withDrain(in, path.steps(), estimates), artifact, path.readsNewerData(), path.whileMixed(), obstacle, path.needsBackup());
+                withDrain(in, path.steps(), estimates),
+                artifact,
+                path.readsNewerData(),
+                path.whileMixed(),
+                obstacle,
+                path.needsBackup());
     }
 
     static RollbackPath of(
@@ -61,7 +66,8 @@ public final class RollbackPaths {
                 artifact,
                 (!converts && (kept || recipe.downgradeAllowed())) || (recipe.dataShared() && mode == Mode.SOFT),
                 !converts && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
-                obstacle, converts && mode == Mode.SOFT);
+                obstacle,
+                converts && mode == Mode.SOFT);
     }
 
     /** Whether all the hop runs is the script for hops within a series, which leaves the data as it is. */

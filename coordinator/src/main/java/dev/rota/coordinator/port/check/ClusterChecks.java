@@ -27,7 +27,8 @@ public record ClusterChecks(
         PlanDefaults defaults,
         boolean approval,
         boolean review,
-        Optional<Metrics> metrics, boolean rehearsal) {
+        Optional<Metrics> metrics,
+        boolean rehearsal) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);

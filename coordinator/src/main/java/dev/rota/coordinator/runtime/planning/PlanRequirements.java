@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -14,6 +13,7 @@ import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -239,7 +239,8 @@ public final class PlanRequirements {
             var all = state.get().registry().rehearsals();
             Optional<PlanResult.Refused> obstacle = RehearsalRules.obstacle(all, plan);
             if (obstacle.isEmpty() && config.checks(plan.cluster()).rehearsal()) {
-                obstacle = new PlanEvidence(plan, config.recipes().find(plan.product(), plan.recipeDigest()), all).unrehearsed();
+                obstacle = new PlanEvidence(plan, config.recipes().find(plan.product(), plan.recipeDigest()), all)
+                        .unrehearsed();
             }
             if (obstacle.isPresent()) {
                 throw Refusal.of(obstacle.get());
@@ -281,7 +282,8 @@ public final class PlanRequirements {
                             "approve",
                             "approve the plan, as an operator other than " + plan.createdBy(),
                             "rota plan approve " + shortId()));
-                case REHEARSAL_REQUIRED -> List.of(new Answer("rehearse", "try the upgrade on a copy", "rota rehearse " + shortId()));
+                case REHEARSAL_REQUIRED ->
+                    List.of(new Answer("rehearse", "try the upgrade on a copy", "rota rehearse " + shortId()));
                 case REHEARSAL_RUNNING, REHEARSAL_FAILED ->
                     RehearsalRules.deciding(state.get().registry().rehearsals(), plan).stream()
                             .map(r -> new Answer("rehearsal", "show the rehearsal", "rota rehearse show " + r.id()))

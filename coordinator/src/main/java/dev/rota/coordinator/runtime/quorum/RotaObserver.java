@@ -145,6 +145,7 @@ public final class RotaObserver {
                 Optional.empty(),
                 Optional.of(voters),
                 Optional.empty(),
-                Optional.empty(), Optional.empty());
+                Optional.empty(),
+                Optional.empty());
     }
 }

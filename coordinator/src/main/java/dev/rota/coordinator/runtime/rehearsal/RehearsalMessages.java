@@ -1,20 +1,19 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
-import dev.rota.coordinator.codec.FeatureLevel;
-import dev.rota.wire.agent.v1.RehearsalAnswer;
-import java.util.stream.Stream;
-import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.contract.Values;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.HopResult;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Outcome;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.SchemaChange;
 import dev.rota.coordinator.plan.rehearsal.RehearsalScope;
+import dev.rota.wire.agent.v1.RehearsalAnswer;
 import dev.rota.wire.agent.v1.RehearsalOutcome;
 import dev.rota.wire.agent.v1.RehearsalProgress;
 import dev.rota.wire.agent.v1.RehearsalResult;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Builds the request for an agent, and cuts its answers to the size that the journal keeps. */
 final class RehearsalMessages {
@@ -106,7 +106,8 @@ final class RehearsalMessages {
                 duration(r.getRestoreMs()),
                 r.getHopsList().stream()
                         .limit(hops)
-                        .map(hop -> featureLevel < FeatureLevel.SMOKE_TESTS ? withoutAnswers(hop) : hop).map(hop -> result(hop, MAX_CHANGES / hops))
+                        .map(hop -> featureLevel < FeatureLevel.SMOKE_TESTS ? withoutAnswers(hop) : hop)
+                        .map(hop -> result(hop, MAX_CHANGES / hops))
                         .toList(),
                 r.getLeftOutList().stream()
                         .limit(MAX_LEFT_OUT)
@@ -133,7 +134,9 @@ final class RehearsalMessages {
                 duration(hop.getStartMs()),
                 hop.getSchemaCompared(),
                 changes,
-                hop.getSchemaChangesOmitted() + hop.getSchemaChangesCount() - changes.size(), answer(hop.getTogether()), answer(hop.getRollback()));
+                hop.getSchemaChangesOmitted() + hop.getSchemaChangesCount() - changes.size(),
+                answer(hop.getTogether()),
+                answer(hop.getRollback()));
     }
 
     private static Answer answer(RehearsalAnswer a) {
@@ -146,7 +149,12 @@ final class RehearsalMessages {
         Stream.of(answer(hop.getTogether()), answer(hop.getRollback()))
                 .filter(a -> a.verdict() == RehearsalReport.Verdict.NO)
                 .limit(1)
-                .forEach(a -> b.setSchemaCompared(true).addSchemaChangesBuilder().setStore("copy").setObject("data").setChange(a.cause()).setBreaksOldNodes(true));
+                .forEach(a -> b.setSchemaCompared(true)
+                        .addSchemaChangesBuilder()
+                        .setStore("copy")
+                        .setObject("data")
+                        .setChange(a.cause())
+                        .setBreaksOldNodes(true));
         return b.build();
     }
 

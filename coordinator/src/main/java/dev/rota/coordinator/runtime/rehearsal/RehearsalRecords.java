@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
-import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import dev.rota.coordinator.domain.rehearsal.HopTrial;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;

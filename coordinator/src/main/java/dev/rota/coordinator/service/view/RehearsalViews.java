@@ -1,17 +1,17 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Operation;
-import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.rehearsal.HopTrial;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rehearsal.RehearsedDurations;
 import dev.rota.wire.operator.v1.PlanRehearsal;
@@ -40,10 +40,13 @@ public final class RehearsalViews {
         for (int i = 0; i < to.getHopsCount() && plan.operation() instanceof Operation.Upgrade; i++) {
             PlannedHop hop = plan.hops().get(i);
             if (hop.mode() == Mode.SOFT) {
-                to.getHopsBuilder(i).setSoftEvidence(evidence.soft(hop).label()).setRehearsable(evidence.rehearsable(hop));
+                to.getHopsBuilder(i)
+                        .setSoftEvidence(evidence.soft(hop).label())
+                        .setRehearsable(evidence.rehearsable(hop));
             }
             int end = plan.first(hop, Phase.FINALIZE).orElse(plan.endOf(hop));
-            if (to.getBatchesList().subList(hop.firstBatch(), end).stream().allMatch(b -> b.getReversibility().equals(Reversibility.REVERSIBLE.label()))) {
+            if (to.getBatchesList().subList(hop.firstBatch(), end).stream()
+                    .allMatch(b -> b.getReversibility().equals(Reversibility.REVERSIBLE.label()))) {
                 to.getHopsBuilder(i).setRollbackEvidence(evidence.rollback(hop).label());
             }
         }
@@ -98,8 +101,12 @@ public final class RehearsalViews {
                     .setStartMs(result.start().toMillis())
                     .setSchemaCompared(result.schemaCompared())
                     .setSchemaChangesOmitted(result.changesOmitted());
-            b.getTogetherBuilder().setVerdict(trial.together().label()).setCause(trial.together().cause());
-            b.getRollbackBuilder().setVerdict(trial.rollback().label()).setCause(trial.rollback().cause());
+            b.getTogetherBuilder()
+                    .setVerdict(trial.together().label())
+                    .setCause(trial.together().cause());
+            b.getRollbackBuilder()
+                    .setVerdict(trial.rollback().label())
+                    .setCause(trial.rollback().cause());
             for (RehearsalReport.SchemaChange c : result.changes()) {
                 b.addSchemaChangesBuilder()
                         .setStore(c.store())

@@ -1,10 +1,5 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Optional;
-import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
-import static dev.rota.coordinator.fixture.RehearsalSamples.answered;
-import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import static dev.rota.coordinator.fixture.Installations.ADD;
 import static dev.rota.coordinator.fixture.Installations.TIGHTEN;
 import static dev.rota.coordinator.fixture.Installations.facts;
@@ -13,6 +8,7 @@ import static dev.rota.coordinator.fixture.Installations.withNote;
 import static dev.rota.coordinator.fixture.Installations.withSql;
 import static dev.rota.coordinator.fixture.RehearsalSamples.ADDED;
 import static dev.rota.coordinator.fixture.RehearsalSamples.DROPPED;
+import static dev.rota.coordinator.fixture.RehearsalSamples.answered;
 import static dev.rota.coordinator.fixture.RehearsalSamples.broken;
 import static dev.rota.coordinator.fixture.RehearsalSamples.report;
 import static dev.rota.coordinator.fixture.RehearsalSamples.running;
@@ -27,19 +23,23 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.HopResult;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Outcome;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rehearsal.RehearsalScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -136,7 +136,8 @@ final class RehearsedPlanTest {
         rehearse(
                 oneHop(),
                 Outcome.PASSED,
-                new HopResult(true, true, true, Duration.ZERO, Duration.ZERO, false, List.of(), 0, Answer.NONE, Answer.NONE));
+                new HopResult(
+                        true, true, true, Duration.ZERO, Duration.ZERO, false, List.of(), 0, Answer.NONE, Answer.NONE));
         assertThat(plan(oneHop()).mode()).isEqualTo(Mode.FULL_STOP);
 
         rehearse(oneHop(), Outcome.PASSED, verified(ADDED));
@@ -307,7 +308,12 @@ final class RehearsedPlanTest {
             {promised: the manual, for: [soft]}                         | yes        | REHEARSED | REHEARSED | true
             {promised: the manual, for: [soft, rollback]}               | no         | UNPROVEN  | UNPROVEN  | true
             """)
-    void aPlanStatesItsBestEvidence(String listed, String answer, PlanEvidence.Source soft, PlanEvidence.Source rollback, boolean meetsRequirement) {
+    void aPlanStatesItsBestEvidence(
+            String listed,
+            String answer,
+            PlanEvidence.Source soft,
+            PlanEvidence.Source rollback,
+            boolean meetsRequirement) {
         Situation s = oneHop().recipeText(text -> text + "evidence: [" + listed + "]\n");
         if (!answer.equals("none")) {
             rehearse(s, Outcome.PASSED, answered(answer, answer));

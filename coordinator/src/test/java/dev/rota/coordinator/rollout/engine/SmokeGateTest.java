@@ -1,48 +1,26 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.fixture.Observations;
-import java.util.function.UnaryOperator;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.StepReport;
-import dev.rota.coordinator.domain.monitoring.MetricGate;
-import dev.rota.coordinator.domain.monitoring.MetricQuery;
-import dev.rota.coordinator.domain.monitoring.MetricResult;
-import dev.rota.coordinator.domain.plan.Canaries;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.explain.Stall;
-import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.fixture.Watched;
-import dev.rota.coordinator.history.RemainingTime;
-import dev.rota.coordinator.plan.layout.PlanSegment;
-import dev.rota.coordinator.rollout.state.Effect;
-import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
-import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
-import dev.rota.coordinator.rollout.turn.TurnGates;
-import dev.rota.coordinator.service.view.PlanViews;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Safety rule 24. */
 class SmokeGateTest {
@@ -50,7 +28,12 @@ class SmokeGateTest {
         Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3");
         Plan plan = shop.plan();
         plan = plan.withOversight(plan.oversight().withSmokeTests(List.of("login", "rooms"), List.of()));
-        return untilGate(Drive.of(shop, Plans.withOptions(plan, plan.options().with(new FailurePolicy(0, Duration.ofSeconds(1), then)))), "n1");
+        return untilGate(
+                Drive.of(
+                        shop,
+                        Plans.withOptions(
+                                plan, plan.options().with(new FailurePolicy(0, Duration.ofSeconds(1), then)))),
+                "n1");
     }
 
     private static Drive untilGate(Drive d, String node) {
@@ -75,7 +58,12 @@ class SmokeGateTest {
         assertThat(d.held().code()).isEqualTo("SMOKE_FAILED");
         assertThat(d.held().evidence()).anyMatch(line -> line.contains("--from-backups"));
         assertThat(d.rollout().facts().outOfService()).isEmpty();
-        assertThat(d.control(Control.RETRY).until(r -> r.status().ended()).rollout().status().label()).isEqualTo("succeeded");
+        assertThat(d.control(Control.RETRY)
+                        .until(r -> r.status().ended())
+                        .rollout()
+                        .status()
+                        .label())
+                .isEqualTo("succeeded");
     }
 
     @Test
@@ -105,7 +93,8 @@ class SmokeGateTest {
 
     @Test
     void aSkipAcceptsOnlyTheFailuresThatItSaw() {
-        Drive d = lasting(afterFirstTurn(Then.HOLD), "n1", failing("n1", "login")).control(Control.SKIP);
+        Drive d =
+                lasting(afterFirstTurn(Then.HOLD), "n1", failing("n1", "login")).control(Control.SKIP);
 
         lasting(untilGate(d, "n2"), "n2", failing("n1", "login", "rooms"));
 
