@@ -47,7 +47,14 @@ class EvidenceIT {
             String rollback = scene.planned(
                     "plan", scene.cluster(), "--rollback-of", Json.text(scene.rollout(), "id"), "--mode", "full-stop");
             assertThat(scene.rota().query("plan", "show", rollback).toString()).contains("try the rollback on n1");
-            scene.apply(rollback, Scene.DONE);
+            Files.writeString(faults.resolve("unreadable"), "1.0");
+            scene.apply(rollback, Scene.HELD);
+            assertThat(scene.product().counted("n2", "stop")).isZero();
+            Files.delete(faults.resolve("unreadable"));
+            scene.rota("rollouts", "skip", scene.cluster()).orThrow("rota rollouts skip");
+            assertThat(scene.expect(Scene.DONE, scene.rota("rollouts", "watch", scene.cluster()))
+                            .output())
+                    .contains("Failed smoke tests");
             scene.assertRuns("1.0");
             assertThat(scene.product().get("key")).contains("value");
             assertThat(scene.rota("doctor").output()).contains("No problems found");

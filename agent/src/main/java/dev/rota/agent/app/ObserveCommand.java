@@ -31,7 +31,7 @@ final class ObserveCommand implements Callable<Integer> {
     @Option(names = "--replicas", description = "Also run the recipe's replica query.")
     private boolean replicas;
 
-    @Option(names = "--smoke", description = "Also run the smoke tests.")
+    @Option(names = "--smoke", description = "Also run the smoke tests, and exit with 1 if one fails.")
     private boolean smoke;
 
     @Spec
@@ -82,6 +82,9 @@ final class ObserveCommand implements Callable<Integer> {
                                 : String.join(", ", run.tests())
                                         + (run.failures().isEmpty() ? "; all pass" : "")));
                 run.failures().forEach((test, cause) -> out.println("failed " + test + ": " + cause));
+                if (!run.failures().isEmpty()) {
+                    return ExitCode.INTERNAL.code();
+                }
             }
         } finally {
             pool.shutdownNow();

@@ -55,7 +55,8 @@ final class HoldRemedy {
             case BLOCKED -> "clear what the blocker reports, then retry";
             case METRICS_FAILED -> "check the service and Prometheus, then observe and evaluate again";
             case SMOKE_FAILED ->
-                "fix the cause on " + atFault(s, h) + " (try 'rota-agent observe --smoke' there), then test again";
+                "fix the cause on " + atFault(s, h) + " (see 'rota doctor "
+                        + s.plan().cluster() + "'), then test again";
             case SAFETY_RULE -> "remove the cause, then retry; otherwise roll back or abort";
             case BUDGET_EXCEEDED -> "review 'rota rollouts report " + s.id() + "', then continue with a fresh budget";
             case WINDOW_CLOSED -> "finish the turn of " + h.node() + " despite the closed window or freeze";

@@ -117,7 +117,7 @@ rehearsal_schema() (
 rehearsal_rows() (
   queries=/tmp/rota-rows-$(short_name "${copy:-}$database").sql
   if [ ! -f "$queries" ]; then
-    columns=$(rehearsal_schema) || exit 1
+    columns=$(rehearsal_schema rows) || exit 1
     printf '%s\n' "$columns" | awk -F '\t' -v type="$type" -v ignored="^(${1:-})\$" -v q="'" '
       function quoted(name) { return type == "mysql" ? "`" name "`" : "\"" name "\"" }
       $1 == "column" && tolower($3) !~ ignored {

@@ -71,10 +71,10 @@ copy_environment() {
   printf 'MM_EMAILSETTINGS_%s\n' ENABLESIGNUPWITHEMAIL=true ENABLESIGNINWITHUSERNAME=true REQUIREEMAILVERIFICATION=false
 }
 
-# post PORT PATH FIELDS: the answer must name $account.
+# post PORT PATH FIELDS: the answer must name $tester.
 post() {
   reply=$(curl -sS --noproxy '*' --max-time 60 -d "{$3,\"password\":\"Only-For-This-Rehearsal-4711\"}" "http://127.0.0.1:$1/api/v4/$2" 2>&1)
-  case $reply in *"\"username\":\"$account\""*) ;; *) fail "POST $2 answers: $(printf %s "$reply" | head -c 300)" ;; esac
+  case $reply in *"\"username\":\"$tester\""*) ;; *) fail "POST $2 answers: $(printf %s "$reply" | head -c 300)" ;; esac
 }
 
 case $command in
@@ -102,9 +102,9 @@ case $command in
   schema) rehearsal_schema ;;
   rows) rehearsal_rows 'systems|jobs|sessions|status|tokens|clusterdiscovery|configurations|productnoticeviewstate|db_lock' ;;
   account)
-    account=rota-rehearsal-$$
-    post "$1" users "\"username\":\"$account\",\"email\":\"$account@rehearsal.invalid\""
-    post "$2" users/login "\"login_id\":\"$account\""
+    tester=rota-rehearsal-$$
+    post "$1" users "\"username\":\"$tester\",\"email\":\"$tester@rehearsal.invalid\""
+    post "$2" users/login "\"login_id\":\"$tester\""
     ;;
   serve)
     address=127.0.0.1:${2:-8065} root=${3:-$root}

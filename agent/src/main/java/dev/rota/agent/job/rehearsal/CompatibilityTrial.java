@@ -74,6 +74,8 @@ final class CompatibilityTrial {
                 ? unanswered("the new release did not stop: " + running.get())
                 : ask(Stage.PREVIOUS);
         if (old.equals(YES)) {
+            // The new release may change rows when it stops, and the old one when it meets them.
+            rewritten = rewritten.isEmpty() ? rewrittenRows() : rewritten;
             report.setTogether(ask(Stage.MIXED))
                     .setRollback(noRows.map(cause ->
                                     unanswered("the old release works, but the rows were not compared: " + cause))

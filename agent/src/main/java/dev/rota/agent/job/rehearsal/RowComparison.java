@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares three listings of rows: two of the old release, and one of the new. A row that a mere restart changes is ignored, and so is an
+ * Compares listings of rows: two from before the upgrade, and any from after it. A row that a mere restart changes is ignored, and so is an
  * added one. The listings can be larger than the memory, so coreutils sorts and compares them.
  */
 final class RowComparison {
@@ -22,9 +22,9 @@ final class RowComparison {
 
     private int listings;
 
-    /** Takes the next listing. After the third, it returns how many rows were changed or removed in which tables, or "" if none was. */
+    /** Takes the next listing. From the third on, it returns how many rows were changed or removed in which tables, or "" if none was. */
     String add(Path listing, Duration limit) throws IOException, InterruptedException {
-        String script = "cd \"${0%/*}\"; sort -S 32M -T . -o \"$0\" \"$0\"; " + STEPS.get(listings++);
+        String script = "cd \"${0%/*}\"; sort -S 32M -T . -o \"$0\" \"$0\"; " + STEPS.get(Math.min(listings++, 2));
         CommandRunner.Result result = CommandRunner.run(
                 new CommandLine(
                         List.of("sh", "-ec", script, listing.toString()),

@@ -35,6 +35,7 @@ class CompatibilityTrialTest {
             rows missing,      true,  yes,        unanswered
             rows 1 fails,      true,  yes,        unanswered
             rows 3 differs,    true,  yes,        no
+            rows 4 differs,    true,  yes,        no
             mixed missing,     true,  unanswered, yes
             mixed 1 declines,  true,  unanswered, yes
             mixed 1 fails,     true,  no,         yes

@@ -23,6 +23,7 @@ import dev.rota.wire.operator.v1.Rollback;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Stall;
 import java.time.Duration;
+import java.util.List;
 
 /** Renders a rollout in full, as a summary, or as the acknowledgement of a command. */
 public final class RolloutView {
@@ -37,6 +38,7 @@ public final class RolloutView {
         MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
         ScheduleView.addForecast("Remaining work", rollout.getBinding(), text);
         MetricGatesView.add(rollout, text);
+        addAcceptedFailures(rollout, text);
         addProbe(rollout, text);
         addPhases(rollout, text);
         if (rollout.hasHold()) {
@@ -54,6 +56,7 @@ public final class RolloutView {
         ModulesView.add(rollout, text);
         MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
         MetricGatesView.add(rollout, text);
+        addAcceptedFailures(rollout, text);
         addProbe(rollout, text);
         addPhases(rollout, text);
         OutcomeView.add(rollout, text);
@@ -239,6 +242,20 @@ public final class RolloutView {
     private static void addPhases(Rollout rollout, Text text) {
         for (Table table : PhaseTable.of(rollout, text.page().indented(2))) {
             text.heading("Phases, milliseconds").table(2, table);
+        }
+    }
+
+    private static void addAcceptedFailures(Rollout rollout, Text text) {
+        List<String> accepted = rollout.getNodesList().stream()
+                .flatMap(node -> node.getGatesList().stream())
+                .filter(gate -> gate.containsFacts("skipped"))
+                .flatMap(gate -> gate.getFactsMap().entrySet().stream()
+                        .filter(fact -> fact.getKey().startsWith("smoke."))
+                        .map(fact -> fact.getValue() + " (skipped by " + gate.getFactsOrThrow("skipped") + ")"))
+                .toList();
+        if (!accepted.isEmpty()) {
+            text.heading("Failed smoke tests");
+            accepted.forEach(failure -> text.item(TextWidth.printable(failure)));
         }
     }
 }

@@ -453,8 +453,11 @@ public final class RollbackPlanner {
             return Optional.empty();
         }
         if (done.hop().mode() == Mode.SOFT && reverted.isEmpty() && down.size() < 2) {
-            return Stream.concat(down.stream(), order.stream().filter(done.changed()::contains))
+            Optional<String> node = Stream.concat(down.stream(), order.stream().filter(done.changed()::contains))
                     .findFirst();
+            node.ifPresent(n -> warnings.add(done.hop().from() + " is first tried on " + n
+                    + " alone; if it fails on the current data, abort and plan again with --from-backups"));
+            return node;
         }
         warnings.add("all nodes stop before " + done.hop().from()
                 + " is tried on the current data, because no node can be rolled back alone");

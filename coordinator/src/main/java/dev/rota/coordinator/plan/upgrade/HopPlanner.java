@@ -22,6 +22,7 @@ import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.SqlStep;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
@@ -212,7 +213,13 @@ final class HopPlanner {
         HopNotes read = HopNotes.of(in, upgrade, hop, notes);
         SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
         HopReview review = HopReview.of(in, hop, notes, read);
-        var rehearsed = RehearsalRules.hazard(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
+        Optional<String> conversion =
+                RehearsalRules.conversion(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
+        // In soft mode, later nodes may back up converted data. Nodes that join need only the first backup.
+        var rehearsed = RehearsalRules.hazard(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact())
+                .or(() -> conversion
+                        .filter(why -> in.recipe().dataShared() || !BatchLayout.joins(in.recipe()))
+                        .map(why -> new Reason(Reason.Code.SCHEMA_HAZARD, why, true)));
         ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, review, sql, rehearsed);
         Optional<Refused> refused = refused(decision, hop);
         if (refused.isPresent()) {
@@ -279,8 +286,6 @@ final class HopPlanner {
         sqlSteps.addAll(layout.steps(first));
         places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
         batches.addAll(own);
-        Optional<String> conversion =
-                RehearsalRules.conversion(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
         conversion.filter(why -> rehearsed.isEmpty()).ifPresent(hopWarnings::add);
         boolean converts = rehearsed.isPresent() || conversion.isPresent();
         planned.add(new PlannedHop(

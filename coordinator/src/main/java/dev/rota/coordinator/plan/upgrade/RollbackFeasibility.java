@@ -132,10 +132,7 @@ public record RollbackFeasibility(
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK, from + " cannot be reinstalled (" + path.obstacle() + ")");
         }
-        if (path.needsBackup()
-                && scope == Scope.NODE
-                && progress.touchedData()
-                && (rejoins() || path.readsNewerData())) {
+        if (path.needsBackup() && scope == Scope.NODE && progress.touchedData()) {
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK,
                     "a rehearsal found that " + to

@@ -64,7 +64,7 @@ public final class RollbackPaths {
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,
-                (!converts && (kept || recipe.downgradeAllowed())) || (recipe.dataShared() && mode == Mode.SOFT),
+                !converts && (kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT)),
                 !converts && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
                 obstacle,
                 converts && mode == Mode.SOFT);

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.turn;
 
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -42,7 +44,7 @@ public final class SmokeEvaluation {
         for (Plan.Member member : state.plan().members()) {
             String node = member.node();
             NodeObservation o = view.get(node);
-            if (!judged.contains(node) && notServing(node)) {
+            if (!judged.contains(node) && (trial(state) || notServing(node))) {
                 continue;
             }
             if (o == null) {
@@ -64,10 +66,24 @@ public final class SmokeEvaluation {
             return List.of();
         } else if (!plan.operation().recovers()) {
             return MetricCheckpoint.turn(plan, s.batch(), s::leftOut);
+        } else if (trial(s)) {
+            return List.of(plan.batches().get(s.batch()).lanes().get(0).node());
         }
         return plan.endOf(s.hop()) == plan.batches().size()
                 ? MetricCheckpoint.wholeHop(plan, s.batch(), s::leftOut)
                 : List.of();
+    }
+
+    /** Whether one node is rolled back alone before a full stop. The others still have the release that is being removed. */
+    private static boolean trial(RolloutState s) {
+        List<Plan.Batch> all = s.plan().batches();
+        return s.plan().rollbackOf().isPresent()
+                && s.hop().mode() == Mode.FULL_STOP
+                && s.batch() >= 0
+                && s.batch() < all.size()
+                && all.get(s.batch()).has(Phase.VERIFY)
+                && all.subList(s.batch() + 1, s.plan().endOf(s.hop())).stream()
+                        .anyMatch(later -> later.has(Phase.STOP));
     }
 
     /** The failures that a rollout began with, or that an operator has skipped. */
@@ -124,7 +140,7 @@ public final class SmokeEvaluation {
                     + state.id() + "', then 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
                     + " --from-backups --accept-loss'");
         }
-        String sentence = "after the turn of " + NameLists.text(judged(state)) + ", " + first.sentence();
+        String sentence = "after the turn of " + NameLists.text(judged(state)) + ": " + first.sentence();
         return new Held(first.code(), holder, gate.phase(), sentence, evidence, now);
     }
 

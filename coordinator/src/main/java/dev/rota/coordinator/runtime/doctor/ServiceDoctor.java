@@ -71,6 +71,16 @@ public final class ServiceDoctor {
                     .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                     .forEach(c -> inService.remove(c.node()));
             inService.forEach(this::node);
+            List<String> versions = report.nodes().values().stream()
+                    .flatMap(o -> o.version().stream())
+                    .distinct()
+                    .sorted()
+                    .map(String::valueOf)
+                    .toList();
+            if (versions.size() > 1) {
+                warnings.add(
+                        "the nodes of " + cluster.name() + " run different releases: " + String.join(", ", versions));
+            }
             if (inService.size() == cluster.nodes().size()) {
                 MembershipCheck.disagreements(cluster, report.nodes()).stream()
                         .limit(1)
@@ -92,7 +102,8 @@ public final class ServiceDoctor {
 
         private void node(String node) {
             NodeObservation o = report.nodes().get(node);
-            String observe = "fix the cause; 'rota-agent observe --smoke' on " + node + " repeats the check";
+            String observe =
+                    "fix the cause; 'rota-agent observe --config FILE --smoke' on " + node + " repeats the check";
             if (o == null && agents.node(node).connected()) {
                 add(
                         node,

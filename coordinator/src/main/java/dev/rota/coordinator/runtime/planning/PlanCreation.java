@@ -179,8 +179,9 @@ public final class PlanCreation {
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);
         }
-        Plan tested =
-                SmokeBaseline.planned(((PlanResult.Planned) result).plan(), seen.nodes(), featureLevel.getAsInt());
+        Plan made = ((PlanResult.Planned) result).plan();
+        Plan tested = SmokeBaseline.planned(
+                made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
         Plan plan = PlanCodec.address(bindings.bound(tested, cluster));
         if (plan.oversight().metrics().isPresent() && featureLevel.getAsInt() < FeatureLevel.OUTCOMES) {
             throw new Refusal(

@@ -18,7 +18,8 @@ final class SmokeBaseline {
     private SmokeBaseline() {}
 
     /** Adds the tests that a survey has found. Older coordinators would drop the gates, so below their level the plan only warns. */
-    static Plan planned(Plan plan, Map<String, NodeObservation> survey, int featureLevel) {
+    static Plan planned(
+            Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
         List<String> tests = survey.values().stream()
                 .flatMap(o -> o.smoke().stream())
                 .flatMap(report -> report.tests().stream())
@@ -32,7 +33,7 @@ final class SmokeBaseline {
                 ? plan.withWarnings(
                         List.of("no smoke test will run: they need feature level " + FeatureLevel.SMOKE_TESTS
                                 + ", so upgrade and start every coordinator ('rota coordinators list')"))
-                : plan.withOversight(plan.oversight().withSmokeTests(tests, failures(survey, any -> true)));
+                : plan.withOversight(plan.oversight().withSmokeTests(tests, failures(survey, origin)));
     }
 
     /**
@@ -41,18 +42,17 @@ final class SmokeBaseline {
      * @param origin the rollout that it rolls back or finalizes; what that one broke is not excused
      */
     static List<BaselineProblem> of(Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
+        return plan.oversight().runsSmokeTests() ? failures(survey, origin) : List.of();
+    }
+
+    private static List<BaselineProblem> failures(Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
         Predicate<BaselineProblem> excused = origin.filter(
                         r -> r.plan().oversight().runsSmokeTests())
                 .map(SmokeEvaluation::tolerated)
                 .orElse(any -> true);
-        return plan.oversight().runsSmokeTests() ? failures(survey, excused) : List.of();
-    }
-
-    private static List<BaselineProblem> failures(
-            Map<String, NodeObservation> survey, Predicate<BaselineProblem> which) {
         return survey.values().stream()
                 .flatMap(o -> BaselineProblem.smoke(o).stream())
-                .filter(which)
+                .filter(excused)
                 .toList();
     }
 }

@@ -293,6 +293,9 @@ final class RehearsedPlanTest {
         Plan after = plan(downgradable);
 
         assertThat(after.mode()).isEqualTo(Mode.SOFT);
+        assertThat(plan(oneHop().recipeText(text -> text + "shared_data: true\n"))
+                        .mode())
+                .isEqualTo(Mode.FULL_STOP);
         assertThat(RollbackFeasibility.afterEachBatch(before)).last().isEqualTo(Reversibility.REVERSIBLE);
         assertThat(RollbackFeasibility.afterEachBatch(after)).last().isNotEqualTo(Reversibility.REVERSIBLE);
         assertThat(obstacle(before)).isEqualTo("STALE_PLAN");
