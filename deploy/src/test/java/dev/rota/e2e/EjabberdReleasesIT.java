@@ -35,8 +35,8 @@ class EjabberdReleasesIT {
             25.04 yes/yes yes/yes
             25.07 yes/yes yes/yes
             25.08 yes/yes yes/yes
-            25.10 yes/yes yes/yes
-            26.01 yes/yes yes/yes
+            25.10 yes/yes no/no
+            26.01 yes/yes unanswered/unanswered
             26.02 yes/yes yes/yes
             26.03 no/no   no/no
             26.04 yes/yes yes/yes

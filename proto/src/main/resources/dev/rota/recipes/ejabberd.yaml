@@ -45,6 +45,11 @@ evidence:
   - {tested: ["24.02", "24.06", "24.07", "24.10", "24.12"], when: {storage: mnesia}, for: [soft, rollback]}
   - {tested: ["25.03", "25.04", "25.07", "25.08", "25.10", "26.01", "26.02"], when: {storage: mnesia}, for: [soft, rollback]}
   - {tested: ["26.03", "26.04", "26.07"], when: {storage: mnesia}, for: [soft, rollback]}
+  - {tested: ["23.01", "23.04"], when: {storage: postgresql}, for: [soft, rollback]}
+  - {tested: ["24.06", "24.07", "24.10", "24.12"], when: {storage: postgresql}, for: [soft, rollback]}
+  - {tested: ["25.03", "25.04", "25.07", "25.08"], when: {storage: postgresql}, for: [soft, rollback]}
+  - {tested: ["26.01", "26.02"], when: {storage: postgresql}, for: [soft, rollback]}
+  - {tested: ["26.03", "26.04", "26.07"], when: {storage: postgresql}, for: [soft, rollback]}
 # One node alone takes Mnesia over a schema change in seconds; all of them together wait for each other for minutes, or for ever.
 full_stop: {strategy: shrink}
 parameters:
