@@ -80,8 +80,8 @@ public final class MessageRedactor {
                         .setChange(secrets.name(change.getChange())));
         b.getHopsBuilderList().stream()
                 .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder()))
-                .forEach(answer -> answer.setVerdict(secrets.name(answer.getVerdict()))
-                        .setCause(secrets.text(answer.getCause())));
+                .forEach(answer ->
+                        answer.setVerdict(secrets.name(answer.getVerdict())).setCause(secrets.text(answer.getCause())));
         return b.setMessage(secrets.text(r.getMessage()))
                 .setOutputTail(secrets.tail(r.getOutputTail()))
                 .clearLeftOut()

@@ -2,8 +2,11 @@ package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.FirstChange;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.wire.agent.v1.Observation;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Supplies the proof of a stop where an agent cannot: agents of 1.0.0 and older do not evaluate the conditions of {@code stop}, and a
@@ -17,7 +20,10 @@ public final class RecordedStops {
         if (o.hasNotStopped() || o.getHealthy() || !o.getRunningVersion().isEmpty()) {
             return o;
         }
-        boolean stopped = state.clusterFacts().leftOver().values().stream()
+        // A new rollout takes over the leftovers, and its plan rests on this proof until its first change.
+        var takenOver =
+                state.rollouts().values().stream().filter(FirstChange::ahead).map(RolloutState::compensations);
+        boolean stopped = Stream.concat(state.clusterFacts().leftOver().values().stream(), takenOver)
                 .flatMap(List::stream)
                 .filter(left -> left.node().equals(node) && left.phase() == Phase.STOP)
                 .reduce((older, newer) -> newer)

@@ -7,6 +7,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
@@ -213,6 +214,11 @@ class ImperfectClusterTest {
         assertThat(RecordedStops.complete(d.state(), "n2", unanswering)).isEqualTo(unanswering);
         Observation running = Observation.newBuilder().setNotStopped("open").build();
         assertThat(RecordedStops.complete(d.state(), "n1", running)).isEqualTo(running);
+
+        d.next("r2", Vault.of(3).mode(Mode.FULL_STOP).plan());
+        assertThat(d.rejection()).isEmpty();
+        assertThat(RecordedStops.complete(d.state(), "n1", unanswering).hasNotStopped())
+                .isTrue();
     }
 
     @Test
