@@ -5,6 +5,7 @@ import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -47,10 +48,20 @@ final class GateClock {
                 boolean failed = e.getValue() instanceof NodeState.Stuck
                         || (after.rollbacks().containsKey(node)
                                 && !before.rollbacks().containsKey(node));
-                ended(before, node, known.get(), failed, at);
+                if (failed || !abandoned(before, after, node)) {
+                    ended(before, node, known.get(), failed, at);
+                }
                 clocks.remove(node);
             }
         }
+    }
+
+    /** An abort closes an open gate without a verdict. */
+    private static boolean abandoned(RolloutState before, RolloutState after, String node) {
+        return after.status() instanceof RolloutStatus.Stopping stopping
+                && stopping.abort()
+                && after.historyOf(node).equals(before.historyOf(node))
+                && after.facts().equals(before.facts());
     }
 
     private static Clock next(String node, Optional<Clock> known, Gating g, Instant at) {

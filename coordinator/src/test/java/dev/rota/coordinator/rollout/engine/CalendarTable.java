@@ -11,6 +11,7 @@ import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.rollout.engine.TransitionTable.Edge;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Paused;
 import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
@@ -100,6 +101,12 @@ public final class CalendarTable {
                 .wait(Duration.ofSeconds(2));
     }
 
+    private static Drive pausingAtGate() {
+        return open(TransitionTable.quietDesk(), AtClose.FINISH)
+                .until(r -> r.node("n1") instanceof Gating)
+                .control(Control.PAUSE);
+    }
+
     private static Drive soon() {
         return Drive.of(SHOP, Night.bound(SHOP.plan(), AtClose.FINISH), Night.open(SOON))
                 .untilGating("n1", Phase.DRAIN);
@@ -145,6 +152,13 @@ public final class CalendarTable {
         all.put(
                 "Gating (take-out, in the window)",
                 open(AtClose.FINISH).untilGating("n1", Phase.DRAIN).rollout());
+        all.put("Gating (take-out, pausing)", pausingAtGate().rollout());
+        all.put(
+                "Ready (paused at its gate, the window is open again)",
+                pausingAtGate()
+                        .admit(Night.closed(LATER))
+                        .admit(Night.open(LATER))
+                        .rollout());
         all.put(
                 "Working (the window has closed, it finishes)",
                 closed(AtClose.FINISH, "n1", Phase.UNDRAIN).rollout());

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -35,10 +36,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -229,6 +232,9 @@ public final class TransitionTable {
         all.put(
                 "Working (another lane is held)",
                 soft().answer("n2", Outcome.FAILED).rollout());
+        all.put(
+                "Working (backup, its silence holds another lane)",
+                silentBeside().rollout());
         all.put("Working (drain)", soft().untilWorking("n1", Phase.DRAIN).rollout());
         all.put("Working (verify)", desk().untilWorking("n1", Phase.VERIFY).rollout());
         all.put("Working (undrain)", soft().untilWorking("n1", Phase.UNDRAIN).rollout());
@@ -671,6 +677,18 @@ public final class TransitionTable {
     private static Drive heldBeside() {
         return desk().until(r -> r.node("n1") instanceof Gating && r.node("n2") instanceof Working)
                 .answer("n2", Outcome.FAILED);
+    }
+
+    private static Drive silentBeside() {
+        Drive d = Drive.of(Situation.of("shop", "23.01", "23.04", "n0", "n1", "n2", "n3")
+                        .bounds(2, 1))
+                .untilWorking("n1", Phase.BACKUP)
+                .answer("n2", Outcome.DONE);
+        UnaryOperator<SortedMap<String, NodeObservation>> silent = view -> {
+            view.remove("n1");
+            return view;
+        };
+        return d.look("n2", silent).wait(Engine.PERMIT_RETRY).look("n2", silent);
     }
 
     private static Drive pausedBefore(String node) {
