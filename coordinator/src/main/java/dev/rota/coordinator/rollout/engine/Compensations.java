@@ -36,6 +36,10 @@ public final class Compensations {
         SortedSet<String> left = new TreeSet<>();
         SortedSet<String> down = new TreeSet<>();
         for (Compensation c : leftOver) {
+            if (!s.nodes().containsKey(c.node())) {
+                // It has been removed from the inventory.
+                continue;
+            }
             boolean proven = steps(s.plan(), c.node()).anyMatch(p -> p.phase() == Phase.VERIFY);
             boolean starts = steps(s.plan(), c.node()).anyMatch(p -> p.phase() == Phase.START);
             if (c.phase() == Phase.LEAVE && !proven) {
@@ -88,11 +92,14 @@ public final class Compensations {
     }
 
     /**
-     * The node has passed its health gate: it runs, and all members see it.
+     * The node has passed its health gate: it runs, and all members see it. A reload returns no node to service.
      *
      * @param undrainComes it is put back into the balancer by a step of its own
      */
     static RolloutState verified(RolloutState s, String node, boolean undrainComes) {
+        if (s.plan().operation().keepsNodesInService()) {
+            return s;
+        }
         return without(
                 s,
                 c -> c.node().equals(node)
