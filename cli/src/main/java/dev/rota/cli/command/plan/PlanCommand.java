@@ -113,7 +113,13 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
     @Override
     protected ExitCode run(OperatorClient client) {
         return rehearse.plan(context(), client, request())
-                .map(plan -> context().show(client, plan, explain::text))
+                .map(plan -> {
+                    ExitCode shown = context().show(client, plan, explain::text);
+                    if (rehearse.enabled()) {
+                        RehearseOption.requireEvidence(plan);
+                    }
+                    return shown;
+                })
                 .orElse(ExitCode.INTERRUPTED);
     }
 

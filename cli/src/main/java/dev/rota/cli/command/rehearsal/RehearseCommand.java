@@ -85,6 +85,7 @@ public final class RehearseCommand extends RemoteCommand {
             throw CommandFailure.of(
                     ExitCode.REFUSED, TextWidth.printable(now.getRehearsal().getObstacle()));
         }
+        RehearseOption.requireEvidence(now);
         context().console().note("hint: a new plan uses the measured times in its estimates");
         return ExitCode.DONE;
     }

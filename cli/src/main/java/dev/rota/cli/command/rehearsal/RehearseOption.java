@@ -3,11 +3,15 @@ package dev.rota.cli.command.rehearsal;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.client.RehearsalClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.rehearsal.RehearsalView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rehearsal;
+import dev.rota.wire.operator.v1.Requirement;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -51,6 +55,15 @@ public final class RehearseOption {
                     }
                     return plan;
                 });
+    }
+
+    /** Fails if the cluster requires evidence that the plan still lacks after a rehearsal. */
+    public static void requireEvidence(Plan plan) {
+        for (Requirement requirement : plan.getRequirementsList()) {
+            if (RefusalCode.REHEARSAL_REQUIRED.matches(requirement.getCode())) {
+                throw CommandFailure.of(ExitCode.REFUSED, TextWidth.printable(requirement.getSentence()));
+            }
+        }
     }
 
     private static void report(CommandContext context, Rehearsal ended, Plan plan) {

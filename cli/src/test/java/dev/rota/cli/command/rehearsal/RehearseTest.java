@@ -28,6 +28,7 @@ import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rehearsal;
 import dev.rota.wire.operator.v1.RehearsalsGrpc;
 import dev.rota.wire.operator.v1.Release;
+import dev.rota.wire.operator.v1.Requirement;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
 import io.grpc.Status;
@@ -249,6 +250,23 @@ final class RehearseTest {
         assertThat(result.err()).endsWith("rota: the plan is stale\n");
         Golden.check("rehearsal-hazard", result.out());
         assertThat(run("plan show " + PLAN).out()).contains("blocked      the plan is stale [STALE_PLAN]");
+    }
+
+    @Test
+    void aPassWithoutTheRequiredEvidenceExitsWith3() {
+        states.add(passed());
+        afterwards = afterwards.toBuilder()
+                .addRequirements(Requirement.newBuilder()
+                        .setCode("REHEARSAL_REQUIRED")
+                        .setSentence("it did not show that they work together"))
+                .build();
+
+        for (String command : List.of("plan chat --to 24.02 --rehearse", "rehearse " + PLAN)) {
+            Harness.Result result = run(command);
+
+            assertThat(result.exitCode()).as(command).isEqualTo(3);
+            assertThat(result.err()).endsWith("rota: it did not show that they work together\n");
+        }
     }
 
     @ParameterizedTest
