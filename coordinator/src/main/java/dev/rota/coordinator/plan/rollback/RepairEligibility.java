@@ -37,11 +37,15 @@ final class RepairEligibility {
         }
         boolean left = out.stream().anyMatch(c -> c.phase() == Phase.LEAVE);
         if (o.version().isEmpty()) {
-            return left
+            Optional<String> obstacle = left
                     ? Optional.of("rule 4: " + node
                             + " is outside the cluster and not running: start the product, join it through a serving node, then try again"
                             + joinCommands(in, node, o, out))
                     : startObstacle(in, node, out, o);
+            return Optional.ofNullable(in.failedRollbacks().get(node))
+                    .map(failure -> failure + ". Otherwise: "
+                            + obstacle.orElse("fix the cause, start the product with its own commands, then try again"))
+                    .or(() -> obstacle);
         }
         if (left && in.cluster().nodes().size() == 1) {
             String cluster = in.cluster().name();

@@ -57,6 +57,7 @@ public final class RepairPlanner {
      * @param untouched stopped nodes whose release and data are known to fit together, by that release
      * @param installed the release that rollouts have left on each node, where that is certain
      * @param observations by node; a node without one is not connected
+     * @param failedRollbacks by node, the advice if the old release has failed on its data
      */
     public record Inputs(
             Inventory.Cluster cluster,
@@ -68,7 +69,8 @@ public final class RepairPlanner {
             Map<String, NodeObservation> observations,
             Instant now,
             String by,
-            ClusterData data) {
+            ClusterData data,
+            Map<String, String> failedRollbacks) {
         /** For a cluster without a data record. */
         public Inputs(
                 Inventory.Cluster cluster,
@@ -80,7 +82,18 @@ public final class RepairPlanner {
                 Map<String, NodeObservation> observations,
                 Instant now,
                 String by) {
-            this(cluster, recipe, releases, leftOver, untouched, installed, observations, now, by, ClusterData.UNKNOWN);
+            this(
+                    cluster,
+                    recipe,
+                    releases,
+                    leftOver,
+                    untouched,
+                    installed,
+                    observations,
+                    now,
+                    by,
+                    ClusterData.UNKNOWN,
+                    Map.of());
         }
     }
 

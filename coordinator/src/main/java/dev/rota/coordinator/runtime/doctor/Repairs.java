@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.PlanCodec;
@@ -8,6 +9,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.FailedRollback;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
@@ -27,6 +29,7 @@ import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +136,21 @@ public final class Repairs {
                 view,
                 clock.now(),
                 by,
-                DataRecords.of(state.get(), cluster.name())));
+                DataRecords.of(state.get(), cluster.name()),
+                failedRollbacks(cluster, chosen)));
+    }
+
+    /** By node, if the last rollout that started it was a rollback that failed there. */
+    private Map<String, String> failedRollbacks(Inventory.Cluster cluster, List<Compensation> chosen) {
+        Map<String, String> advice = new HashMap<>();
+        for (Compensation c : chosen) {
+            state.get().inOrder().stream()
+                    .filter(r -> r.plan().cluster().equals(cluster.name()) && r.attempts(c.node(), Phase.START) > 0)
+                    .reduce((earlier, later) -> later)
+                    .flatMap(r -> FailedRollback.advice(r, c.node()))
+                    .ifPresent(text -> advice.put(c.node(), text));
+        }
+        return advice;
     }
 
     boolean hasQuorum(Inventory.Cluster cluster) {

@@ -190,7 +190,8 @@ class DataRulesTest {
                 in.observations(),
                 in.now(),
                 "ann",
-                c.data()));
+                c.data(),
+                Map.of()));
         assertThat(repair.plan()).isEmpty();
         assertThat(repair.kept())
                 .singleElement()

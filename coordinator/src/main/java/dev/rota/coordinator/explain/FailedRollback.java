@@ -1,0 +1,46 @@
+package dev.rota.coordinator.explain;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.Optional;
+import java.util.Set;
+
+/** Recognizes that a rollback kept a node's data and the old release has failed on it. The data may be the cause. */
+public final class FailedRollback {
+    private static final Set<Phase> USES_DATA = Set.of(Phase.START, Phase.JOIN, Phase.VERIFY);
+
+    private FailedRollback() {}
+
+    /** What has failed on the node, and the way to the backups. */
+    public static Optional<String> advice(RolloutState s, String node) {
+        Plan plan = s.plan();
+        boolean planned = plan.operation() instanceof Operation.Rollback
+                && plan.to().compareTo(plan.from()) < 0
+                && !plan.restoresBackups();
+        boolean inTurn = plan.operation() instanceof Operation.Upgrade && !s.begun(node, Phase.RESTORE);
+        return s.historyOf(node).stream()
+                .filter(r -> USES_DATA.contains(r.phase()) && !r.undo())
+                .reduce((earlier, later) -> later)
+                .filter(r -> failed(r) && (r.back() ? inTurn : planned))
+                .map(r -> {
+                    Version old = r.back() ? s.hop().from() : s.hop().to();
+                    return old + " has failed on " + node
+                            + ", perhaps because it cannot use the current data; to restore the backups, run "
+                            + (s.status().ended() ? "" : "'rota rollouts abort " + s.id() + "', then ")
+                            + "'rota plan " + plan.cluster() + " --rollback-of "
+                            + plan.rollbackOf().orElse(s.id()) + " --from-backups --accept-loss'";
+                });
+    }
+
+    private static boolean failed(StepRecord r) {
+        return (r.outcome() == Outcome.FAILED || r.outcome() == Outcome.TIMED_OUT)
+                && !r.unknown()
+                && !r.gate().equals(Optional.of(GatePurpose.JOIN));
+    }
+}
