@@ -12,7 +12,9 @@ import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,6 +80,27 @@ class RestoreSimulationTest {
             until(world, () -> leader(world).isPresent());
             new Aftercare(world).run();
             assertSucceeded(restart(world));
+        });
+    }
+
+    @Test
+    void aRetryDoesNotWaitForAResultThatWasAcknowledgedAfterTheBackup() {
+        simulate(calm(SOFT), world -> {
+            until(world, () -> installs(world, "n2"));
+            pass(world, 100);
+            Instant deadline = ((NodeState.Working) world.rollout().node("n2")).deadline();
+            world.agent("n2")
+                    .crash((int) Duration.between(world.schedule().now(), deadline)
+                                    .toMillis()
+                            + 1_500);
+            until(world, () -> world.rollout().status() instanceof RolloutStatus.Held);
+            World.Backup backup = world.backup();
+            until(world, () -> UnknownSteps.open(world.rollout(), "n2").isEmpty());
+            pass(world, 100);
+            assertThat(world.rollout().status()).isInstanceOf(RolloutStatus.Held.class);
+            world.restore(backup, BRIEFLY_MS);
+
+            assertThat(finish(world).history()).anyMatch(step -> step.message().contains("has delivered the result"));
         });
     }
 

@@ -56,9 +56,14 @@ public final class GateHandler {
         if (deferred.isPresent()) {
             return new Accepted(deferred.get());
         }
-        List<GateProblem> problems = s.plan().upgradesRota()
+        List<GateProblem> own = s.plan().upgradesRota()
                 ? SelfUpgradeRules.problems(s.plan(), e.node(), g.purpose(), e.view())
                 : HealthGate.problems(s, g, e);
+        Optional<SmokeEvaluation> smoke =
+                own.isEmpty() && g.purpose() == GatePurpose.TAKE_OUT && SmokeEvaluation.needed(s, g)
+                        ? Optional.of(SmokeEvaluation.beforeTurn(s, e.view()))
+                        : Optional.empty();
+        List<GateProblem> problems = smoke.map(SmokeEvaluation::problems).orElse(own);
         boolean stays = s.status() instanceof Held
                 || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at()).isPresent();
         if (stays && g.purpose() == GatePurpose.TAKE_OUT) {
@@ -75,10 +80,20 @@ public final class GateHandler {
         }
         Gating failing = g.failing(e.at(), problems);
         RolloutState t = s.with(e.node(), failing);
-        return new Accepted(
-                failsTooLong(s.plan(), failing, problems, from, e.at())
-                        ? gateHeld(t, e.node(), failing, problems, e.at())
-                        : t);
+        if (!failsTooLong(s.plan(), failing, problems, from, e.at())) {
+            return new Accepted(t);
+        }
+        return new Accepted(smoke.map(result -> smokeHeld(t, e.node(), failing, result, e.at()))
+                .orElseGet(() -> gateHeld(t, e.node(), failing, problems, e.at())));
+    }
+
+    /** No turn is known to have caused the failure, so the failure policy does not apply. */
+    private static RolloutState smokeHeld(RolloutState s, String node, Gating g, SmokeEvaluation result, Instant now) {
+        StepRecord record = gateRecord(s, node, g, Map.of(), StepReport.Outcome.FAILED, now);
+        for (Map.Entry<String, String> fact : result.facts().entrySet()) {
+            record = record.withFact(fact.getKey(), fact.getValue());
+        }
+        return FailureHandler.hold(s.with(record).with(node, g.stuck()), result.hold(node, g, now));
     }
 
     /** A breach is final. Missing data is queried again for as long as other gates may fail, and then uses the plan's retries. */

@@ -7,6 +7,7 @@ import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,14 +65,20 @@ public final class PendingEffects {
     private static Effect.ObserveGate look(RolloutState state, String node, NodeState.Gating g) {
         if (g.purpose() == GatePurpose.METRICS) {
             return new Effect.ObserveGate(
-                    state.id(), node, g.purpose(), g.attempt(), false, TurnGates.deadline(state, g));
+                    state.id(), node, g.purpose(), g.attempt(), false, false, TurnGates.deadline(state, g));
         }
         Duration initial =
                 g.purpose() == GatePurpose.VERIFY ? state.plan().gate().initial() : Duration.ZERO;
         boolean takesOut = g.purpose() == GatePurpose.TAKE_OUT || g.purpose() == GatePurpose.LEAVE;
         boolean replicas = takesOut && state.plan().replicasCompared();
         return new Effect.ObserveGate(
-                state.id(), node, g.purpose(), g.attempt(), replicas, g.since().plus(initial));
+                state.id(),
+                node,
+                g.purpose(),
+                g.attempt(),
+                replicas,
+                SmokeEvaluation.needed(state, g),
+                g.since().plus(initial));
     }
 
     /** The step of what a node does in the current batch. */

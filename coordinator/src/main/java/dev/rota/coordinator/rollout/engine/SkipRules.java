@@ -12,6 +12,7 @@ import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.Skip;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -143,6 +144,7 @@ public final class SkipRules {
         return WITHOUT_BEARING.contains(stuck.phase())
                 || drainsBrokenNode(s, node, stuck)
                 || TurnGates.holds(stuck)
+                || SmokeEvaluation.keepsInService(s, node)
                 || stuck.phase().runsSql()
                 || PendingEffects.undoes(s, node, stuck.step());
     }
@@ -152,6 +154,9 @@ public final class SkipRules {
             RolloutState state, String node, Stuck stuck, List<String> faulty, String by, Instant now) {
         if (TurnGates.holds(stuck)) {
             return TurnGates.skip(state, node, by);
+        }
+        if (SmokeEvaluation.keepsInService(state, node)) {
+            return SmokeEvaluation.accept(state, node, by).with(node, stuck.retry());
         }
         RolloutState s = state;
         if (!faulty.isEmpty()) {
@@ -168,10 +173,11 @@ public final class SkipRules {
 
     /** What is left out, for an operator. */
     public static String effect(RolloutState s, String node, Stuck stuck) {
+        if (stuck.gate().equals(Optional.of(GatePurpose.SMOKE)) || SmokeEvaluation.keepsInService(s, node)) {
+            return "accept these failures for the rest of the rollout; other failures still hold it";
+        }
         if (TurnGates.holds(stuck)) {
-            return stuck.gate().equals(Optional.of(GatePurpose.SMOKE))
-                    ? "accept these failures for the rest of the rollout; other failures still hold it"
-                    : "accept these metrics and continue; later turns are still checked";
+            return "accept these metrics and continue; later turns are still checked";
         }
         List<String> faulty = faultyOthers(s, node, stuck);
         if (!faulty.isEmpty()) {

@@ -26,8 +26,15 @@ public sealed interface Effect {
      * Look at the cluster for a node's gate, at this moment or later.
      *
      * @param replicas also compare replicas
+     * @param smoke also run the smoke tests
      */
     record ObserveGate(
-            String rolloutId, String node, GatePurpose purpose, int attempt, boolean replicas, Instant notBefore)
+            String rolloutId,
+            String node,
+            GatePurpose purpose,
+            int attempt,
+            boolean replicas,
+            boolean smoke,
+            Instant notBefore)
             implements Effect {}
 }

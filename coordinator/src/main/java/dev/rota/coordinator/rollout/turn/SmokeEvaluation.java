@@ -12,11 +12,14 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.GateTrace;
 import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +33,12 @@ import java.util.function.Predicate;
 
 /** Safety rule 24: compares the smoke tests of all serving nodes with the rollout's baseline. */
 public final class SmokeEvaluation {
+    /** The prefix of the facts that record failures. */
+    private static final String FACT = "smoke.";
+
+    /** How long a verdict covers the steps that follow it without a wait. */
+    private static final Duration FRESH = Duration.ofMinutes(1);
+
     private final RolloutState state;
     private final Map<String, NodeObservation> view;
     private final List<BaselineProblem> failures = new ArrayList<>();
@@ -37,10 +46,13 @@ public final class SmokeEvaluation {
 
     /** Evaluates observations for which the smoke tests were requested. */
     public SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view) {
+        this(state, view, judged(state));
+    }
+
+    private SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view, List<String> judged) {
         this.state = state;
         this.view = view;
         Predicate<BaselineProblem> tolerated = tolerated(state);
-        List<String> judged = judged(state);
         for (Plan.Member member : state.plan().members()) {
             String node = member.node();
             NodeObservation o = view.get(node);
@@ -57,6 +69,62 @@ public final class SmokeEvaluation {
                 BaselineProblem.smoke(o).stream().filter(tolerated.negate()).forEach(failures::add);
             }
         }
+    }
+
+    /** Whether a gate needs the tests. A take-out gate does unless it follows the last verdict, or the baseline, without a wait. */
+    public static boolean needed(RolloutState s, Gating gate) {
+        return s.plan().oversight().runsSmokeTests()
+                && switch (gate.purpose()) {
+                    case SMOKE, FINALIZE -> true;
+                    case TAKE_OUT ->
+                        !s.plan().operation().recovers() && s.rollbacks().isEmpty() && outdated(s, gate);
+                    case LEAVE, JOIN, VERIFY, STOP, METRICS -> false;
+                };
+    }
+
+    private static boolean outdated(RolloutState s, Gating gate) {
+        List<StepRecord> history = s.history();
+        int next = history.size();
+        while (next > 0 && !history.get(next - 1).gate().equals(Optional.of(GatePurpose.SMOKE))) {
+            next--;
+        }
+        Instant tested = next == 0 ? s.startedAt() : history.get(next - 1).finishedAt();
+        Instant busyUntil = tested;
+        for (StepRecord r : history.subList(next, history.size())) {
+            if (r.gate().isEmpty()
+                    && !r.startedAt().isAfter(busyUntil)
+                    && r.finishedAt().isAfter(busyUntil)) {
+                busyUntil = r.finishedAt();
+            }
+        }
+        return gate.since().isAfter(busyUntil)
+                || gate.since().isAfter(tested.plus(FRESH))
+                || !gate.trace().changes().stream().allMatch(GateTrace.Change::holds);
+    }
+
+    /** For a take-out gate, which has its own rules for nodes that do not answer. */
+    public static SmokeEvaluation beforeTurn(RolloutState state, Map<String, NodeObservation> view) {
+        SmokeEvaluation result = new SmokeEvaluation(state, view, List.of());
+        result.untested.clear();
+        return result;
+    }
+
+    /** Whether the node is stuck at a take-out gate because tests have failed. */
+    public static boolean keepsInService(RolloutState s, String node) {
+        return s.node(node) instanceof NodeState.Stuck stuck
+                && stuck.gate().equals(Optional.of(GatePurpose.TAKE_OUT))
+                && lastRecord(s, node)
+                        .filter(r -> r.facts().keySet().stream().anyMatch(fact -> fact.startsWith(FACT)))
+                        .isPresent();
+    }
+
+    /** Tolerates the failures that {@linkplain #keepsInService keep the node in service} from now on. */
+    public static RolloutState accept(RolloutState s, String node, String by) {
+        return s.withFact(lastRecord(s, node).orElseThrow(), TurnGates.SKIPPED, by);
+    }
+
+    private static Optional<StepRecord> lastRecord(RolloutState s, String node) {
+        return s.historyOf(node).stream().reduce((earlier, later) -> later);
     }
 
     /** The nodes whose turn is judged at the end of the current batch. A recovery is judged only at its end, so that it is not delayed. */
@@ -91,14 +159,13 @@ public final class SmokeEvaluation {
         Set<String> keys = new TreeSet<>();
         s.monitoring().known().forEach(problem -> keys.add(key(problem)));
         s.history().stream()
-                .filter(r -> r.gate().equals(Optional.of(GatePurpose.SMOKE))
-                        && r.facts().containsKey(TurnGates.SKIPPED))
+                .filter(r -> r.gate().isPresent() && r.facts().containsKey(TurnGates.SKIPPED))
                 .forEach(r -> keys.addAll(r.facts().keySet()));
         return problem -> keys.contains(key(problem));
     }
 
     private static String key(BaselineProblem problem) {
-        return "smoke." + problem.node() + "/" + problem.test();
+        return FACT + problem.node() + "/" + problem.test();
     }
 
     /** The take-out gate decides whether the rollout may continue without such a node. */
@@ -129,6 +196,7 @@ public final class SmokeEvaluation {
         GateProblem first = problems().get(0);
         List<String> evidence = new ArrayList<>(gate.evidence());
         boolean oldNodesFail = state.plan().operation() instanceof Operation.Upgrade
+                && !state.untouched()
                 && failures.stream()
                         .anyMatch(f -> !state.changed(f.node())
                                 && !state.versionBefore(f.node())
@@ -140,15 +208,22 @@ public final class SmokeEvaluation {
                     + state.id() + "', then 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
                     + " --from-backups --accept-loss'");
         }
-        String sentence = "after the turn of " + NameLists.text(judged(state)) + ": " + first.sentence();
-        return new Held(first.code(), holder, gate.phase(), sentence, evidence, now);
+        String when = gate.purpose().followsTurn()
+                ? "after the turn of " + NameLists.text(judged(state))
+                : "before the turn of " + holder;
+        return new Held(first.code(), holder, gate.phase(), when + ": " + first.sentence(), evidence, now);
+    }
+
+    /** The failures, as facts of a gate's record. */
+    public SortedMap<String, String> facts() {
+        SortedMap<String, String> facts = new TreeMap<>();
+        failures.forEach(f -> facts.put(key(f), f.sentence()));
+        return facts;
     }
 
     /** Adds a record for each judged node. Only the holder's has the failures. */
     public RolloutState recorded(String holder, Gating gate, Instant now) {
-        SortedMap<String, String> facts =
-                new TreeMap<>(problems().isEmpty() ? gate.trace().facts() : Map.of());
-        failures.forEach(f -> facts.put(key(f), f.sentence()));
+        SortedMap<String, String> facts = problems().isEmpty() ? gate.trace().facts() : facts();
         Outcome outcome = problems().isEmpty() ? Outcome.DONE : Outcome.FAILED;
         long productMs = view.values().stream()
                 .mapToLong(NodeObservation::productMs)

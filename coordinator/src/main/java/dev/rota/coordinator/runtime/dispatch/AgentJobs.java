@@ -58,6 +58,11 @@ final class AgentJobs {
                     || hello.getHistory().getStepsList().stream()
                             .anyMatch(step -> step.getId().equals(id));
         }
+
+        boolean acknowledged(StepKey key) {
+            StepId id = StepCodec.id(key);
+            return has(key) && !sent.contains(id) && !hello.getOpenStepsList().contains(id);
+        }
     }
 
     /** Must be called before anything can be sent on the connection. */
@@ -140,6 +145,20 @@ final class AgentJobs {
     boolean awaitsLateResult(RolloutState rollout, String node, Predicate<String> connected) {
         return UnknownSteps.open(rollout, node).stream()
                 .anyMatch(r -> connected.test(r.executor()) && has(r.executor(), r.key(rollout.id())));
+    }
+
+    /**
+     * Describes such a step whose result will never come, because a leader has acknowledged it. Only a journal that was restored lacks an
+     * acknowledged result.
+     */
+    Optional<String> forgottenResult(RolloutState rollout, String node) {
+        return UnknownSteps.open(rollout, node).stream()
+                .filter(r -> connection(r.executor())
+                        .filter(c -> c.acknowledged(r.key(rollout.id())))
+                        .isPresent())
+                .map(r -> "the agent of " + r.executor() + " has delivered the result of " + r.key(rollout.id())
+                        + ", which is not in the journal")
+                .findFirst();
     }
 
     boolean has(String agent, StepKey step) {

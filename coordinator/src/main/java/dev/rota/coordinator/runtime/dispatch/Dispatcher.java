@@ -224,7 +224,12 @@ public final class Dispatcher {
         Set<String> unheard = rollout.nodes().keySet().stream()
                 .filter(node -> liveNodes.of(node).history().isEmpty())
                 .collect(Collectors.toSet());
-        Optional<String> conflict = histories.conflict(rollout, liveNodes::of);
+        Optional<String> conflict = histories
+                .conflict(rollout, liveNodes::of)
+                .or(() -> steps.stream()
+                        .flatMap(
+                                step -> jobs.forgottenResult(rollout, step.key().node()).stream())
+                        .findFirst());
         Optional<AgentJobs.Straggler> straggler = jobs.straggler(rollout, links::connected, clock.now());
         for (Effect.RunStep step : steps) {
             recent.done(rollout.id(), step.key().phase());
@@ -553,7 +558,7 @@ public final class Dispatcher {
         while (!clock.now().isAfter(expiry)) {
             Optional<Effect.ObserveGate> next = gates.keySet().stream()
                     .filter(g -> g.purpose() == GatePurpose.TAKE_OUT && !known.contains(g))
-                    .filter(g -> g.rolloutId().equals(first.rolloutId()))
+                    .filter(g -> g.rolloutId().equals(first.rolloutId()) && (first.smoke() || !g.smoke()))
                     .findFirst();
             if (next.isEmpty()) {
                 return;
@@ -570,8 +575,7 @@ public final class Dispatcher {
                 .setMaster(look.purpose() == GatePurpose.TAKE_OUT
                         || look.purpose() == GatePurpose.VERIFY
                         || look.purpose() == GatePurpose.STOP)
-                .setSmoke(rollout.plan().oversight().runsSmokeTests()
-                        && (look.purpose() == GatePurpose.SMOKE || look.purpose() == GatePurpose.FINALIZE))
+                .setSmoke(look.smoke())
                 .setVoters(rollout.plan().safeguards().votersListed());
     }
 

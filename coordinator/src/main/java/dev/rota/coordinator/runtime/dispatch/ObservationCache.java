@@ -52,6 +52,7 @@ final class ObservationCache {
         }
         View view = last.remove(look.rolloutId());
         if (view == null
+                || look.smoke()
                 || (look.replicas() && !view.replicas)
                 || now.isBefore(view.asked)
                 || now.isAfter(view.asked.plus(LONGEST))) {

@@ -123,7 +123,8 @@ class MetricGateTest {
         assertThat(d.rollout()).isEqualTo(observing);
         assertThat(observing.facts().outOfService()).isEmpty();
         assertThat(PendingEffects.of(observing))
-                .containsExactly(new Effect.ObserveGate(Drive.ID, "n1", GatePurpose.METRICS, 1, false, deadline));
+                .containsExactly(
+                        new Effect.ObserveGate(Drive.ID, "n1", GatePurpose.METRICS, 1, false, false, deadline));
         assertThat(Stall.of(observing, deadline.plus(Stall.BOUND))).isEmpty();
     }
 

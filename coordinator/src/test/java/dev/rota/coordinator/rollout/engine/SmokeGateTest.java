@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
@@ -13,6 +14,7 @@ import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +91,56 @@ class SmokeGateTest {
 
         assertThat(d.held().code()).isEqualTo("AGENT_SILENT");
         assertThat(d.rollout().rollbacks()).isEmpty();
+    }
+
+    private static Drive resumed(Then then) {
+        return afterFirstTurn(then)
+                .control(Control.PAUSE)
+                .until(r -> r.status() instanceof RolloutStatus.Paused)
+                .wait(Duration.ofSeconds(1))
+                .control(Control.RESUME)
+                .untilGating("n2", Phase.DRAIN);
+    }
+
+    @Test
+    void aTurnThatFollowsAtOnceIsNotTestedAgain() {
+        Drive d = afterFirstTurn(Then.HOLD).untilGating("n2", Phase.DRAIN);
+
+        assertThat(PendingEffects.gates(d.rollout())).singleElement().matches(gate -> !gate.smoke());
+    }
+
+    @Test
+    void aLongBackupOrABlockedGateOutdatesTheVerdict() {
+        Drive slow = afterFirstTurn(Then.HOLD)
+                .untilWorking("n2", Phase.BACKUP)
+                .wait(Duration.ofSeconds(61))
+                .untilGating("n2", Phase.DRAIN);
+        Drive blocked = afterFirstTurn(Then.HOLD).untilGating("n2", Phase.DRAIN).look("n2", view -> new TreeMap<>());
+
+        assertThat(List.of(slow, blocked))
+                .allMatch(d -> PendingEffects.gates(d.rollout()).get(0).smoke());
+    }
+
+    @Test
+    void aFailureDuringAPauseHoldsTheNextTurnWithoutARollback() {
+        Drive d = lasting(resumed(Then.ROLLBACK_ALL), "n2", failing("n3", "login"));
+
+        assertThat(d.held().code()).isEqualTo("SMOKE_FAILED");
+        assertThat(d.held().sentence()).startsWith("before the turn of n2: n3 fails");
+        assertThat(d.held().evidence()).anyMatch(line -> line.contains("--from-backups"));
+        assertThat(d.rollout().facts().outOfService()).isEmpty();
+        assertThat(d.rollout().rollbacks()).isEmpty();
+    }
+
+    @Test
+    void aSkipBeforeATurnAcceptsTheFailureAndLeavesNoNodeOut() {
+        Drive d = lasting(resumed(Then.HOLD), "n2", failing("n3", "login"))
+                .control(Control.SKIP)
+                .look("n2", failing("n3", "login"));
+
+        assertThat(d.rollout().facts().outOfService()).containsExactly("n2");
+        assertThat(d.until(r -> r.status().ended()).rollout().facts().upgraded())
+                .containsExactly("n1", "n2", "n3");
     }
 
     @Test

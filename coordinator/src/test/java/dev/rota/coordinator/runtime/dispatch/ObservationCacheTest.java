@@ -23,7 +23,7 @@ class ObservationCacheTest {
     private final ObservationCache recent = new ObservationCache();
 
     private static Effect.ObserveGate look(String rollout, GatePurpose purpose, boolean replicas) {
-        return new Effect.ObserveGate(rollout, "n1", purpose, 1, replicas, NOW);
+        return new Effect.ObserveGate(rollout, "n1", purpose, 1, replicas, false, NOW);
     }
 
     private static Effect.ObserveGate takeOut() {

@@ -19,7 +19,8 @@ class SharedRoundsTest {
     private final List<String> served = new ArrayList<>();
 
     private void due(String rollout, String gate) {
-        Effect.ObserveGate effect = new Effect.ObserveGate(rollout, gate, GatePurpose.VERIFY, 1, false, Situation.T0);
+        Effect.ObserveGate effect =
+                new Effect.ObserveGate(rollout, gate, GatePurpose.VERIFY, 1, false, false, Situation.T0);
         rounds.observe(effect, started::add, (asked, view) -> served.add(gate));
     }
 

@@ -29,7 +29,7 @@ final class Events {
             case "sleep" -> world.sleep(1_000L * a.number("sleep"));
             case "until" -> world.awaitPhase(a.at(1));
             case "fail" -> world.arm(Phase.valueOf(a.at(1).toUpperCase(Locale.ROOT)), Fault.valueOf(a.at(2)));
-            case "rehearsals" -> world.failRehearsals(a.at(1).equals("fail"));
+            case "rehearsals" -> world.rehearsals(a.at(1));
             case "outage" -> world.outage(1_000L * a.number("outage"));
             case "leader" -> world.strikeLeader(LEADER_FAULTS.indexOf(a.at(1)));
             case "config" -> world.reconfigure(a.at(1), !a.has("off"));
@@ -45,6 +45,12 @@ final class Events {
             case "lose-jobs" -> agent.loseJobs();
             case "sicken" -> s.sick = s.runs();
             case "break-on-start" -> s.fragile = true;
+            case "break" ->
+                world.active()
+                        .filter(r -> r.status().waitsSince().isPresent() && s.runs() && s.brokenIn.isEmpty())
+                        // After the last turn, nothing is tested any more.
+                        .filter(r -> r.plan().batches().stream().skip(r.batch()).anyMatch(b -> b.has(Phase.VERIFY)))
+                        .ifPresent(r -> s.brokenIn = r.id());
             case "mute" -> s.mute = s.runs();
             case "crash" -> crash(s);
             case "power-off" -> {
@@ -68,7 +74,7 @@ final class Events {
     /** Ends every fault. Products that have stopped stay stopped, and destroyed hosts stay gone. */
     void heal() {
         world.disarm();
-        world.failRehearsals(false);
+        world.rehearsals("pass");
         for (Server s : shop.servers()) {
             s.sick = false;
             s.mute = false;

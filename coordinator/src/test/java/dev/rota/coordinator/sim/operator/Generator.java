@@ -44,6 +44,7 @@ final class Generator {
             maybe(20, this::nodeFault);
             maybe(world.committed().rollouts().isEmpty() ? 5 : 30, this::inventory);
             maybe(8, this::requirement);
+            maybe(4, () -> line("config " + Requirements.REHEARSAL));
             if (chance(22)) {
                 waitingOperation();
             } else {
@@ -76,6 +77,7 @@ final class Generator {
             requirement();
         }
         line("sleep " + pick(2, 12));
+        maybe(10, () -> line("break " + node()));
         line(List.of("rota freezes remove sale", "rota hold --release", "sleep 60")
                 .get(kind));
         maybe(40, this::coordinatorFault);
@@ -94,9 +96,9 @@ final class Generator {
             case 3 -> line(pick(review, "rota releases import shop"));
             case 4, 5 -> line("rota identities revoke approver");
             case 6 -> line("config approval" + pick("", "", " off"));
-            case 7 -> line("config review" + pick("", "", " off"));
+            case 7 -> line("config " + pick(Requirements.REVIEW, Requirements.REHEARSAL) + pick("", "", " off"));
             case 8, 9 -> {
-                line("rehearsals " + pick("fail", "fail", "pass"));
+                line("rehearsals " + pick("fail", "fail", "pass", "apart", "rewrite", "unanswered"));
                 line("rota rehearse PLAN --wait");
                 maybe(20, () -> line("rota rehearse override shop"));
             }
@@ -159,6 +161,10 @@ final class Generator {
             if (text.contains("APPROVAL_REQUIRED")) {
                 line("rota plan approve PLAN");
                 output = line("rota apply PLAN");
+            } else if (text.contains("REHEARSAL_REQUIRED")) {
+                line("rehearsals " + pick("pass", "pass", "apart", "rewrite", "unanswered"));
+                line("rota rehearse PLAN --wait");
+                output = line(command + " --apply");
             } else if (remedy.find()) {
                 boolean restart = remedy.group(1).equals("restart");
                 output = line(remedy.group() + (restart ? " --mode full-stop --apply" : ""));
@@ -200,6 +206,7 @@ final class Generator {
         line("settle");
         for (int answers = 0; answers < 5 && world.active().isPresent(); answers++) {
             maybe(30, () -> line("heal"));
+            maybe(10, () -> line("break " + node()));
             List<String> offered = Pattern.compile("(?m)^rota (rollouts|hold|freezes) .*$")
                     .matcher(session.run("rota why shop").text())
                     .results()

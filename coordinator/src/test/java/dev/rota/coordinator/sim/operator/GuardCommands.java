@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The commands that set or meet a {@link Requirements requirement}: the catalogue, reviews, rehearsals, approvals and the calendar. */
@@ -285,6 +286,14 @@ final class GuardCommands {
             if (report.getState().equals("failed")) {
                 requirements.impose(Requirements.failedRehearsal(
                         report.getHops(0).getFrom(), report.getHops(0).getTo()));
+            }
+            for (var hop : report.getHopsList()) {
+                Map.of("together", hop.getTogether(), "rollback", hop.getRollback())
+                        .forEach((question, answer) -> {
+                            if (answer.getVerdict().equals("no")) {
+                                requirements.impose(Requirements.disproved(question, hop.getFrom(), hop.getTo()));
+                            }
+                        });
             }
         }
     }

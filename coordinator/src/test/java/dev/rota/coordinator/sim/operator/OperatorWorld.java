@@ -53,7 +53,8 @@ final class OperatorWorld extends Site {
     private int revision;
     private boolean approval;
     private boolean review;
-    private boolean rehearsalsFail;
+    private boolean rehearsal;
+    private String rehearsals = "pass";
 
     OperatorWorld(long seed, Set<Trait> traits) {
         super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));
@@ -91,8 +92,8 @@ final class OperatorWorld extends Site {
 
     @Override
     protected ClusterConfig.Settings settings(Executor process) {
-        ClusterChecks checks =
-                new ClusterChecks(Optional.empty(), List.of(), false, PlanDefaults.NONE, approval, review);
+        ClusterChecks checks = new ClusterChecks(
+                Optional.empty(), List.of(), false, PlanDefaults.NONE, approval, review, Optional.empty(), rehearsal);
         return new ClusterConfig.Settings(
                 inventory,
                 ShopRecipe.of(traits, revision),
@@ -175,11 +176,12 @@ final class OperatorWorld extends Site {
         return working;
     }
 
-    /** Edits the configuration and reloads every running coordinator. The setting is approval, review or recipe. */
+    /** Edits the configuration and reloads every running coordinator. The setting is approval, review, rehearsal or recipe. */
     void reconfigure(String setting, boolean on) {
         switch (setting) {
             case Requirements.APPROVAL -> approval = on;
             case Requirements.REVIEW -> review = on;
+            case Requirements.REHEARSAL -> rehearsal = on;
             case "recipe" -> {
                 revision = 1;
                 agents().forEach(a -> a.crash(500));
@@ -233,12 +235,13 @@ final class OperatorWorld extends Site {
         plansWithLoss.add(planId);
     }
 
-    void failRehearsals(boolean fail) {
-        rehearsalsFail = fail;
+    /** How rehearsals end from now on: fail, or one of {@link ShopNode#ANSWERS}. */
+    void rehearsals(String outcome) {
+        rehearsals = outcome;
     }
 
-    boolean rehearsalsFail() {
-        return rehearsalsFail;
+    String rehearsals() {
+        return rehearsals;
     }
 
     Services services(Coordinator coordinator) {

@@ -21,11 +21,13 @@ final class Requirements {
     static final String HOLD = "hold";
     static final String APPROVAL = "approval";
     static final String REVIEW = "review";
+    static final String REHEARSAL = "required-rehearsal";
 
     private final Schedule schedule;
     private final Map<String, Long> since = new HashMap<>();
     private final Map<String, Set<String>> approvers = new HashMap<>();
     private final Set<String> reviewed = new HashSet<>();
+    private final Set<String> proven = new HashSet<>();
     private long windowOpensMs;
 
     Requirements(Schedule schedule) {
@@ -42,6 +44,11 @@ final class Requirements {
 
     static String failedRehearsal(String from, String to) {
         return "rehearsal " + from + " " + to;
+    }
+
+    /** A rehearsal has answered this question, together or rollback, with no. */
+    static String disproved(String question, String from, String to) {
+        return "rehearsal " + question + " " + from + " " + to;
     }
 
     static String revoked(String operator) {
@@ -64,6 +71,10 @@ final class Requirements {
 
     void review(String to) {
         reviewed.add(to);
+    }
+
+    void prove(String to) {
+        proven.add(to);
     }
 
     void windowOpens(long atMs) {
@@ -96,6 +107,12 @@ final class Requirements {
                 require(hop.mode() != Mode.SOFT || !inForce(banned(from, to)), "against a ban");
                 require(!inForce(REVIEW) || reviewed.contains(to), "without a review");
                 require(!inForce(failedRehearsal(from, to)), "after a failed rehearsal");
+                if (hop.mode() == Mode.SOFT) {
+                    require(!inForce(disproved("together", from, to)), "with releases that do not work together");
+                    require(!inForce(REHEARSAL) || proven.contains(to), "without the required rehearsal");
+                }
+            } else if (kind == OperationKind.ROLLBACK && !plan.restoresBackups()) {
+                require(!inForce(disproved("rollback", to, from)), "an old release on data that it has failed on");
             }
         }
     }

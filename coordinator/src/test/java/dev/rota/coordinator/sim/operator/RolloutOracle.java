@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -35,6 +36,7 @@ final class RolloutOracle {
     private final OperatorWorld world;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> changing = new HashSet<>();
+    private final Set<StepKey> takenOut = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
     /** The batch in which each rollout's abort was accepted. */
     private final Map<String, Integer> aborted = new HashMap<>();
@@ -89,6 +91,14 @@ final class RolloutOracle {
         }
         if (step.phase() == Phase.FINALIZE && r.attempts(step.node(), Phase.FINALIZE) == 1) {
             requireWorking(r, "a rollout finalizes although it has broken a node");
+        }
+        if (step.phase() == Phase.DRAIN
+                && step.attempt() == 1
+                && takenOut.add(step)
+                && r.hop().mode() == Mode.SOFT
+                && !r.plan().operation().recovers()
+                && r.currentBatch().orElseThrow().lanes().size() == 1) {
+            requireWorking(r, "a turn begins although a node fails its users");
         }
         int since = aborted.getOrDefault(r.id(), r.batch());
         if (CHANGES.contains(step.phase())

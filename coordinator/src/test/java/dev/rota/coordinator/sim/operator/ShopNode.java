@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
 import dev.rota.contract.Digest;
+import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.sim.NodeModel;
 import dev.rota.wire.agent.v1.BackupList;
@@ -14,16 +15,25 @@ import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.RehearsalOutcome;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.Rehearse;
+import dev.rota.wire.agent.v1.RehearsedHop;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /** A node of the {@link Shop}, as its agent sees it. */
 record ShopNode(OperatorWorld world, Server server) implements NodeModel {
 
     /** The one module of the product, and the one package of its host. */
     static final String MODULE = "cart";
+
+    /** The verdicts of a rehearsal that passes: whether the releases work together, and whether the old one works afterwards. */
+    static final Map<String, List<String>> ANSWERS = Map.of(
+            "pass", List.of("yes", "yes"),
+            "apart", List.of("no", "no"),
+            "rewrite", List.of("yes", "no"),
+            "unanswered", List.of("unanswered", "unanswered"));
 
     static String version(int release) {
         return release + ".0";
@@ -114,7 +124,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     public RehearsalResult rehearse(Rehearse ask) {
         RehearsalResult.Builder b =
                 RehearsalResult.newBuilder().setId(ask.getId()).setRestored(true);
-        if (world.rehearsalsFail()) {
+        List<String> verdicts = ANSWERS.get(world.rehearsals());
+        if (verdicts == null) {
             b.addHopsBuilder();
             return b.setOutcome(RehearsalOutcome.REHEARSAL_OUTCOME_FAILED)
                     .setCode("EXIT_STATUS")
@@ -124,6 +135,12 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         ask.getHopsList()
                 .forEach(hop ->
                         b.addHopsBuilder().setMigrated(true).setStarted(true).setVerified(true));
+        RehearsedHop.Builder last = b.getHopsBuilder(ask.getHopsCount() - 1);
+        last.getTogetherBuilder().setVerdict(verdicts.get(0));
+        last.getRollbackBuilder().setVerdict(verdicts.get(1));
+        if (verdicts.get(0).equals("yes")) {
+            world.requirements().prove(ask.getHops(ask.getHopsCount() - 1).getValuesOrThrow(Values.RELEASE_VERSION));
+        }
         return b.setOutcome(RehearsalOutcome.REHEARSAL_OUTCOME_PASSED).build();
     }
 
