@@ -30,8 +30,8 @@ public final class FailedRollback {
                 .filter(r -> failed(r) && (r.back() ? inTurn : planned))
                 .map(r -> {
                     Version old = r.back() ? s.hop().from() : s.hop().to();
-                    return old + " has failed on " + node
-                            + ", perhaps because it cannot use the current data; to restore the backups, run "
+                    return "the rollback has failed on " + node
+                            + ", perhaps because " + old + " cannot use the current data; to restore the backups, run "
                             + (s.status().ended() ? "" : "'rota rollouts abort " + s.id() + "', then ")
                             + "'rota plan " + plan.cluster() + " --rollback-of "
                             + plan.rollbackOf().orElse(s.id()) + " --from-backups --accept-loss'";

@@ -118,7 +118,7 @@ public record WaitExplanation(
                 evidence.add("nodes that are out of service continue their turns until they serve again");
             }
             evidence.addAll(HoldAnswers.rollbackObstacles(s));
-            if (s.nodes().containsKey(h.node())) {
+            if (s.nodes().containsKey(h.node()) && !h.is(HoldCode.AGENT_SILENT)) {
                 FailedRollback.advice(s, h.node()).ifPresent(evidence::add);
             }
             h.asked().ifPresent(st -> evidence.add(HoldAnswers.asked(st)));

@@ -100,11 +100,28 @@ final class RolloutOracle {
                 && r.currentBatch().orElseThrow().lanes().size() == 1) {
             requireWorking(r, "a turn begins although a node fails its users");
         }
+        if (step.phase() == Phase.STOP) {
+            requireTrial(r, step.node());
+        }
         int since = aborted.getOrDefault(r.id(), r.batch());
         if (CHANGES.contains(step.phase())
                 && IntStream.rangeClosed(since + 1, r.batch())
                         .anyMatch(i -> r.plan().batches().get(i).safePoint())) {
             throw new Breach("an aborted rollout goes on past a safe point", step.toString());
+        }
+    }
+
+    /** A rollback that keeps the data starts the old release on it before a second node stops, or warns that it cannot. */
+    private static void requireTrial(RolloutState r, String stopping) {
+        Plan plan = r.plan();
+        boolean due = plan.operation().kind() == OperationKind.ROLLBACK
+                && r.hop().downgrade()
+                && !plan.restoresBackups()
+                && plan.evidence().warnings().stream().noneMatch(w -> w.startsWith("all nodes stop before"));
+        if (due
+                && r.nodes().keySet().stream().anyMatch(n -> !n.equals(stopping) && r.begun(n, Phase.STOP))
+                && r.nodes().keySet().stream().noneMatch(n -> r.begun(n, Phase.START))) {
+            throw new Breach("a rollback stops a second node before the old release has run", r.id());
         }
     }
 
