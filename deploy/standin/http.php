@@ -3,7 +3,8 @@
 // the same, and begin anew with the files as they are then.
 
 /**
- * Serves until TERM. $answer gets method, path and body and returns [status, type, body]; each worker calls it in its own process.
+ * Serves until TERM. $answer gets method, path, body and the request's head, and returns [status, type, body]; each worker calls it in
+ * its own process.
  */
 function serve(string $address, int $workers, callable $answer): void
 {
@@ -60,9 +61,11 @@ function work($listener, callable $answer): void
 function answer($client, callable $answer): void
 {
     stream_set_timeout($client, 5);
-    $first = explode(' ', (string) fgets($client));
+    $head = (string) fgets($client);
+    $first = explode(' ', $head);
     $length = 0;
     while (($line = fgets($client)) !== false && rtrim($line) !== '') {
+        $head .= $line;
         if (stripos($line, 'content-length:') === 0) {
             $length = (int) substr($line, 15);
         }
@@ -72,7 +75,7 @@ function answer($client, callable $answer): void
     }
     $body = $length > 0 ? (string) stream_get_contents($client, $length) : '';
     try {
-        [$status, $type, $text] = $answer($first[0], explode('?', $first[1])[0], $body);
+        [$status, $type, $text] = $answer($first[0], explode('?', $first[1])[0], $body, $head);
     } catch (Throwable $e) {
         [$status, $type, $text] = [500, 'text/plain', $e->getMessage() . "\n"];
     }

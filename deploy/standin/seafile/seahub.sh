@@ -45,6 +45,8 @@ echo
 case $1 in
   start) start "$2" ;;
   stop) stop ;;
+  # There is no Python. Of "python3 - ARGUMENT...", only a program that adds an account is understood.
+  python-env) grep -q add_emailuser && "$2" "$install/seahub/thirdpart/bin/gunicorn" add_emailuser "${@:4}" ;;
   restart) stop; start "$2" ;;
   *) echo "Usage: "; echo "  seahub.sh { start <port> | stop | restart <port> }"; exit 1 ;;
 esac

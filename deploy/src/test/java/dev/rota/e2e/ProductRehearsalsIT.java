@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static dev.rota.e2e.RehearsalReports.failed;
 import static dev.rota.e2e.RehearsalReports.passed;
+import static dev.rota.e2e.RehearsalReports.stale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.demo.mattermost.MattermostProduct;
@@ -10,6 +11,7 @@ import dev.rota.demo.seafile.SeafileProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,12 +74,56 @@ class ProductRehearsalsIT {
             seafile.heal();
             assertThat(passed(scene.rota(), plan))
                     .contains("BREAKS OLD NODES: FileText.content", "org_saml_config", "the libraries' files");
-            assertThat(passed(scene.rota(), scene.plan("9.0.16")))
-                    .contains("no row was rewritten", "unanswered: the recipe has no stage 'mixed'");
 
             scene.assertNobodyNoticed();
             scene.assertRuns(seafile.installedVersion());
             assertThat(seafile.data()).doesNotContain("org_saml_config");
+        }
+    }
+
+    @Test
+    void seafilesMaintenanceReleaseIsTriedWithTheOldOne() throws IOException, InterruptedException {
+        try (var scene = new StandinScene<>(directory, "seafile", 3, SeafileProduct::new)) {
+            SeafileProduct seafile = scene.product();
+            Path conf = seafile.top("n1").resolve("conf");
+            String settings = Files.readString(conf.resolve("seafile.conf"));
+            Files.writeString(
+                    conf.resolve("gunicorn.conf.py"),
+                    "pidfile = \"" + conf.resolveSibling("pids/seahub.pid") + "\"\n",
+                    StandardOpenOption.APPEND);
+            String plan = scene.plan("9.0.16");
+            seafile.startLoad();
+
+            Path noLogin = Files.createFile(conf.resolve("fault-login"));
+            assertThat(passed(scene.rota(), plan))
+                    .contains("mixed unanswered", "rollback unanswered", "a test account cannot be created");
+            Files.delete(noLogin);
+
+            // The port of the second server is taken.
+            Files.writeString(conf.resolve("seafile.conf"), settings.replace("port = 8082", "port = 18082"));
+            assertThat(passed(scene.rota(), plan))
+                    .contains("unanswered: a second server does not start", "no row was rewritten");
+            Files.writeString(conf.resolve("seafile.conf"), settings);
+
+            assertThat(passed(scene.rota(), plan)).contains("nodes work together", "no row was rewritten");
+            String[] planAgain = {"plan", seafile.cluster(), "--to", "9.0.16"};
+            assertThat(scene.rota(planAgain).output()).containsPattern("mode +soft");
+
+            String unreadable = "the old release cannot read a library that the new release wrote";
+            Files.writeString(conf.resolve("fault-format"), "9.0.16");
+            assertThat(stale(scene.rota(), plan)).contains("rollback needs the backup", unreadable);
+            assertThat(scene.rota(planAgain).output()).containsPattern("mode +full-stop.*SCHEMA_HAZARD");
+
+            // Only the second server writes another format. A full stop would be rehearsed on the backend.
+            Files.writeString(conf.resolve("fault-format"), "second/seafile-server-9.0.16");
+            assertThat(passed(scene.rota(), scene.plan("9.0.16"), "--node=n1"))
+                    .contains("do not work together", unreadable, "no row was rewritten");
+            assertThat(scene.rota(planAgain).output()).containsPattern("mode +full-stop.*do not work together");
+
+            scene.assertNobodyNoticed();
+            scene.assertRuns(seafile.installedVersion());
+            assertThat(seafile.data()).doesNotContain("rota-rehearsal");
+            assertThat(seafile.top("n1").resolve("seafile-data/storage")).doesNotExist();
         }
     }
 

@@ -460,6 +460,10 @@ rehearsal:
         when: {url: .+}
         run: [sh, "${script.rehearsal}", get, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", /accounts/login/]
         log: "${top}/logs/seahub.log"
+      - title: write and read through the new release
+        when: {hop.migrations: 'minor-upgrade\.sh', url: .+}
+        run: [sh, "${script.rehearsal}", new, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}"]
+        log: "${top}/logs/seahub.log"
   stop:
     within: 5m
     do:
@@ -468,7 +472,6 @@ rehearsal:
         exit: any
         until: [{process: {command: '(^|/)seaf-server( |$)|seafevents\.main|seafile-monitor\.sh|gunicorn.*seahub|background_tasks', runs: false}}]
         every: 200ms
-  # There is no stage mixed: Seafile's scripts refuse to start a second server on one host.
   previous:
     within: 10m
     do:
@@ -482,6 +485,16 @@ rehearsal:
           - run: [sh, "${script.rehearsal}", get, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", /accounts/login/]
         every: 500ms
         within: 3m
+      - title: write and read through the old release
+        when: {hop.migrations: 'minor-upgrade\.sh', url: .+}
+        run: [sh, "${script.rehearsal}", old, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}"]
+        log: "${top}/logs/seahub.log"
+  mixed:
+    within: 15m
+    do:
+      - title: write and read through both releases
+        when: {hop.migrations: 'minor-upgrade\.sh', url: .+}
+        run: [sh, "${script.rehearsal}", mixed, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", "${package}-${release.version}"]
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
 scripts:
   units: {file: seafile/units.sh}

@@ -8,6 +8,9 @@
 #   previous VERSION PACKAGE WEB   returns to that release as a rollback does, and starts it
 #   schema, rows
 #   get URL PATH           requests a page from the copy as if it were at URL
+#   old URL                logs in to the old release as a test account, writes, and reads all that the account has written
+#   new URL                writes and reads through the new release, if the old one could
+#   mixed URL RELEASE      starts the directory RELEASE as a second server, and writes and reads through both
 command=$1 scratch=$2 top=$3 conf=$4 client=$5 secret=$6 databases=$7
 shift 7
 if [ -n "$databases" ]; then type=mysql; else type=sqlite; fi
@@ -120,6 +123,68 @@ list() {
   done <"$scratch/sqlite-files"
 }
 
+unanswered() { printf 'fact: rehearsal.unanswered=%s\n' "$*"; exit 0; }
+
+# request PORT PATH [OPTION]...
+request() (
+  host=${url#*://}
+  address=http://127.0.0.1:$1${host#"${host%%/*}"}$2
+  shift 2
+  curl -fsS --noproxy '*' --max-time 60 -H "Host: ${host%%/*}" -H "X-Forwarded-Proto: ${url%%:*}" "$@" "$address"
+)
+
+api() { request "$@" -H "Authorization: Token $(cat "$scratch/token")"; }
+
+# field NAME: of the JSON object on standard input.
+field() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" | grep .; }
+
+# It exists only in the copy. One account serves all runs, because a licence limits their number.
+account=rota-rehearsal@example.invalid password=Only-in-the-copy-1
+
+log_in() { request "$1" /api2/auth-token/ -d "username=$account" -d "password=$password" | field token >"$scratch/token"; }
+
+# seahub.sh hides the exit code, so the login is the proof.
+create_account() {
+  echo 'import sys, seaserv; seaserv.ccnet_api.add_emailuser(sys.argv[1], sys.argv[2], 0, 1)' |
+    "$top/seafile-server-latest/seahub.sh" python-env "${PYTHON:-python3}" - "$account" "$password"
+  log_in 8000 || unanswered "a test account cannot be created or cannot log in: check the licence's user limit and the login settings"
+}
+
+# write_library PORT RELEASE: always a new one, so that no earlier row changes. Its folder is in seafile-data, not in a database.
+write_library() {
+  { library=$(api "$1" /api2/repos/ -d name=rehearsal | field repo_id) &&
+    api "$1" "/api2/repos/$library/dir/?p=/rehearsal" -d operation=mkdir -o /dev/null; } || fail "the $2 release cannot create a library with a folder"
+  echo "$library $2" >>"$scratch/libraries"
+}
+
+# read_libraries PORT RELEASE
+read_libraries() {
+  while read -r library writer; do
+    { api "$1" '/api2/repos/?type=mine' | grep -F "$library" && api "$1" "/api2/repos/$library/dir/?p=/" | grep -F '"rehearsal"'; } >/dev/null ||
+      fail "the $2 release cannot read a library that the $writer release wrote"
+  done <"$scratch/libraries"
+}
+
+# start_second RELEASE: like a cluster's node, it has its own configuration, pid files and RPC socket (in RELEASE), and shares the data.
+start_second() (
+  conf=$second/conf
+  mkdir "$second" "$second/logs" "$second/pids" && cd "$second" && cp -RL "$top/conf" . && mv "$top/$1" . && ln -s "$1" seafile-server-latest || exit 1
+  for entry in ccnet seafile-data seahub-data pro-data seafile-license.txt; do [ ! -e "$top/$entry" ] || ln -s "$top/$entry" . || exit 1; done
+  drop_sections seafile.conf 'file[s]erver|notification' ports
+  append seafile.conf '[fileserver]' 'port = 18082'
+  append gunicorn.conf.py 'bind = "127.0.0.1:8001"' "pidfile = \"$second/pids/seahub.pid\""
+  # Seafile's scripts refuse to start if pgrep finds a server, and the sandbox lacks the privilege for another PID namespace. They are bash
+  # scripts, so this function replaces pgrep. It finds only the processes that have inherited it.
+  export BASH_ENV="$second/pgrep.bash"
+  cat >"$BASH_ENV" <<'END'
+pgrep() { for pid in $(command pgrep "$@"); do grep -qsxzF "BASH_ENV=$BASH_ENV" "/proc/$pid/environ" && echo "$pid"; done | grep .; }
+END
+  timeout 120 "$1/seafile.sh" start && timeout 120 "$1/seahub.sh" start || exit 1
+  # Seahub needs its own server to check a token.
+  deadline=$(($(date +%s) + 60))
+  until api 8001 /api2/auth/ping/; do [ "$(date +%s)" -lt "$deadline" ] && sleep 1 || exit 1; done
+)
+
 case $command in
   needs)
     database=${databases%% *}
@@ -145,11 +210,25 @@ case $command in
   cache) start_cache "$1" ;;
   previous) start_cache "$1" && cd "$top/$2-$1/upgrade" && yes '' | ./minor-upgrade.sh && cd .. && ./seafile.sh start && "./$3" start ;;
   schema) list rehearsal_schema ;;
-  rows) list rehearsal_rows django_session ;;
-  get)
-    host=${1#*://}
-    curl -fsS --noproxy '*' --max-time 60 -H "Host: ${host%%/*}" -H "X-Forwarded-Proto: ${1%%:*}" \
-      "http://127.0.0.1:8000${host#"${host%%/*}"}$2"
+  rows) list rehearsal_rows 'django_session|base_userlastlogin|api2_tokenv2|useractivitystat' ;;
+  get) url=$1 && request 8000 "$2" ;;
+  old)
+    url=$1
+    rm -f "$scratch/old-works"
+    if [ -e "$scratch/token" ]; then log_in 8000 || fail "the old release refuses the test account's login"; else create_account; fi
+    write_library 8000 old && read_libraries 8000 old && touch "$scratch/old-works"
+    ;;
+  # No login: it may store the password in a newer form, which would count as a rewritten row.
+  new) url=$1 && if [ -e "$scratch/old-works" ]; then write_library 8000 new && read_libraries 8000 new; fi ;;
+  mixed)
+    url=$1 second=$top/second
+    [ "$type" = mysql ] || unanswered "two servers cannot share SQLite databases"
+    # This release has already run alone on the copy, so a failed start says nothing about it.
+    start_second "$2" >"$scratch/second.log" 2>&1 </dev/null ||
+      unanswered "a second server does not start in the sandbox: $(grep . "$scratch/second.log" | tail -n 1)"
+    log_in 8001 || fail "the new release refuses the test account's login"
+    log_in 8000 || fail "the old release refuses the test account's login after the new one accepted it"
+    write_library 8001 new && write_library 8000 old && read_libraries 8000 old && read_libraries 8001 new
     ;;
   *) fail "unknown command $command" ;;
 esac
