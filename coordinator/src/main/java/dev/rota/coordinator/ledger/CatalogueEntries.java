@@ -150,7 +150,10 @@ final class CatalogueEntries {
         s.planOrder().stream()
                 .flatMap(id -> Optional.ofNullable(s.plans().get(id)).stream())
                 .forEach(p -> newest.put(p.cluster(), p));
+        // Removing and adding a withdrawn release is the only way to finish its interrupted migration.
         return newest.values().stream()
+                .filter(p -> r.withdrawn().isEmpty()
+                        || !DataRecords.of(s, p.cluster()).awaitsMigration(r.version()))
                 .filter(p ->
                         installs(r, p) && s.inventory().cluster(p.cluster()).isPresent() && !applied(s, p))
                 .findFirst()

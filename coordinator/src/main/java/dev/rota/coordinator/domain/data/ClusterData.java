@@ -128,7 +128,9 @@ public record ClusterData(
             boolean changedByHand = !release.equals(installed.get(e.getKey()));
             boolean uniform = changedByHand && releases.values().stream().allMatch(release::equals);
             states.computeIfPresent(e.getKey(), (node, state) -> accepted(state, release, changedByHand, false));
-            common = common.map(state -> all || uniform ? accepted(state, release, uniform, true) : state);
+            // An old release that runs says nothing about a migration that it tolerates.
+            common = common.map(state ->
+                    (all || uniform) && !state.toleratedBy(release) ? accepted(state, release, uniform, true) : state);
         }
         return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
     }

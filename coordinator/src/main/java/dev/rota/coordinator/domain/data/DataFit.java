@@ -106,7 +106,7 @@ public record DataFit(Recipe recipe) {
     static Optional<Problem> problem(DataState state, Version release, boolean migrates, boolean shared) {
         boolean unfinished = state.unfinished()
                 .filter(u -> switch (u.change()) {
-                    case MIGRATION -> migrates && !(shared && u.soft() && release.compareTo(u.target()) < 0);
+                    case MIGRATION -> migrates && !(shared && state.toleratedBy(release));
                     case CATCH_UP -> release.compareTo(u.target()) >= 0;
                     case REVERT -> migrates;
                     case RESTORE -> true;

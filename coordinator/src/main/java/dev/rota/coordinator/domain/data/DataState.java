@@ -79,6 +79,20 @@ public record DataState(Version version, Optional<Version> floor, Optional<Unfin
                         .isEmpty();
     }
 
+    /** Whether a migration to another release than this one is unfinished. */
+    public boolean awaitsOtherMigration(Version release) {
+        return unfinished
+                .filter(u -> u.change() == Change.MIGRATION && !u.target().equals(release))
+                .isPresent();
+    }
+
+    /** Whether a release runs on a shared store although its migration is unfinished, as old ones do in a soft hop. */
+    public boolean toleratedBy(Version release) {
+        return unfinished
+                .filter(u -> u.change() == Change.MIGRATION && u.soft() && release.compareTo(u.target()) < 0)
+                .isPresent();
+    }
+
     /** Whether a change of this kind is unfinished. */
     public boolean awaits(Change change) {
         return unfinished.filter(u -> u.change() == change).isPresent();

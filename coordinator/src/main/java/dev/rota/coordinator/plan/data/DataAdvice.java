@@ -56,23 +56,28 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
 
     /** A node that missed a full stop must not start beside the nodes that took part in it. */
     Optional<Refused> leftBehind(String node, Version release) {
+        // A newer release counts only if Rota left it there, in a downgrade.
+        boolean recorded = release.equals(data.installed().get(node));
         return data.target()
-                .filter(t -> !t.soft() && recipe.clustered() && t.version().compareTo(release) > 0)
+                .filter(t -> !t.soft() && recipe.clustered() && !t.version().equals(release))
                 .flatMap(t -> nodes.stream()
                         .filter(other -> !other.equals(node))
                         .flatMap(other -> Optional.ofNullable(data.installed().get(other)).stream())
-                        .filter(v -> v.compareTo(release) > 0)
+                        .filter(v -> t.version().compareTo(release) > 0
+                                ? v.compareTo(release) > 0
+                                : recorded && v.equals(t.version()))
                         .findFirst())
-                .map(newer -> {
+                .map(other -> {
                     String sentence =
-                            node + " has " + release + " and missed the full stop, so it must not run beside " + newer;
+                            node + " has " + release + " and missed the full stop, so it must not run beside " + other;
+                    String downgrade = other.compareTo(release) < 0 ? " --allow-downgrade" : "";
                     String back = rollback(true).map(way -> "; " + way).orElse("");
                     return new Refused(
                             RefusalCode.MIXED_VERSIONS,
                             upgradesStoppedNodes()
                                     ? sentence + "; to finish the upgrade, run 'rota upgrade " + cluster + " --to "
-                                            + newer + selection() + "'" + back
-                                    : sentence + back + "; if the nodes with " + newer + " serve all the data, set "
+                                            + other + selection() + downgrade + "'" + back
+                                    : sentence + back + "; if the nodes with " + other + " serve all the data, set "
                                             + node + " up like them and run 'rota nodes replace " + node + "'");
                 });
     }
@@ -101,8 +106,9 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
             ways.add("if the other nodes serve all the data, set " + node + " up like them and run 'rota nodes replace "
                     + node + "'");
         }
+        boolean tolerated = new DataFit(recipe).sharesData() && state.toleratedBy(release);
         ways.add("if you repair the data yourself, start the product and run 'rota nodes accept " + cluster
-                + " --reason TEXT'");
+                + (tolerated ? " --restored" : "") + " --reason TEXT'");
         return new Refused(
                 misfit.problem() == DataFit.Problem.UNFINISHED ? RefusalCode.DATA_HALF_CHANGED : RefusalCode.DATA_UNFIT,
                 misfit.sentence() + "; " + String.join("; ", ways));

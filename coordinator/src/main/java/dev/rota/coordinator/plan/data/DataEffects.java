@@ -227,6 +227,11 @@ public final class DataEffects {
             } else {
                 installed.remove(node);
             }
+            if (forward && planned(Phase.MIGRATE) && wasStoppedOnOldRelease(node)) {
+                // Nothing else would show that the data of a node that Rota never saw running still needs the
+                // migration.
+                nodes.putIfAbsent(node, DataState.of(hop.from()));
+            }
             if (forward && catchesUp()) {
                 update(
                         node,
@@ -242,6 +247,13 @@ public final class DataEffects {
                     || Stream.concat(
                                     plan.members().stream().map(Plan.Member::node), plan.safeguards().absent().stream())
                             .anyMatch(other -> f.version().equals(installed.get(other))));
+        }
+
+        private boolean wasStoppedOnOldRelease(String node) {
+            return plan.operation() instanceof Operation.Upgrade
+                    && plan.basis().containsKey(PlanBasis.stopped(node))
+                    && plan.member(node).version().equals(hop.from())
+                    && !hop.detached().contains(node);
         }
 
         private void migrate(String node, Version release, boolean forward, boolean done) {

@@ -117,15 +117,11 @@ public final class DataRules {
                     RefusalCode.STALE_PLAN, "the migration to " + hop.to() + " has already run; make a new plan"));
         }
         UnaryOperator<Optional<DataState>> resumed = state -> state.map(s -> s.awaits(DataState.Change.RESTORE)
+                        || (!fit.sharesData() && s.awaitsOtherMigration(hop.to()))
                 ? s
                 : new DataState(s.version(), s.floor().filter(f -> f.compareTo(hop.to()) > 0), Optional.empty()));
         return fit.misfit(resumed.apply(effects.shared()), resumed.apply(effects.own(node)), node, hop.from())
-                .or(() -> fit.halfMigrated(effects.shared())
-                        .filter(misfit -> !misfit.state()
-                                .unfinished()
-                                .orElseThrow()
-                                .target()
-                                .equals(hop.to())))
+                .or(() -> fit.halfMigrated(effects.shared().filter(s -> s.awaitsOtherMigration(hop.to()))))
                 .map(misfit -> advice.refusal(misfit, node, hop.from(), true));
     }
 }

@@ -20,13 +20,13 @@ final class FailureText {
                 + (own ? "" : " (step run on " + executor + ")") + cause;
     }
 
-    static String gate(String node, GatePurpose purpose, boolean rollback, String problem) {
+    static String gate(String node, GatePurpose purpose, Phase phase, boolean rollback, String problem) {
         String what = switch (purpose) {
             case TAKE_OUT -> " cannot be taken out";
             case LEAVE -> " cannot leave the cluster";
             case JOIN -> " cannot join the cluster";
             case VERIFY -> " failed its health check";
-            case STOP -> " cannot be stopped";
+            case STOP -> phase == Phase.RESTORE ? " cannot be restored" : " cannot be stopped";
             case FINALIZE -> " cannot finalize the upgrade";
             case SMOKE -> " failed its smoke gate";
             case METRICS -> " failed a metric gate";

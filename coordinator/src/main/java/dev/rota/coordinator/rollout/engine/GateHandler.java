@@ -140,7 +140,7 @@ public final class GateHandler {
             RolloutState s, String node, Gating g, List<GateProblem> problems, Instant now) {
         GateProblem first = problems.get(0);
         boolean rollback = PendingEffects.rollsBack(s, node, g.step());
-        String sentence = FailureText.gate(node, g.purpose(), rollback, first.sentence());
+        String sentence = FailureText.gate(node, g.purpose(), g.phase(), rollback, first.sentence());
         List<String> faulty = problems.stream()
                 .map(GateProblem::node)
                 .filter(n -> !n.isEmpty())

@@ -87,6 +87,7 @@ final class HealthGate {
                 if (gate.phase() == Phase.STOP) {
                     h.quorum();
                 }
+                h.writesSurviveRestore();
             }
             case SMOKE, METRICS -> throw new IllegalArgumentException("a gate after a turn has its own evaluation");
             case FINALIZE -> {
@@ -107,6 +108,24 @@ final class HealthGate {
 
     private void quorum() {
         QuorumRules.problem(state, node, view).ifPresent(problems::add);
+    }
+
+    /** A node whose backup is restored gets the later writes from its peers. One that leaves is guarded by the leave gate. */
+    private void writesSurviveRestore() {
+        List<String> peers = plan.members().stream()
+                .map(Plan.Member::node)
+                .filter(n -> !n.equals(node))
+                .toList();
+        if (back
+                && NodeRollbackSteps.restoresFromPeers(state, node)
+                && peers.stream()
+                        .flatMap(n -> Optional.ofNullable(view.get(n)).stream())
+                        .noneMatch(o -> o.healthy() || o.version().isPresent())) {
+            add(
+                    HoldCode.NO_PEER,
+                    "no other node is seen running, so the restore could lose the writes since the backup of " + node
+                            + "; start one of " + NameLists.text(peers) + " and retry, or abort");
+        }
     }
 
     private boolean stopped() {

@@ -261,6 +261,14 @@ public final class NodeRollbackSteps {
         return NodeStatus.of(node, view) == NodeStatus.STOPPED || (!cameUp && (noSignOfService || staysDrained));
     }
 
+    /** Whether the node's rollback is about to restore its backup, and counts on the other nodes for the writes since then. */
+    static boolean restoresFromPeers(RolloutState s, String node) {
+        return s.rollbacks().containsKey(node)
+                && s.plan().members().size() > 1
+                && !s.begun(node, Phase.LEAVE)
+                && s.lane(node).stream().anyMatch(step -> step.phase() == Phase.RESTORE);
+    }
+
     private static boolean passedHealthGate(StepRecord r) {
         return r.gate().equals(Optional.of(GatePurpose.VERIFY)) && r.outcome() == StepReport.Outcome.DONE;
     }

@@ -298,6 +298,8 @@ final class StepScheduler {
             case JOIN -> Optional.of(GatePurpose.JOIN);
             case STOP ->
                 QuorumRules.apply(s) && s.facts().member(node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
+            case RESTORE ->
+                NodeRollbackSteps.restoresFromPeers(s, node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
             case FINALIZE -> Optional.of(GatePurpose.FINALIZE);
             case VERIFY -> step.acts() ? Optional.empty() : Optional.of(GatePurpose.VERIFY);
             default -> Optional.empty();

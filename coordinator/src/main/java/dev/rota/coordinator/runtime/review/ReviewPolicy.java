@@ -122,7 +122,10 @@ public final class ReviewPolicy {
 
     private void requireReviews(Plan plan) throws Refusal {
         if (plan.rollbackOf().isPresent()
-                && upgrade(plan).filter(p -> !p.evidence().review().isEmpty()).isEmpty()) {
+                && upgrade(plan)
+                        .filter(p -> p.to().compareTo(p.from()) > 0
+                                && !p.evidence().review().isEmpty())
+                        .isEmpty()) {
             throw refusal(
                     plan,
                     UNREAD + "; plan it as an upgrade: 'rota plan " + plan.cluster() + " --to " + plan.to()

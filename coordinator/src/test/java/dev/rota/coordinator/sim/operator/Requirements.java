@@ -86,7 +86,7 @@ final class Requirements {
     }
 
     /** The first change of a rollout of this plan is being committed. */
-    void check(Plan plan) {
+    void check(Plan plan, Shop shop) {
         OperationKind kind = plan.operation().kind();
         if (kind == OperationKind.REPAIR) {
             return;
@@ -111,7 +111,9 @@ final class Requirements {
                     require(!inForce(disproved("together", from, to)), "with releases that do not work together");
                     require(!inForce(REHEARSAL) || proven.contains(to), "without the required rehearsal");
                 }
-            } else if (kind == OperationKind.ROLLBACK && !plan.restoresBackups()) {
+            } else if (kind == OperationKind.ROLLBACK
+                    && !plan.restoresBackups()
+                    && shop.servers().stream().anyMatch(s -> s.store.version > ShopSteps.release(to))) {
                 require(!inForce(disproved("rollback", to, from)), "an old release on data that it has failed on");
             }
         }

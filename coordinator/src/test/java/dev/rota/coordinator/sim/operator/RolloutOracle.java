@@ -36,6 +36,7 @@ final class RolloutOracle {
     private final OperatorWorld world;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> changing = new HashSet<>();
+    private final Set<String> beganInService = new HashSet<>();
     private final Set<StepKey> takenOut = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
     /** The batch in which each rollout's abort was accepted. */
@@ -87,7 +88,10 @@ final class RolloutOracle {
 
     private void ordered(RolloutState r, StepKey step) {
         if (CHANGES.contains(step.phase()) && changing.add(r.id())) {
-            world.requirements().check(r.plan());
+            world.requirements().check(r.plan(), world.shop());
+            if (world.shop().servers().stream().anyMatch(s -> world.shop().serves(s) && !s.sick && !s.mute)) {
+                beganInService.add(r.id());
+            }
         }
         if (step.phase() == Phase.FINALIZE && r.attempts(step.node(), Phase.FINALIZE) == 1) {
             requireWorking(r, "a rollout finalizes although it has broken a node");
@@ -111,10 +115,11 @@ final class RolloutOracle {
         }
     }
 
-    /** A rollback that keeps the data starts the old release on it before a second node stops, or warns that it cannot. */
-    private static void requireTrial(RolloutState r, String stopping) {
+    /** A rollback that keeps the data, of a cluster that serves, starts the old release before a second node stops, or warns that it cannot. */
+    private void requireTrial(RolloutState r, String stopping) {
         Plan plan = r.plan();
         boolean due = plan.operation().kind() == OperationKind.ROLLBACK
+                && beganInService.contains(r.id())
                 && r.hop().downgrade()
                 && !plan.restoresBackups()
                 && plan.evidence().warnings().stream().noneMatch(w -> w.startsWith("all nodes stop before"));
@@ -135,6 +140,7 @@ final class RolloutOracle {
                     && r.nodes().containsKey(s.name)
                     && !r.passedOver(s.name)
                     && world.shop().serves(s)
+                    && !s.mute
                     && r.monitoring().known().stream().noneMatch(k -> k.node().equals(s.name))) {
                 throw new Breach(rule, r.id() + ", " + s.name);
             }
@@ -161,7 +167,7 @@ final class RolloutOracle {
                     || r.leftOut(s.name)) {
                 continue;
             }
-            if ((verified && !shop.serves(s)) || (installs && s.installed != target)) {
+            if ((verified && !shop.serves(s) && shop.dataExists()) || (installs && s.installed != target)) {
                 throw new Breach("a rollout succeeds and its node does not serve the target", r.id() + ", " + s.name);
             }
             boolean newerUser =
