@@ -21,7 +21,7 @@ build() {
 
 # publish FILE...: replaces the repository's content.
 publish() {
-    rm -rf /srv/repository/* /var/cache/dnf/*
+    rm -rf /srv/repository/* /var/cache/{dnf,libdnf5}/*
     [ $# = 0 ] || cp "$@" /srv/repository
     createrepo_c -q /srv/repository
     printf '[test]\nname=test\nbaseurl=file:///srv/repository\ngpgcheck=0\n' > /etc/yum.repos.d/test.repo
@@ -30,13 +30,16 @@ publish() {
 install_first_release() {
     # Debian enables the plugin that copies every package to a local repository.
     printf '[main]\nenabled=false\n' > /etc/dnf/plugins/local.conf
+    rm -f /etc/dnf/libdnf5-plugins/local.conf
+    # As on Fedora; rpm 6 requires signatures by default.
+    echo '%_pkgverify_level digest' >> /etc/rpm/macros
     dnf -qy install shop-1.0
 }
 
-install_file() { rpm -U --oldpackage "$@"; }
+install_file() { realpath "$@" | xargs rpm -U --oldpackage; }
 hold() { dnf -q versionlock add "$1"; }
-held() { dnf -q versionlock list | sed 's/0://; s/\.\*$//'; }
-automatic() { dnf -q repoquery --installed --qf '%{name} %{reason}' | sed -n 's/ dependency//p' | xargs; }
+held() { dnf -q versionlock list | sed -nE '/^Package name/{N;s/.*: (.*)\n.* = /\1-/p;d}; s/0://; s/\.\*$//p'; }
+automatic() { dnf -q repoquery --installed --qf '%{name} %{reason}\n' | sed -n 's/ dependency//Ip' | xargs; }
 versions() { rpm -qa --qf '%{NAME}-%{EVR}\n' | sed 's/-1$//'; }
 
 # shellcheck disable=SC2034 # fixture.sh reads it

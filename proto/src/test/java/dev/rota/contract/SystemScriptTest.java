@@ -107,7 +107,7 @@ class SystemScriptTest {
     void theVersionsOfThePlanAreFetchedInstalledAndProven() throws IOException, InterruptedException {
         assertThat(run("prove", KERNEL).code()).isEqualTo(1);
         assertThat(run("install", KERNEL).code()).isZero();
-        assertThat(Files.readString(top.resolve("bin/asked"))).contains("upgrade kernel-core-6.1.2-200.fc40");
+        assertThat(Files.readString(top.resolve("bin/asked"))).contains("upgrade -y --best kernel-core-6.1.2-200.fc40");
         assertThat(run("prove", KERNEL)).isEqualTo(new Ended(0, ""));
         assertThat(run("install", KERNEL).output()).isEqualTo("all packages are installed\n");
     }

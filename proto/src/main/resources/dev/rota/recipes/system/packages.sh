@@ -75,9 +75,16 @@ apt_inventory() {
 apt_versions() { versions=$(awk -F = -v name="$1" '$1 == name { print $2 }' "$work/installed"); }
 
 apt_refresh() {
+  # DPkg::Lock::Timeout does not cover the lock of the lists. The wait and the update must fit into the 45 seconds of a listing.
+  waited=0
   # By default apt only warns about an unreachable mirror or a bad signature, and before 2.1.16 it always does.
-  if ! attempt timeout 30 apt-get -q -o APT::Update::Error-Mode=any -o Acquire::Retries::Delay=false update ||
-    grep -qE '^W: (Failed to fetch|Some index files|An error occurred during the signature)' "$out" "$err"; then
+  while ! attempt timeout $((waited > 5 ? 35 - waited : 30)) apt-get -q -o APT::Update::Error-Mode=any -o Acquire::Retries::Delay=false update &&
+    grep -q '^E: Could not get lock' "$err"; do
+    [ $waited -lt 20 ] || fail "another process has locked the package lists for 20 seconds: $(cause); plan again when it has finished"
+    waited=$((waited + 1))
+    sleep 1
+  done
+  if [ $code != 0 ] || grep -qE '^W: (Failed to fetch|Some index files|An error occurred during the signature)' "$out" "$err"; then
     [ $code != 124 ] || fail "apt-get update did not finish within 30 seconds; run it on the node to find the slow mirror"
     sed -i -E '/^[WN]: /{/Failed to fetch|signature|GPG/!d;}' "$err"
     fail "cannot update the package lists: $(cause); repair or disable that repository"
@@ -110,7 +117,12 @@ apt_updates() {
     "$work/held" "$out" >"$work/blocked"
 }
 
-apt_fetch() { apt_get --download-only --no-remove install $1; }
+# After an interruption, apt refuses to lock until dpkg has been repaired. That runs maintainer scripts, so it is left to apt_install.
+apt_fetch() {
+  apt_get --download-only --no-remove install $1 2>"$work/refusal" && return
+  grep -q 'dpkg was interrupted' "$work/refusal" || { cat "$work/refusal" >&2 && return 100; }
+  apt_get -o Debug::NoLocking=true --download-only --no-remove install $1
+}
 
 apt_install() {
   # dpkg does not wait for the lock, which an automatic update may hold after a boot.
@@ -139,7 +151,12 @@ apt_reboot() {
 
 # dnf
 
-run_dnf() { dnf --color=never $dnf_options "$@"; }
+run_dnf() { dnf --setopt=color=never $dnf_options "$@"; }
+
+is_dnf5() { readlink -f "$(command -v dnf)" | grep -q 'dnf5$'; }
+
+# upgrade ARGUMENT...: a plan also names new dependencies, which dnf 5 would refuse. It accepts most options only after the command.
+upgrade() { if is_dnf5; then run_dnf upgrade --skip-unavailable "$@"; else run_dnf upgrade "$@"; fi; }
 
 # rpm reports a database that it cannot open like a package that is not installed, apart from a message.
 rpm_query() { { attempt rpm "$@" || grep -q 'is not installed$' "$out"; } && ! grep -q '^error:' "$err"; }
@@ -160,22 +177,30 @@ dnf_versions() {
 dnf_specs() { printf '%s\n' $1 | sed -E 's/^([^:=]+):([^=]+)=(.*)/\1-\3.\2/; s/=/-/'; }
 
 # Reads the transaction table word by word, because dnf wraps long rows. A row is: name, arch, version, repository, size.
-# The oldest version of an install-only package makes room for the new one, which does not count as a removal.
+# dnf 4 follows "replacing" with NAME.ARCH and a version, dnf 5 with a row. The oldest version of an install-only package makes room for the new one, which does not count as a removal.
 dnf_changes() {
-  attempt run_dnf --assumeno "$@" || grep -q '^Transaction Summary' "$out" || return 1
+  attempt upgrade --assumeno "$@" || grep -q '^Transaction Summary' "$out" || return 1
   parse '/^[^ ]/ { section = /module profiles|Groups/ ? "" : /^(Installing|Upgrading|Downgrading).*:$/ ? "in" : /^Removing.*:$/ ? "out" : ""; n = 0; next }
     section == "" { next }
-    $1 == "replacing" { removed[dotted($2)]; next }
+    $1 == "replacing" { removed[NF > 3 ? id($2, $3) : dotted($2)]; next }
     { for (i = 1; i <= NF; i++) row[++n] = $i }
     n >= 5 { n = 0; name = id(row[1], row[2]); if (section == "out") removed[name]; else { added[name]; print name, evr(row[3]), row[4] } }
     END { for (name in removed) if (!(name in added)) print name, "removed", "dnf" }' "$out" >"$work/changes"
 }
 
-dnf_simulate() { dnf_changes --best upgrade $(dnf_specs "$1"); }
+dnf_simulate() { dnf_changes --best $(dnf_specs "$1"); }
 
 # Writes PACKAGE VERSION REPOSITORY for each update. An obsoleted package has the name of its successor as the version.
 dnf_candidates() {
   attempt run_dnf -q -y --refresh check-update || [ $code = 100 ] || fail "cannot list the updates: $(cause); repair or disable that repository"
+  if is_dnf5; then
+    cp "$out" "$work/listed"
+    listed=$code
+    # Its check-update can omit obsoleted packages.
+    attempt run_dnf -q -y list --obsoletes || grep -q '^No matching packages' "$err" || fail "cannot list the obsoleted packages: $(cause)"
+    cat "$out" >>"$work/listed" && mv "$work/listed" "$out"
+    code=$listed
+  fi
   parse '/^Obsoleting/ { obsoletes = 1 } /^[^ ]/ { n = 0 } NF > 3 { next }
     { if (!n) indented = /^ /; for (i = 1; i <= NF; i++) row[++n] = $i }
     n == 3 && row[1] ~ /\./ && row[1] !~ /\.src$/ && row[2] ~ /-/ {
@@ -193,12 +218,13 @@ dnf_updates() {
   [ -s "$work/candidates" ] || return 0
   # Matched by name: the advisory may be for a version between the installed and the newest one.
   query "list the security advisories" run_dnf -q -y updateinfo list --updates --security
-  parse '{ name = arch = $NF; sub(/.*\./, "", arch); if (sub(/-[^-]+-[^-]+$/, "", name)) print id(name, arch) }' "$out" >"$work/security"
+  # dnf 5 has the date and the time after the package.
+  parse '{ name = arch = $NF ~ /^[0-9:]+$/ && NF > 2 ? $(NF - 2) : $NF; sub(/.*\./, "", arch); if (sub(/-[^-]+-[^-]+$/, "", name)) print id(name, arch) }' "$out" >"$work/security"
   sed 's/$/ blocked by its dependencies/' "$work/candidates" >"$work/blocked"
   names=$(while read -r name _; do kept "$name" || echo "${name%:*}"; done <"$work/candidates")
   [ -n "$names" ] || return 0
   # check-update ignores dependencies: it omits new packages, and includes updates that cannot be installed.
-  if dnf_changes --nobest upgrade $names; then
+  if dnf_changes --nobest $names; then
     cp "$work/changes" "$work/updates"
   else
     echo "problem: cannot resolve the dependencies of the updates: $(cause)"
@@ -209,14 +235,17 @@ dnf_updates() {
   echo "$names" >>"$work/security"
 }
 
-# This also checks the signatures, as the repository's configuration requires.
-dnf_fetch() { run_dnf -q -y --best --downloadonly upgrade $(dnf_specs "$1"); }
+# This also checks the signatures, as the repository's configuration requires. dnf 5 does that only in a transaction.
+dnf_fetch() {
+  if is_dnf5; then only='--setopt=tsflags=test --setopt=keepcache=True'; else only=--downloadonly; fi
+  upgrade -q -y --best $only $(dnf_specs "$1")
+}
 
 dnf_install() {
   # The packages have been fetched, and the product is stopped: do not depend on the mirror again.
   dnf_options='--setopt=*.metadata_expire=never'
   refuse_unplanned
-  run_dnf -y --best upgrade $(dnf_specs "$1") </dev/null
+  upgrade -y --best $(dnf_specs "$1") </dev/null
 }
 
 # needs-restarting exits with 1 both for "yes" and for an error. It is a plugin; without it, only a new kernel counts.
@@ -322,8 +351,8 @@ refuse_unavailable() {
 # Automatic updates
 
 units="apt-daily.timer apt-daily-upgrade.timer apt-daily.service apt-daily-upgrade.service unattended-upgrades.service
-  dnf-automatic.timer dnf-automatic-install.timer dnf-automatic-download.timer packagekit-offline-update.service"
-updater='unattended-upgrade|apt-get.*(upgrade|install)|apt +(full-)?upgrade|apt\.systemd\.daily|(dnf|yum)(-automatic|.*(upgrade|update))'
+  dnf5-automatic.timer dnf-automatic.timer dnf-automatic-install.timer dnf-automatic-download.timer packagekit-offline-update.service"
+updater='unattended-upgrade|apt-get.*(upgrade|install)|apt +(full-)?upgrade|apt\.systemd\.daily|(dnf|yum)(5?.automatic|.*(upgrade|update))'
 
 # mentions PATTERN FILE
 mentions() {
@@ -414,7 +443,7 @@ case $command in
     keep=$3
     list_updates
     for table in "$5/crontab" /var/spool/cron/crontabs/root /var/spool/cron/root; do
-      if mentions '^[^#]*(unattended-upgrade|(apt|apt-get|dnf|yum) .*(upgrade|update))' "$table"; then
+      if mentions '^[^#]*(unattended-upgrade|(apt|apt-get|dnf5?|yum) .*(upgrade|update))' "$table"; then
         echo "package cron loaded= installed= change=unknown owner= detail=$table updates packages by itself"
       fi
     done

@@ -2,19 +2,46 @@
 # Package operations for RPM systems: dnf resolves and downloads, rpm installs. Follows packages.sh.
 native=$(uname -m)
 locks=/etc/dnf/plugins/versionlock.list
+locks5=/etc/dnf/versionlock.toml
 all_repositories='--setopt=*.skip_if_unavailable=False'
 evr='%|EPOCH?{%{EPOCH}:}|%{VERSION}-%{RELEASE}'
 # Packages are named as apt names them: NAME, or NAME:ARCH for a foreign architecture. A zero epoch is omitted.
 awk_library='function id(name, arch) { return arch == "'$native'" || arch == "noarch" ? name : name ":" arch }
     function version(text) { sub(/^0:/, "", text); return text }'
 
-# Version locks are treated as holds: the agent decides which of them may move.
-run_dnf() { dnf --disableplugin=versionlock --setopt=install_weak_deps=False --setopt=clean_requirements_on_remove=False "$@"; }
+is_dnf5() { [[ $(readlink -f "$(command -v dnf)") == *dnf5 ]]; }
+
+# Version locks are treated as holds: the agent decides which of them may move. dnf 5 has no option that ignores them and keeps
+# excludepkgs, so its file is hidden from this one command.
+run_dnf() {
+    set -- dnf --setopt=install_weak_deps=False --setopt=clean_requirements_on_remove=False "$@"
+    if ! is_dnf5; then
+        "$1" --disableplugin=versionlock "${@:2}"
+    elif [ -f "$locks5" ]; then
+        # shellcheck disable=SC2016 # expanded by the inner shell
+        unshare --mount sh -c 'mount --bind /dev/null "$0" && exec "$@"' "$locks5" "$@"
+    else
+        "$@"
+    fi
+}
+
+# download DIRECTORY COMMAND ARGUMENT...: unlike "dnf download", this checks signatures as the repository's configuration requires.
+# dnf 5 does that only in a transaction.
+download() {
+    if is_dnf5; then
+        run_dnf -y --setopt=tsflags=test --setopt=keepcache=True "--setopt=destdir=$1" "${@:2}"
+    else
+        run_dnf -y --downloadonly --destdir "$@"
+    fi
+}
 
 # Sets "specs" to the arguments with NAME[:ARCH]=VERSION in dnf's notation.
 translate() { mapfile -t specs < <(printf '%s\n' "$@" | sed -E '/^[/-]/b; s/^([^:=]+):([^=]+)=(.*)/\1-\3.\2/; s/=/-/'); }
 
-locked_names() { [ ! -f "$locks" ] || sed -nE 's/^([0-9]+:)?([^#!].*)-[^-]+-[^-]+$/\2/p' "$locks"; }
+locked_names() {
+    [ ! -f "$locks" ] || sed -nE 's/^([0-9]+:)?([^#!].*)-[^-]+-[^-]+$/\2/p' "$locks"
+    [ ! -f "$locks5" ] || awk -F '"' '$1 == "name = " { name = $2 } $1 == "comparator = " && $2 != "!=" { print name }' "$locks5"
+}
 
 # An interrupted transaction leaves two versions of a package in the database. rpm exits with 0 if it cannot open the database.
 op_installed() {
@@ -30,13 +57,16 @@ op_installed() {
 
 op_automatic() {
     run_dnf -q --disablerepo='*' repoquery --installed --qf '%{name} %{arch} %{reason}\n' "${@%:*}" |
-        awk "$awk_library"' $3 ~ /dependency/ { print "rota:", id($1, $2) }'
+        awk "$awk_library"' $NF ~ /[Dd]ependency$/ { print "rota:", id($1, $2) }'
 }
 
 op_inspect() {
     local file
     for file; do
         rpm -K --nosignature --quiet "$file" || fail "${file##*/} is damaged or is not an .rpm file"
+        # From rpm 6 on, this is the default.
+        [[ $(rpm --eval '%{?_pkgverify_level}') != @(all|signature) ]] || rpm -K --quiet "$file" ||
+            fail "rpm on this host installs only signed packages, and cannot verify ${file##*/}; import its key with 'rpm --import'"
         rpm -qp --nosignature --qf "%{NAME} %{ARCH} ${evr}[ %{OBSOLETENAME}]\n" "$file" |
             awk "$awk_library"' { $2 = id($1, $2); $1 = "rota:"; $3 = version($3); print }'
     done
@@ -55,18 +85,20 @@ op_available() { run_dnf -q repoquery --arch "$native,noarch" --qf 'rota: %{epoc
 op_resolve() {
     local plan installed
     translate "$@"
-    plan=$(run_dnf --assumeno --best --allowerasing install "${specs[@]}" 2>&1) || [[ $plan == *'Transaction Summary'* ]] ||
+    plan=$(run_dnf --assumeno install --best --allowerasing "${specs[@]}" 2>&1) || [[ $plan == *'Transaction Summary'* ]] ||
         fail "${plan%%Problem repository:*}" # what follows is the repository's whole configuration, with its passwords
     installed=$(rpm -qa --qf '%{NAME}.%{ARCH}\n')
     awk "$awk_library"'
         NR == FNR { installed[$1]; next }
         /^[^ ]/ { added = /^Installing/; section = /^(Installing|Upgrading|Downgrading).*:$/ ? "install" : /^Removing.*:$/ ? "remove" : ""; n = 0; next }
         section == "" { next }
+        # dnf 5 has a whole row, also for the old version of an upgraded package.
+        $1 == "replacing" && NF > 3 { if ($2 != row[1]) print "rota:", id($2, $3); next }
         $1 == "replacing" { name = arch = $2; sub(/\.[^.]*$/, "", name); sub(/.*\./, "", arch); print "rota:", id(name, arch); next }
         { for (i = 1; i <= NF; i++) row[++n] = $i }
         # dnf would keep the installed version, but "rpm --upgrade" would remove it, even if it is the running kernel.
         n >= 5 && added && (row[1] "." row[2]) in installed {
-            print "the release needs the install-only package", row[1], row[3] "; install it first, as with rota patch"
+            print "the release needs the install-only package", row[1], version(row[3]) "; install it first, as with rota patch"
             exit 1
         }
         n >= 5 { print "rota:", id(row[1], row[2]), (section == "install" ? version(row[3]) : ""); n = 0 }' <(echo "$installed") - <<< "$plan"
@@ -74,16 +106,15 @@ op_resolve() {
 
 op_resolve_offline() { op_resolve --disablerepo='*' "$@"; }
 
-# Unlike "dnf download", --downloadonly checks signatures as the repository's configuration requires.
 op_download() {
     translate "${@:2}"
-    run_dnf -y --allowerasing --downloadonly --destdir "$1" install "${specs[@]}"
+    download "$1" install --allowerasing "${specs[@]}"
 }
 
 # find_cached NAME=VERSION
 find_cached() {
     local file
-    for file in /var/cache/dnf/*/packages/"${1%%[:=]*}"-*.rpm; do
+    for file in /var/cache/{dnf,libdnf5}/*/packages/"${1%%[:=]*}"-*.rpm; do
         if [[ "$(op_inspect "$file") " == "rota: ${1/=/ } "* ]]; then echo "$file" && return; fi
     done
     return 1
@@ -106,7 +137,7 @@ op_secure() {
     done
     [ ${#missing[@]} != 0 ] || return 0
     translate "${missing[@]}"
-    run_dnf -y --downloadonly --destdir "$1" reinstall "${specs[@]}"
+    download "$1" reinstall "${specs[@]}"
 }
 
 extract_package() { rpm2archive - < "$1" | tar -C "$2" -xzf -; }
@@ -135,7 +166,9 @@ restore_package_settings() {
     for name in $(locked_names); do
         [[ " ${names[*]} " == *" $name "* ]] || continue
         lock=$(rpm -q --qf '%{NAME}-%{EPOCHNUM}:%{VERSION}-%{RELEASE}.*\n' "$name" | tail -n 1) || continue
-        sed -i "s/^\([0-9]*:\)\?${name//./\\.}-[^-]*-[^-]*\$/$lock/" "$locks"
+        [ ! -f "$locks5" ] ||
+            sed -i "/^name = \"${name//./\\.}\"/,/^\[\[packages\]\]/{/^key = \"evr\"/{n;/\"=\"/{n;s/\".*\"/\"$(rpm -q --qf "$evr\n" "$name" | tail -n 1)\"/}}}" "$locks5"
+        [ ! -f "$locks" ] || sed -i "s/^\([0-9]*:\)\?${name//./\\.}-[^-]*-[^-]*\$/$lock/" "$locks"
     done
 }
 
@@ -150,5 +183,5 @@ install_files() {
         if rpm --query --quiet "${name/:/.}"; then optional+=("$name"); fi
     done
     if [ ${#optional[@]} != 0 ] && rpm --erase --test "${optional[@]/:/.}"; then guarded rpm --erase "${optional[@]/:/.}"; fi
-    [ ${#automatic[@]} = 0 ] || run_dnf -q --disablerepo='*' mark remove "${automatic[@]/:/.}"
+    [ ${#automatic[@]} = 0 ] || run_dnf -q -y --disablerepo='*' mark "$(is_dnf5 && echo dependency || echo remove)" "${automatic[@]/:/.}"
 }
