@@ -35,6 +35,7 @@ final class ObservationQueue {
     private static final int MAX_WAITING = 64;
     private static final int MAX_STALE = 100;
     private static final int MAX_PROBLEMS = 20;
+    private static final int MAX_ERROR = 500;
 
     private final StaleModules stale;
     private final ExecutorService pool;
@@ -67,8 +68,10 @@ final class ObservationQueue {
             boolean voters,
             boolean okToStop,
             boolean smoke,
-            boolean checks) {
-        static final Questions NONE = new Questions(false, false, false, false, false, false, false);
+            boolean checks,
+            boolean patches,
+            boolean installs) {
+        static final Questions NONE = new Questions(false, false, false, false, false, false, false, false, false);
     }
 
     /** Sets the revision of the recipe for all observations that begin after this call. */
@@ -166,6 +169,10 @@ final class ObservationQueue {
         if (objection.isPresent()) {
             b.setStopObjection(objection.get().get());
         }
+        if (b.getStopObjection().isEmpty()
+                && (also.patches() || (also.installs() && StopChecks.installsPackages(context)))) {
+            StopChecks.packageLock().ifPresent(b::setStopObjection);
+        }
         if (pending.isPresent()) {
             Survey survey = pending.get().get();
             b.setSurveyKnown(survey.error().isEmpty())
@@ -179,9 +186,14 @@ final class ObservationQueue {
                     .addAllRollbackVersions(found.versions())
                     .setInstalledVersion(found.installed());
         }
-        // Without any discovery the health checks ran with defaults, and their failure is only a consequence.
-        if (!b.getHealthy() && contexts.parameters().discovered().isEmpty()) {
-            undiscovered.ifPresent(b::setUnhealthyReason);
+        // Without any discovery the queries ran with defaults, and their failure is only a consequence.
+        if (undiscovered.isPresent() && contexts.parameters().discovered().isEmpty()) {
+            if (!b.getHealthy()) {
+                b.setUnhealthyReason(undiscovered.get());
+            }
+            if (b.containsFacts("unsupported_installation")) {
+                b.setSurveyError(ProductObserver.cut(undiscovered.get(), MAX_ERROR));
+            }
         }
         return b.build();
     }

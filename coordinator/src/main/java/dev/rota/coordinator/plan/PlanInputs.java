@@ -268,7 +268,7 @@ public record PlanInputs(
     }
 
     /** The running version; of a stopped node, the release on its disk, or else the one that it last ran. */
-    private Optional<Version> installed(NodeObservation o) {
+    public Optional<Version> installed(NodeObservation o) {
         return o.version()
                 .or(() -> o.survey().flatMap(Survey::installed))
                 .or(() -> Release.from(o.artifactSha256(), releases).map(Release::version))

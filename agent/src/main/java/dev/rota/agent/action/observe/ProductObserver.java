@@ -156,7 +156,7 @@ public final class ProductObserver {
         }
     }
 
-    static String cut(String text, int max) {
+    public static String cut(String text, int max) {
         return text.length() <= max ? text : text.substring(0, max - 3) + "...";
     }
 

@@ -49,6 +49,19 @@ public final class StopChecks {
         return ProductObserver.cut(String.join("; ", missing), MAX_OBJECTION);
     }
 
+    /** Whether the phase {@code install} uses the package manager on this node. */
+    public static boolean installsPackages(StepContext context) {
+        return context.recipe().phase(Phase.INSTALL, false).stream()
+                .flatMap(install -> install.actions().stream())
+                .filter(action -> action.work() instanceof Work.Packages)
+                .anyMatch(context.values()::applies);
+    }
+
+    /** Names the process for which an installation would have to wait, with the node out of service. */
+    public static Optional<String> packageLock() {
+        return PackageLocks.holder(PackageLocks.FILES);
+    }
+
     /**
      * The first condition of the phase {@code stop} that fails, or "" if all hold. Empty if nothing proves the phase's last action, or a
      * condition needs the values of a step.

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
@@ -47,14 +48,36 @@ public final class PatchPlanner {
 
     private static final String REBOOT_UNKNOWN = "cannot check whether a reboot is needed";
 
+    /** The origin that the recipe gives a package whose installation was interrupted. */
+    private static final String UNFINISHED = "dpkg";
+
     private final PlanInputs in;
     private final OperationRequest.Patch choice;
     private final SortedMap<String, ObservedModules> seen;
+    /** The nodes that each warning concerns. */
+    private final SortedMap<String, List<String>> warnings = new TreeMap<>();
 
-    private PatchPlanner(PlanInputs in, OperationRequest.Patch choice, SortedMap<String, ObservedModules> seen) {
+    private PatchPlanner(PlanInputs in, OperationRequest.Patch choice, SortedMap<String, ObservedModules> listed) {
         this.in = in;
         this.choice = choice;
-        this.seen = seen;
+        this.seen = new TreeMap<>();
+        ProductPackages product = new ProductPackages(in);
+        listed.forEach((node, list) -> {
+            seen.put(node, product.keptBack(node, list));
+            for (ObservedModule update : list.modules()) {
+                product.reason(node, update).ifPresent(why -> warn(update.name() + " is " + why, node));
+                if (update.owner().equals(UNFINISHED) && isUpdate(update)) {
+                    warn(
+                            "dpkg was interrupted while installing " + update.name()
+                                    + "; that is completed in the node's turn",
+                            node);
+                }
+            }
+        });
+    }
+
+    private void warn(String warning, String node) {
+        warnings.computeIfAbsent(warning, w -> new ArrayList<>()).add(node);
     }
 
     /**
@@ -88,7 +111,14 @@ public final class PatchPlanner {
                         in,
                         request,
                         new RestartPlanner.Patching(
-                                merged(in.recipe(), system), nodes, patch, planner.unsure(), planner.byHand()));
+                                merged(in.recipe(), system),
+                                nodes,
+                                patch,
+                                planner.unsure(),
+                                planner.byHand(),
+                                planner.warnings.entrySet().stream()
+                                        .map(w -> NameLists.text(w.getValue()) + ": " + w.getKey())
+                                        .toList()));
     }
 
     /** The product's recipe, with what the system's does in its phases. */

@@ -83,7 +83,7 @@ public final class RestartPlanner {
      * @param unsure what could not be found out
      * @param byHand what else updates packages, and a person must keep from it meanwhile
      */
-    record Patching(Recipe recipe, List<Inventory.Node> nodes, Patch patch, List<Reason> unsure, List<String> byHand) {}
+    record Patching(Recipe recipe, List<Inventory.Node> nodes, Patch patch, List<Reason> unsure, List<String> byHand, List<String> warnings) {}
 
     /** Plans it; a full stop only where the operator asks for one. */
     public static PlanResult plan(PlanInputs in, PlanRequest request) {
@@ -121,6 +121,7 @@ public final class RestartPlanner {
         places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());
         List<String> warnings = new ArrayList<>(in.survey().warnings(nodes));
         warnings.addAll(AvailabilityWarnings.of(in, nodes, false));
+        patching.ifPresent(p -> warnings.addAll(p.warnings()));
         return new Planned(PlanBuilder.of(in, request, in::member)
                 .turns(places.turns())
                 .evidence(Evidence.of(byHand(batches), warnings))

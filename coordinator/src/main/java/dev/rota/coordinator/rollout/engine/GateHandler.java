@@ -80,7 +80,7 @@ public final class GateHandler {
         }
         Gating failing = g.failing(e.at(), problems);
         RolloutState t = s.with(e.node(), failing);
-        if (!failsTooLong(s.plan(), failing, problems, from, e.at())) {
+        if (!failsTooLong(s.plan(), failing, problems, objects(e), from, e.at())) {
             return new Accepted(t);
         }
         return new Accepted(smoke.map(result -> smokeHeld(t, e.node(), failing, result, e.at()))
@@ -256,6 +256,13 @@ public final class GateHandler {
                 : limit;
     }
 
+    private static boolean objects(Event.GateObserved e) {
+        return Optional.ofNullable(e.view().get(e.node()))
+                .flatMap(NodeObservation::stopObjection)
+                .filter(objection -> !objection.isEmpty())
+                .isPresent();
+    }
+
     private static Duration longer(Duration a, Duration b) {
         return a.compareTo(b) > 0 ? a : b;
     }
@@ -267,10 +274,10 @@ public final class GateHandler {
      * @param from since when its failures count
      */
     private static boolean failsTooLong(
-            Plan plan, Gating failing, List<GateProblem> problems, Instant from, Instant now) {
+            Plan plan, Gating failing, List<GateProblem> problems, boolean objected, Instant from, Instant now) {
         Instant since = failing.failingSince().isBefore(from) ? from : failing.failingSince();
         if (failing.purpose() != GatePurpose.TAKE_OUT
-                || (plan.oversight().blockers().isEmpty() && !plan.safeguards().okToStop())) {
+                || (plan.oversight().blockers().isEmpty() && !plan.safeguards().okToStop() && !objected)) {
             return Duration.between(since, now).compareTo(longestFailure(plan, failing.purpose())) >= 0;
         }
         boolean sick = failing.trace()

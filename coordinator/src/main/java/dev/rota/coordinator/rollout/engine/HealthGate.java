@@ -147,14 +147,12 @@ final class HealthGate {
     /** A stopped node has nothing to ask, and a broken one must not veto its own rollback. */
     private void productAgrees() {
         NodeObservation own = view.get(node);
-        if (!plan.safeguards().okToStop()
-                || plan.operation().keepsNodesInService()
-                || own == null
-                || stopped()
-                || (cures() && !own.healthy())) {
+        if (plan.operation().keepsNodesInService() || own == null || stopped() || (cures() && !own.healthy())) {
             return;
         }
-        String objection = own.stopObjection().orElse("its agent did not evaluate the check");
+        // Without ok_to_stop, an agent objects only while the package database is locked.
+        String objection = own.stopObjection()
+                .orElse(plan.safeguards().okToStop() ? "its agent did not evaluate the check" : "");
         if (!objection.isEmpty()) {
             add(HoldCode.NOT_OK_TO_STOP, node + " is not ok to stop: " + objection, node);
         }

@@ -576,6 +576,8 @@ public final class Dispatcher {
                         || look.purpose() == GatePurpose.VERIFY
                         || look.purpose() == GatePurpose.STOP)
                 .setSmoke(look.smoke())
+                .setPatches(rollout.plan().patch().isPresent())
+                .setInstalls(!rollout.plan().operation().keepsReleaseAndData())
                 .setVoters(rollout.plan().safeguards().votersListed());
     }
 

@@ -2,6 +2,8 @@ package dev.rota.coordinator.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.StoredPlans;
@@ -68,6 +70,42 @@ class PatchPlannerTest {
         assertThat(plan.bySystem(Phase.INSTALL, false)).isTrue();
         assertThat(plan.bySystem(Phase.STAGE, true)).isTrue();
         assertThat(plan.bySystem(Phase.CHECK, false)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop-server, 23.04-1, 24.12-3~bpo12+1, false",
+        "shop, 1:23.04+dfsg-1, 1:23.04.1-1, false",
+        "shop, 23.04-1, removed, false",
+        "shop, '', 24.12-1, false",
+        "shop, 23.04-1, 23.04-1+deb12u1, true",
+        "shop-plugin, 0.4-1, 0.5-1, true",
+        "unrelated, 23.04-1, 24.12-1, true",
+    })
+    void theProductsPackagesKeepTheirRelease(String name, String installed, String offered, boolean updated) {
+        Patches s = shop("n1", "n2");
+        s.packages()
+                .put(
+                        "n1",
+                        Patches.seen(
+                                Patches.pack(name, installed, offered, Change.CODE, "security"),
+                                Patches.pack("tls", "3.0", "3.1", Change.CODE, "")));
+
+        Plan plan = s.plan(ALL);
+
+        assertThat(plan.patch().orElseThrow().wanted("n1"))
+                .isEqualTo((updated ? name + "=" + offered + " " : "") + "tls=3.1");
+        assertThat(plan.evidence().warnings())
+                .filteredOn(w -> w.startsWith("n1: " + name + " is kept at 23.04") && w.contains("'rota upgrade "))
+                .hasSize(updated ? 0 : 1);
+    }
+
+    @Test
+    void aNewReleaseOfTheProductAloneIsNoPatch() {
+        Patches s = Patches.of(Situation.of("shop", "3.10.8", "3.10.8", "n1", "n2"));
+        s.packages().replaceAll((node, list) -> Patches.seen(Patches.pack("broker", "3.10.8-1", "4.0.5-1", Change.CODE, "")));
+
+        assertThat(refused(s.result(ALL)).sentence()).contains("broker of n1 is kept at 3.10.8", "--to 4.0.5'");
     }
 
     @Test

@@ -411,6 +411,18 @@ class ImperfectClusterTest {
     }
 
     @Test
+    void aPackageLockIsAwaitedBeforeTheDrainWithoutOkToStop() {
+        String lock = "apt-get (process 7) holds the package lock";
+        Drive d = fails(Drive.of(Vault.of(3)).untilGating("n1", Phase.DRAIN), "n1", saying("n3", lock));
+        assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Running.class);
+
+        d.wait(Duration.ofMinutes(2)).look("n1", saying("n3", lock));
+
+        assertThat(d.held().sentence()).endsWith(lock);
+        assertThat(nodesOf(d, Phase.DRAIN)).isEmpty();
+    }
+
+    @Test
     void aCheckThatWasNotEvaluatedIsNoPermission() {
         Drive d = Drive.of(Vault.of(3).recipeText(Vault::asking)).untilGating("n1", Phase.DRAIN);
 

@@ -1,0 +1,62 @@
+package dev.rota.agent.action.observe;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the process that has locked the package database. It reads the kernel's table, because trying a lock could make its next user fail. */
+final class PackageLocks {
+    static final List<Path> FILES = Stream.of(
+                    "/var/lib/dpkg/lock-frontend",
+                    "/var/lib/dpkg/lock",
+                    "/var/lib/rpm/.rpm.lock",
+                    "/usr/lib/sysimage/rpm/.rpm.lock")
+            .map(Path::of)
+            .toList();
+
+    private static final Pattern LOCK = Pattern.compile("\\d+: POSIX +\\w+ +WRITE (?<pid>\\d+) \\w+:\\w+:(?<inode>\\d+) .*");
+
+    private PackageLocks() {}
+
+    /** Names the holder of one of these files. Empty if none is seen; the installation then still waits for the lock itself. */
+    static Optional<String> holder(List<Path> files) {
+        try {
+            for (String line : Files.readAllLines(Path.of("/proc/locks"))) {
+                Matcher lock = LOCK.matcher(line);
+                for (Path file : lock.matches() ? files : List.<Path>of()) {
+                    Path process = Path.of("/proc", lock.group("pid"));
+                    // The table has the device below an overlay, so the open file tells the file systems apart.
+                    if (Files.exists(file)
+                            && String.valueOf(Files.getAttribute(file, "unix:ino"))
+                                    .equals(lock.group("inode"))
+                            && hasOpen(process, file.toRealPath())) {
+                        return Optional.of(Files.readString(process.resolve("comm"))
+                                        .strip() + " (process " + lock.group("pid") + ") holds the package lock "
+                                + file);
+                    }
+                }
+            }
+            return Optional.empty();
+        } catch (IOException | UncheckedIOException endedOrNotOurs) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean hasOpen(Path process, Path file) throws IOException {
+        try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
+            return descriptors.anyMatch(descriptor -> {
+                try {
+                    return Files.readSymbolicLink(descriptor).equals(file);
+                } catch (IOException closed) {
+                    return false;
+                }
+            });
+        }
+    }
+}

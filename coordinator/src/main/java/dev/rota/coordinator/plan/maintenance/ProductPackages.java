@@ -1,0 +1,73 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.inventory.ObservedModule;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.plan.PlanInputs;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Keeps a patch from installing another release of the product, which would bypass the upgrade path, the checks and the review. */
+record ProductPackages(PlanInputs in) {
+    private static final Pattern UPSTREAM = Pattern.compile("(?:\\d+:)?(?<numbers>\\d+(?:\\.\\d+)*)");
+
+    /** A node's list, in which such updates are kept back. New package revisions of the same release remain. */
+    ObservedModules keptBack(String node, ObservedModules listed) {
+        return new ObservedModules(
+                listed.code(),
+                listed.modules().stream()
+                        .map(p -> reason(node, p)
+                                .map(why -> new ObservedModule(
+                                        p.name(),
+                                        p.loaded(),
+                                        p.installed(),
+                                        p.offered(),
+                                        ObservedModule.Change.NONE,
+                                        why,
+                                        p.listed(),
+                                        p.owner()))
+                                .orElse(p))
+                        .toList(),
+                listed.problems());
+    }
+
+    /** Why an update is kept back, if it is. */
+    Optional<String> reason(String node, ObservedModule update) {
+        Optional<Version> next = upstream(update.installed());
+        return Optional.ofNullable(in.observations().get(node))
+                .flatMap(in::installed)
+                .flatMap(running -> upstream(update.loaded())
+                        // A package whose installation was interrupted has no version.
+                        .or(() -> Optional.of(running).filter(v -> isMainPackage(update.name())))
+                        .filter(v -> v.compareNumbers(running) == 0))
+                .filter(v -> update.change() == ObservedModule.Change.CODE
+                        && !next.equals(Optional.of(v))
+                        && belongsToProduct(update.name(), v))
+                .map(v -> "kept at " + v + ", because a patch installs no other release of "
+                        + in.recipe().name() + "; use 'rota upgrade "
+                        + in.cluster().name() + " --to "
+                        + next.map(Version::text).orElse("VERSION") + "'");
+    }
+
+    /** Of a package that has the product's version. Three equal numbers are taken to be no coincidence. */
+    private boolean belongsToProduct(String name, Version version) {
+        Recipe recipe = in.recipe();
+        return !recipe.name().equals(Recipes.SYSTEM)
+                && (version.parts().size() > 2 || name.contains(recipe.name()) || isMainPackage(name));
+    }
+
+    private boolean isMainPackage(String name) {
+        return name.equals(in.recipe().name())
+                || Optional.ofNullable(in.recipe().parameters().get("package"))
+                        .flatMap(Recipe.Parameter::defaultValue)
+                        .equals(Optional.of(name));
+    }
+
+    private static Optional<Version> upstream(String packageVersion) {
+        Matcher version = UPSTREAM.matcher(packageVersion);
+        return version.lookingAt() ? Version.tryParse(version.group("numbers")) : Optional.empty();
+    }
+}
