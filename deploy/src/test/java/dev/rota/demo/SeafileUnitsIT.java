@@ -18,7 +18,7 @@ class SeafileUnitsIT {
                     useradd --system seafile
                     unit() { printf '[Service]\\nExecStart=%s start\\n' "$2" > /etc/systemd/system/$1.service; }
                     unit another /srv/other/seafile-server-latest/seafile.sh
-                    unit files 'bash /opt/seafile/run_with_venv.sh /opt/seafile/seafile-server-latest/seafile.sh'
+                    unit files 'bash /opt/seafile/run_with_venv.sh seafile.sh'
                     unit web /opt/seafile/seafile-server-latest/seahub.sh
                     rota-agent try seafile --phase start --dry-run --set node.name=a
                     """);

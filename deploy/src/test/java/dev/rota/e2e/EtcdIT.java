@@ -2,6 +2,10 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
+import java.net.http.HttpClient;
+import java.net.URI;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
@@ -51,6 +55,38 @@ class EtcdIT {
         if (stage != null) {
             stage.close();
         }
+    }
+
+    @Test
+    @Order(0)
+    void v2DataAndAnAlarmHoldTheUpgradeBeforeAnyMemberStops() throws IOException, InterruptedException {
+        List<Long> before = processes();
+        v2("PUT");
+        JsonObject plan = plan("plan", CLUSTER, "--to", NEW);
+        assertThat(plan.toString()).doesNotContain("clear etcd's alarms");
+        apply(Scene.HELD, plan);
+        assertThat(rota(Scene.DONE, "why", CLUSTER)).containsIgnoringWhitespaces("turns the v2 API off", "/legacy");
+        rota(Scene.DONE, "rollouts", "abort", CLUSTER);
+        v2("DELETE");
+
+        String id = etcd.member("n1").id();
+        call("maintenance/alarm", Map.of("action", "ACTIVATE", "memberID", id, "alarm", "NOSPACE"));
+        assertThat(rota(Scene.DONE, "plan", CLUSTER, "--to", NEW, "--again", "test", "--dry-run"))
+                .containsIgnoringWhitespaces("clear etcd's alarms");
+        call("maintenance/alarm", Map.of("action", "DEACTIVATE", "memberID", id, "alarm", "NOSPACE"));
+
+        assertThat(processes()).isEqualTo(before);
+    }
+
+    private void v2(String method) throws IOException, InterruptedException {
+        URI key = URI.create(etcd.member("n1").gateway().url() + "/v2/keys/legacy?value=1");
+        HttpRequest request = HttpRequest.newBuilder(key)
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .isBetween(200, 201);
     }
 
     @Test

@@ -496,11 +496,13 @@ public record Recipe(
      * @param softUpdate for an update within a series
      * @param softUpgrade for an upgrade to another series, and for a downgrade
      * @param evidence the hops that are known to be soft, or to be rolled back with their data
+     * @param newest the newest release, or series, that the recipe was written for
      */
-    public record Procedure(boolean softUpdate, boolean softUpgrade, List<HopEvidence> evidence) {
+    public record Procedure(
+            boolean softUpdate, boolean softUpgrade, List<HopEvidence> evidence, Optional<Version> newest) {
         /** Without evidence. */
         public Procedure(boolean softUpdate, boolean softUpgrade) {
-            this(softUpdate, softUpgrade, List.of());
+            this(softUpdate, softUpgrade, List.of(), Optional.empty());
         }
 
         /**

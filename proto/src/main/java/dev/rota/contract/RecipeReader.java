@@ -62,6 +62,7 @@ final class RecipeReader {
                 "path",
                 "procedure",
                 "evidence",
+                "newest",
                 "notes",
                 "hazards",
                 "manual",
@@ -229,7 +230,8 @@ final class RecipeReader {
         return new Recipe.Procedure(
                 modes.softUpdate(),
                 modes.softUpgrade(),
-                root.get("evidence").map(n -> n.list(HazardReader::evidence)).orElse(List.of()));
+                root.get("evidence").map(n -> n.list(HazardReader::evidence)).orElse(List.of()),
+                root.get("newest").flatMap(PathReader::version));
     }
 
     private static Recipe.Procedure procedure(YamlNode node) {

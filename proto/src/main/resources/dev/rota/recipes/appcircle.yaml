@@ -11,6 +11,7 @@ version:
     run: [sh, -c, './ac-self-hosted.sh -n "$0" check | grep -q "All services are running" && ./ac-self-hosted.sh -n "$0" version', "${project}"]
     dir: "${root}"
     capture: '(?i)version\D*(?<version>\d+(?:\.\d+)+)'
+newest: "3.31"
 path:
   # Any release to any later one. The archive decides which images are pulled: an older one would silently downgrade.
   rule: direct

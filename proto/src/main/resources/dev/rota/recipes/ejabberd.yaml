@@ -7,6 +7,7 @@ version:
   scheme: dotted
   series: 2
   detect: {run: [sh, "${script.node}", version], capture: '^(?<version>\d\S*)$'}
+newest: "26.07"
 path:
   # From one release to the next is documented and supported; skipping one means a full stop. Tags without notes of their own count.
   rule: consecutive-for-soft

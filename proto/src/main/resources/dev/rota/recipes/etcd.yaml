@@ -4,6 +4,7 @@ recipe: etcd
 about: Key-value store on Raft; a majority of its members must run.
 version:
   detect: {run: [sh, "${script.member}", version], capture: '^[0-9a-f]+ (?<version>\d\S*) \d+ (true|false)$'}
+newest: "3.7"
 path:
   rule: direct
   minimum: "3.3"
@@ -11,8 +12,14 @@ path:
     - {via: "3.4", to: ">=3.5", why: etcd is upgraded one minor version at a time.}
     - {via: "3.5", to: ">=3.6", why: etcd is upgraded one minor version at a time.}
     - {via: "3.6", to: ">=3.7", why: etcd is upgraded one minor version at a time.}
+    - {via: "3.7", to: ">=3.8", why: etcd is upgraded one minor version at a time.}
   banned:
-    - {from: ">=3.5 <3.5.26", to: ">=3.6", why: etcd 3.6 needs the membership repairs of 3.5.26 or later.}
+    - {from: ">=3.5 <3.5.32", to: ">=3.6", why: etcd 3.6 needs 3.5.32 or later on every member.}
+    - {from: ">=3.6 <3.6.11", to: ">=3.7", why: etcd 3.7 needs 3.6.11 or later on every member.}
+hazards:
+  - {release: "3.5", when: {authentication: "yes"}, why: "changes the log entries of authentication, so etcd does not support a rolling upgrade with it"}
+manual:
+  - {when: {alarm: "yes"}, what: "clear etcd's alarms, or accept that the upgrade is verified without a single write ('etcdctl alarm list')"}
 # The cluster keeps the old data format until its last member runs the new minor version. After that, the old one refuses the data.
 downgrade: while-mixed
 evidence:
@@ -93,13 +100,13 @@ phases:
     within: 1m
     estimate: 300ms
     do:
-      - title: the release runs and accepts the member's flags
+      - title: the release runs, and has the options and the API that the member uses
         when: {layout: package, artifact.file: .+}
-        run: [sh, "${script.member}", preflight, "${state.dir}/staged/usr/bin", "${release.version}"]
+        run: [sh, "${script.member}", preflight, "${state.dir}/staged/usr/bin", "${release.version}", "${release.previous}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
-      - title: the release runs and accepts the member's flags
+      - title: the release runs, and has the options and the API that the member uses
         when: {layout: tree|binary}
-        run: [sh, "${script.member}", preflight, "${root}/releases/${release.version}", "${release.version}"]
+        run: [sh, "${script.member}", preflight, "${root}/releases/${release.version}", "${release.version}", "${release.previous}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
   backup:
     within: 1h
@@ -133,6 +140,9 @@ phases:
         copy: {from: "${root}/releases/${release.version}/etcd", to: "${bin}/etcd"}
       - when: {layout: binary}
         copy: {from: "${root}/releases/${release.version}/etcdctl", to: "${bin}/etcdctl"}
+      - when: {layout: binary}
+        copy: {from: "${root}/releases/${release.version}/etcdutl", to: "${bin}/etcdutl"}
+        unless: [{run: [test, "!", -e, "${root}/releases/${release.version}/etcdutl"]}]
       - when: {layout: tree|binary}
         link: {path: "${root}/current", to: "${root}/releases/${release.version}"}
   start:

@@ -11,6 +11,7 @@ version:
     http: {get: "${url}/api/v4/config/client?format=old"}
     # 5.9.8 reports Version 5.9.0, so a BuildNumber of the same series decides. Newer releases have the id of a build job there.
     capture: '(?s)\A(?=.*"Version": ?"(\d+\.\d+))(?:.*"BuildNumber": ?"(?=\1\.\d+(?:-rc\d+)?")|.*"Version": ?")(?<version>\d[^"]*)"'
+newest: "11.10"
 path:
   # Two versions may run side by side while they are at most one minor version apart; 11.4.1 and 11.4.2, or 11.3.2 and 11.4.2.
   rule: consecutive-for-soft
@@ -20,7 +21,7 @@ path:
     "5.33", "5.34", "5.35", "5.36", "5.37", "5.38", "5.39", "6.0", "6.1", "6.2", "6.3", "6.4", "6.5", "6.6", "6.7", "7.0", "7.1", "7.2",
     "7.3", "7.4", "7.5", "7.6", "7.7", "7.8", "7.9", "7.10", "8.0", "8.1", "9.0", "9.1", "9.2", "9.3", "9.4", "9.5", "9.6", "9.7", "9.8",
     "9.9", "9.10", "9.11", "10.0", "10.1", "10.2", "10.3", "10.4", "10.5", "10.6", "10.7", "10.8", "10.9", "10.10", "10.11", "10.12",
-    "11.0", "11.1", "11.2", "11.3", "11.4", "11.5", "11.6", "11.7", "11.8", "11.9", "11.10"]
+    "11.0", "11.1", "11.2", "11.3", "11.4", "11.5", "11.6", "11.7", "11.8", "11.9", "11.10", "11.11"]
   stepping_stones:
     # Migrations are kept compatible with the extended support release before, and with none older.
     - {via: "4.10", why: extended support releases cannot be skipped}
@@ -178,6 +179,10 @@ phases:
       - title: the database is the server's, and can be migrated and restored
         when: {check_database: "(?i)(?!(no|false|off)$).*"}
         run: [sh, "${script.preflight}", "${database}", "${database_name}", "${database_password}", "${url}", "${release.version}", "${release.previous}"]
+      - title: the release accepts the settings
+        when: {release.version: '(1[1-9]|[2-9]\d)(\..*)?'}
+        run: [sh, "${script.settings}", start, "${release.version}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the server reaches its database and its files
         http: {get: "${url}/api/v4/system/ping?get_server_status=true", expect: ['"status": ?"OK"']}
       - title: the token can read the cluster status
@@ -428,6 +433,8 @@ modules:
     check:
       within: 1m
       do:
+        - title: the server accepts plugin bundles
+          run: [sh, "${script.settings}", uploads]
         - title: the server lists its plugins and is healthy
           run: [sh, "${script.plugins}", list, "${url}", "${root}", "${reloads}/none", "${module.names}", "${artifact.file}"]
           env: {TOKEN: "${token}"}
@@ -478,6 +485,7 @@ scripts:
   common: {file: mattermost/common.sh}
   layout: {file: mattermost/layout.sh}
   preflight: {file: mattermost/preflight.sh}
+  settings: {file: mattermost/settings.sh}
   service: {file: mattermost/service.sh}
   capability: {file: mattermost/capability.sh}
   setting-awk: {file: mattermost/setting.awk}

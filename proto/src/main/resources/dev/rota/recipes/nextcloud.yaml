@@ -11,6 +11,7 @@ version:
     # The running version: occ also answers for a stopped server, and PHP may have cached older code.
     http: {get: "${url}/status.php"}
     capture: '"versionstring": ?"(?<version>\d+(?:\.\d+)+)"'
+newest: "34"
 path:
   # The newest release of the installed major first, then that of each major in turn; a downgrade is never possible.
   rule: every-major
@@ -101,6 +102,11 @@ phases:
             owner=$(stat -L -c %U "$0/config/config.php") && [ "$owner" = "$(id -un)" ] ||
               { echo "error: $0/config/config.php belongs to $owner, and occ would run as $(id -un): set the parameter user"; exit 1; }
           - "${root}"
+      # They keep the old code, and write to the database in maintenance mode too.
+      - title: no permanent occ worker runs (stop the workers' units until the rollout has ended)
+        wait: true
+        until: [{process: {command: 'occ\s.*(taskprocessing|background-job):worker', runs: false}}]
+        within: 1s
       # Maintenance mode that was on before stays on after the upgrade. It may be on before a rollback.
       - title: maintenance mode is off, and no upgrade is pending
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"]
@@ -200,7 +206,7 @@ phases:
     do:
       - title: background jobs have ended
         wait: true
-        until: [{process: {command: 'cron\.php', runs: false}}]
+        until: [{process: {command: 'cron\.php|occ\s.*(taskprocessing|background-job):worker', runs: false}}]
         every: 1s
         within: 20m
       - service: {unit: "${web}", do: stop}

@@ -4,6 +4,7 @@ recipe: rabbitmq
 about: Message broker; its quorum queues and its metadata need a majority of the nodes.
 version:
   detect: {run: [sh, "${script.node}", version], capture: '^(?<version>\d\S*)$'}
+newest: "4.3"
 path:
   rule: direct
   minimum: "3.10"
@@ -16,8 +17,11 @@ path:
     - {from: ">=3.11 <3.11.18", to: ">=3.12", why: RabbitMQ 3.12 needs 3.11.18 or later.}
 downgrade: false
 evidence:
-  - {tested: ["3.12.13", "3.13.7"], for: [soft]}
+  - {tested: ["3.12.13", "3.13.7", "4.2.5"], for: [soft]}
   - {promised: "RabbitMQ's guide to rolling upgrades", for: [soft]}
+# The phase check finds only what exists at that moment, and RabbitMQ does not record the use of the others.
+manual:
+  - {release: "4.3", what: "if clients declare transient non-exclusive queues or use global QoS, permit transient_nonexcl_queues or global_qos under deprecated_features.permit in rabbitmq.conf on every node"}
 # Quorum queues, Khepri and pause_minority need a majority. After a full stop, nodes also wait for each other, so all must start together.
 quorum: majority
 while_stopped: [check]
@@ -87,11 +91,11 @@ phases:
     within: 2m
     estimate: 2s
     do:
-      - title: the feature flags that the release requires are enabled
+      - title: the release has the plugins and features that are in use, and its required feature flags are enabled
         when: {layout: package, artifact.file: .+}
         run: [sh, "${script.node}", preflight-package, "${state.dir}/staged", "${release.version}", "${release.previous}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
-      - title: the release accepts this Erlang, and the feature flags that it requires are enabled
+      - title: the release accepts this Erlang, has the plugins and features that are in use, and its required feature flags are enabled
         when: {layout: tree}
         run: [sh, "${script.node}", preflight, "${root}/releases/${release.version}/plugins", "${release.version}", "${release.previous}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]

@@ -15,6 +15,7 @@ version:
       - "${top}/seafile-server-latest"
       - "${url}"
     capture: '(?:"version": ?"|server-)(?<version>\d+(?:\.\d+)+)'
+newest: "13.0"
 path:
   # Intermediate releases are not needed: the target contains all scripts, which run in version order.
   rule: chain-migrations
@@ -307,7 +308,7 @@ phases:
         within: 5m
       # The script also exits with 0 if the server is already running.
       - title: start the server
-        run: ["${top}/seafile-server-latest/seafile.sh", start]
+        run: [sh, -c, '[ "$1" != seafile-background-tasks.sh ] || export CLUSTER_MODE=backend; exec "$0" start', "${top}/seafile-server-latest/seafile.sh", "${web}"]
         expect: [Seafile server started]
         reject: ['is running, pid']
         unless: [{process: {command: '(^|/)seaf-server( |$)', runs: true}}]

@@ -322,12 +322,44 @@ class MattermostScriptsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            11.7.3 | {"TeamSettings": {"Other": true, "ExperimentalViewArchivedChannels": false}} | ''                                                   | false
+            11.7.3 | {"TeamSettings": {"ExperimentalViewArchivedChannels": true, "Other": false}} | ''                                                   | true
+            11.7.3 | {"TeamSettings": {"ExperimentalViewArchivedChannels": true}}                 | MM_TEAMSETTINGS_EXPERIMENTALVIEWARCHIVEDCHANNELS=False | false
+            11.7.3 | {"ImageProxySettings": {"ImageProxyType": "atmos/camo"}}                     | ''                                                   | true
+            12.0.0 | {"ImageProxySettings": {"ImageProxyType": "atmos/camo"}}                     | ''                                                   | false
+            """)
+    void aSettingThatPreventsTheStartFailsTheCheck(String version, String json, String environment, boolean passes)
+            throws IOException, InterruptedException {
+        configure(json, environment);
+
+        assertThat(chat.with("release.version", version)
+                        .run(Phase.CHECK, "the release accepts the settings")
+                        .asWanted())
+                .isEqualTo(passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aReloadNeedsUploads(boolean enabled) throws IOException, InterruptedException {
+        configure("{\"PluginSettings\": {\"EnableUploads\": " + enabled + "}}", "");
+        chat.reload();
+
+        assertThat(chat.run(Phase.CHECK, "the server accepts plugin bundles").asWanted())
+                .isEqualTo(enabled);
+    }
+
+    private void configure(String json, String environment) throws IOException {
+        Path file = chat.text("unit environment", environment);
+        chat.program("systemctl", "echo MainPID=0; echo 'EnvironmentFiles=" + file + " (ignore_errors=no)'");
+        chat.text("chat/config/config.json", json);
+    }
+
+    @ParameterizedTest
     @CsvSource({"gzip, '', false", "disabled, '', true", "gzip, MM_SERVICESETTINGS_WEBSERVERMODE=disabled, true"})
     void theLoginPageIsRequiredUnlessTheWebServerIsDisabled(String mode, String environment, boolean skipped)
             throws IOException, InterruptedException {
-        Path file = chat.text("unit environment", environment);
-        chat.program("systemctl", "echo MainPID=0; echo 'EnvironmentFiles=" + file + " (ignore_errors=no)'");
-        chat.text("chat/config/config.json", "{\"ServiceSettings\": {\"WebserverMode\": \"" + mode + "\"}}");
+        configure("{\"ServiceSettings\": {\"WebserverMode\": \"" + mode + "\"}}", environment);
         assertThat(chat.leftOut(Phase.VERIFY, "the login page works")).isEqualTo(skipped);
     }
 

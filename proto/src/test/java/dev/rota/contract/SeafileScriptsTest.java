@@ -2,6 +2,8 @@ package dev.rota.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import dev.rota.contract.RecipeRun.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -276,10 +278,29 @@ class SeafileScriptsTest {
         assertThat(needs("11.0.13", "12.0.4").output()).contains("ALLOWED_HOSTS", "has no 127.0.0.1");
         file("conf/seahub_settings.py", "DATABASES = {}\nALLOWED_HOSTS = [\n  'files.example.com',\n  '127.0.0.1']\n");
         assertThat(needs("11.0.13", "12.0.4").code()).isZero();
+        assertThat(needs("12.0.4", "13.0.2").output()).contains("set CACHE_PROVIDER");
+        file("conf/.env", "JWT_PRIVATE_KEY=x\nCACHE_PROVIDER='memcached'\nREDIS_HOST=127.0.0.1\n");
+        assertThat(needs("12.0.4", "13.0.2").output()).contains("has no MEMCACHED_HOST");
+        try (ServerSocket cache = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            file(
+                    "conf/.env",
+                    "JWT_PRIVATE_KEY=x\nCACHE_PROVIDER=redis\nREDIS_HOST=127.0.0.1\nREDIS_PORT=" + cache.getLocalPort());
+            assertThat(needs("12.0.4", "13.0.2").code()).isZero();
+        }
+        assertThat(needs("12.0.4", "13.0.2").output()).contains("does not accept connections");
         // From 13.0 on they may be gone.
         file("conf/seafile.conf", "[fileserver]\n");
         file("conf/seahub_settings.py", "DEBUG = False\n");
         assertThat(needs("13.0.2", "14.0.1").code()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"seahub.sh, ''", "seafile-background-tasks.sh, backend"})
+    void onlyABackendIsStartedAsOne(String web, String mode) throws IOException, InterruptedException {
+        seafile.executable("seafile-server-latest/seafile.sh", "echo \"$1 [$CLUSTER_MODE]\"");
+
+        assertThat(seafile.with("web", web).run(Phase.START, "start the server").output())
+                .isEqualTo("start [" + mode + "]\n");
     }
 
     @Test

@@ -97,9 +97,16 @@ public final class ClusterSurvey {
 
     /** The first node whose installation the recipe cannot manage, with the reason. */
     public Optional<String> unsupportedInstallation() {
-        return reported("unsupported_installation").entrySet().stream()
-                .map(e -> e.getKey() + ": " + e.getValue())
+        return surveys.entrySet().stream()
+                .flatMap(e -> Optional.ofNullable(e.getValue().facts().get("unsupported_installation"))
+                        .map(reason -> e.getKey() + ": " + afterError(e.getValue()) + reason)
+                        .stream())
                 .findFirst();
+    }
+
+    /** After a failed discovery, the survey has judged the recipe's defaults instead of the installation. */
+    private static String afterError(Survey survey) {
+        return survey.error().isEmpty() ? "" : survey.error() + ". If that was temporary, plan again. Otherwise: ";
     }
 
     /** Whether a node can install a release from its own disk. */

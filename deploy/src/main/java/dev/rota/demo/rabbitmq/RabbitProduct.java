@@ -33,7 +33,12 @@ public final class RabbitProduct implements Product {
 
     /** Plans a cluster of 3.12 that the built-in recipe can upgrade to 3.13. */
     public static RabbitProduct fromTarballs(Site site) {
-        return new RabbitProduct(site, new TarballDistribution(site));
+        return fromTarballs(site, TarballDistribution.INSTALLED, TarballDistribution.TARGET);
+    }
+
+    /** The same for other releases of conda-forge. */
+    public static RabbitProduct fromTarballs(Site site, String installed, String target) {
+        return new RabbitProduct(site, new TarballDistribution(site, installed, target));
     }
 
     /** Plans a cluster of Debian's release, which the guide's recipe can restart. */

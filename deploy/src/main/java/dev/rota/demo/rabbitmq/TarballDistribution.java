@@ -15,21 +15,25 @@ import java.util.Optional;
 /** Two releases from conda-forge in the layout of RabbitMQ's generic Unix tarball, on one Erlang, operated by the built-in recipe. */
 final class TarballDistribution implements Distribution {
     static final String TARGET = "3.13.7";
-    private static final String INSTALLED = "3.12.13";
+    static final String INSTALLED = "3.12.13";
 
     private final Site site;
+    private final String from;
+    private final String to;
     private final CondaEnvironment installed;
     private final CondaEnvironment target;
 
-    TarballDistribution(Site site) {
+    TarballDistribution(Site site, String from, String to) {
         this.site = site;
-        this.installed = new CondaEnvironment(site, "rabbitmq-server", INSTALLED);
-        this.target = new CondaEnvironment(site, "rabbitmq-server", TARGET);
+        this.from = from;
+        this.to = to;
+        this.installed = new CondaEnvironment(site, "rabbitmq-server", from);
+        this.target = new CondaEnvironment(site, "rabbitmq-server", to);
     }
 
     @Override
     public String version() {
-        return INSTALLED;
+        return from;
     }
 
     @Override
@@ -41,7 +45,7 @@ final class TarballDistribution implements Distribution {
     public List<ReleaseFile> fetch() throws IOException, InterruptedException, Unavailable {
         installed.prepare();
         target.prepare();
-        return List.of(tree(TARGET, target).pack(site, "rabbitmq_server-" + TARGET));
+        return List.of(tree(to, target).pack(site, "rabbitmq_server-" + to));
     }
 
     @Override
@@ -52,7 +56,7 @@ final class TarballDistribution implements Distribution {
                     program,
                     List.of(installed.prefix().resolve("bin").resolve(program).toString()));
         }
-        tree(INSTALLED, installed).install(site, node.root());
+        tree(from, installed).install(site, node.root());
         return node.root().resolve("current/sbin");
     }
 

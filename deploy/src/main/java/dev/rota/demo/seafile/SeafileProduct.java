@@ -133,8 +133,10 @@ public final class SeafileProduct implements Product {
                         MariaDb.USER,
                         MariaDb.PASSWORD,
                         setup.databases().get(0));
+        // The stand-in uses no cache, so any port that listens will do.
+        String cache = "CACHE_PROVIDER=redis\nREDIS_HOST=127.0.0.1\nREDIS_PORT=" + database.port() + "\n";
         for (Node node : nodes.values()) {
-            Files.writeString(node.conf(".env"), "JWT_PRIVATE_KEY=demo\n" + (complete ? variables : ""));
+            Files.writeString(node.conf(".env"), "JWT_PRIVATE_KEY=demo\n" + cache + (complete ? variables : ""));
         }
     }
 

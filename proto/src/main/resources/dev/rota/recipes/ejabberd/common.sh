@@ -163,6 +163,7 @@ bootstrap='{ok, T, _} = erl_scan:string(os:getenv("ROTA_PROGRAM")), {ok, E} = er
   end, halt()'
 
 # through_ctl COMMAND TARGET PROGRAM: ejabberdctl knows every setting of the distribution. Its unnamed helper VMs are left alone.
+# With CTL_OVER_HTTP, most commands use curl; help always starts a VM.
 through_ctl() (
   export ROTA_TARGET="$2" ROTA_PROGRAM="$3"
   export ERL_AFLAGS="-eval 'case {init:get_argument(name), init:get_argument(sname)} of {error, error} -> ok; _ -> $bootstrap end'"
@@ -189,7 +190,7 @@ evaluate() (
   cookie=$(vm_argument "$pid" -setcookie)
   [ -z "$cookie" ] || set -- sh -c "$with_cookie" sh "$@"
   output=$(printf '%s\n' "$cookie${cookie:+$newline}$text" | as_user "$@" -R -e -fetch_stdout -no_result_term 2>&1) || true
-  case $output in *rota:begin*) ;; *) output=$(through_ctl status "$ROTA_NODE" "$text") || true ;; esac
+  case $output in *rota:begin*) ;; *) output=$(through_ctl help "$ROTA_NODE" "$text") || true ;; esac
   answer "$output"
 )
 
@@ -203,7 +204,7 @@ evaluate_offline() (
 # The same in a VM that has the installed code and the node's settings, but neither its name nor its database.
 evaluate_installed() (
   launcher=own_scope
-  answer "$(through_ctl status "" "$(program "$@")")"
+  answer "$(through_ctl help "" "$(program "$@")")"
 )
 
 status() { evaluate "$ROTA_STATUS_ERL" "Command=$1" "C2s=$ROTA_C2S"; }

@@ -7,16 +7,33 @@ set -eu
 survey() {
   survey_service
   [ -x "$ROTA_BIN/etcdctl" ] || unsupported "$ROTA_BIN/etcdctl is missing. Install it (Debian: etcd-client), or set the parameter bin"
+  # A fact counts only if every member reports it, so one that is down must not withhold it.
+  [ -n "$(candidates)" ] || printf '%s\n' alarm=no "authentication=$([ -n "$ROTA_CREDENTIALS" ] && echo yes || echo no)"
   own=$(answers 2>/dev/null) && list=$(voters 2>/dev/null) || return 0
   name=$(echo "$list" | sed -n "s/^${own%% *} [^ ]* //p")
   [ "$name" = "$ROTA_MEMBER" ] || unsupported "The member at $ROTA_URL is ${name:-a learner}, not $ROTA_MEMBER. Check the parameters url and member"
   [ -z "$(echo "$list" | cut -d ' ' -f 3- | sort | uniq -d)" ] || unsupported "Several members have the same name. Give each its own with --name"
   [ -z "$(echo "$list" | cut -d ' ' -f 2 | grep -vx -e - | sort | uniq -d)" ] ||
     unsupported "Several members advertise the same client URL. Give each its own with --advertise-client-urls"
-  ctl --command-timeout "$query_timeout" alarm list 2>/dev/null | sed -n 's/^memberID/warning=etcd has an active alarm: &/p'
+  if active=$(ctl --command-timeout "$query_timeout" alarm list 2>/dev/null); then
+    echo "$active" | sed -n 's/^memberID/warning=etcd has an active alarm: &/p'
+    if [ -n "$active" ]; then echo alarm=yes; else echo alarm=no; fi
+  fi
+  survey_authentication
 }
 
-# preflight DIRECTORY VERSION: with --version, etcd checks its flags and exits.
+# A client certificate may be a login of its own. etcdctl ignores a user only while authentication is off.
+survey_authentication() {
+  if [ -n "$ROTA_CREDENTIALS" ]; then
+    echo authentication=yes
+  elif said=$(ctl --user rota-survey:none --command-timeout "$query_timeout" get --consistency s health 2>&1); then
+    echo authentication=no
+  else
+    case $said in *'authentication failed'*) echo authentication=yes ;; esac
+  fi
+}
+
+# preflight DIRECTORY VERSION PREVIOUS: with --version, etcd checks its flags and exits.
 preflight() {
   for program in etcd etcdctl; do
     [ -x "$1/$program" ] || [ "$ROTA_LAYOUT:$program" = package:etcdctl ] || fail "the release has no $program"
@@ -25,7 +42,55 @@ preflight() {
   said=$(if [ -n "$server" ]; then tail -z -n +2 "/proc/$server/cmdline"; fi | (exec_as_user xargs -0 "$1/etcd" --version) 2>&1) ||
     fail "etcd $2 does not run with this member's flags: $(echo "$said" | grep -m 1 .)"
   echo "$said" | grep -qxF "etcd Version: $2" || fail "expected etcd $2, found $(echo "$said" | head -n 1)"
+  [ -n "$server" ] || return 0
+  find_configuration
+  # Flags and variables are read from the running process.
+  restart=$([ -n "$file" ] || echo ", and restart the members with 'rota restart'")
+  check_options "$1" "$2"
+  check_v2_data "$1" "$2" "$3"
 }
+
+# lacks PROGRAM OPTION: the option comes last, so that it cannot take --version as its value.
+lacks() { (exec_as_user "$1" --version "--$2") 2>&1 | grep -q 'flag provided but not defined'; }
+
+# check_options DIRECTORY VERSION: etcd ignores unknown options in its file and its environment.
+check_options() {
+  if [ -n "$file" ]; then
+    options=$(sed -n 's/^\([a-z][a-z0-9-]*\):.*/\1/p' "$file")
+  else
+    options=$(words "$server" environ | sed -n 's/^ETCD_\([A-Z][A-Z0-9_]*\)=.*/\1/p' | tr A-Z_ a-z-)
+  fi
+  lost=$(for option in $options; do
+    if lacks "$1/etcd" "$option" && ! lacks "$ROTA_BIN/etcd" "$option"; then echo "$option"; fi
+  done | paste -sd ' ' -)
+  [ -z "$lost" ] || fail "etcd $2 would ignore these options in ${file:-the environment}: $lost. Replace or remove them${restart}"
+}
+
+# check_v2_data DIRECTORY VERSION PREVIOUS: 3.4 turns the v2 API off by default, and 3.6 does not start with v2 data.
+check_v2_data() {
+  case $3:$2 in
+    3.3.*:3.4.*)
+      [ -z "$(setting enable-v2)" ] || return 0
+      keys=$(v2_keys 2>&1) || fail "cannot look for v2 data: $keys"
+      [ -z "$keys" ] || fail "etcd $2 turns the v2 API off, and it has data, such as $(echo "$keys" | head -n 1)." \
+        "Set the option enable-v2 on every member, to true or, to give the data up, to false${restart}"
+      ;;
+    3.5.*:3.6.*)
+      tool=$1/etcdutl
+      [ -x "$tool" ] || tool=$ROTA_BIN/etcdutl
+      [ -x "$tool" ] || fail "etcdutl is needed to look for v2 data, with which etcd $2 does not start. Put it into $ROTA_BIN"
+      data=$(setting data-dir) wal=$(setting wal-dir)
+      said=$( (exec_as_user "$tool" check v2store --data-dir "$(absolute "${data:-$ROTA_MEMBER.etcd}")" ${wal:+--wal-dir "$(absolute "$wal")"}) 2>&1) ||
+        fail "etcd $2 does not start with v2 data, and 'etcdutl check v2store' says: $(echo "$said" | tail -n 1)"
+      ;;
+  esac
+}
+
+v2_keys() (
+  [ -z "$ROTA_CREDENTIALS" ] || { ETCDCTL_USERNAME=$(cat "$ROTA_CREDENTIALS") && export ETCDCTL_USERNAME; }
+  case $ROTA_URL in https:*) set -- ${ROTA_CACERT:+--ca-file "$ROTA_CACERT"} ${ROTA_CERT:+--cert-file "$ROTA_CERT"} ${ROTA_KEY:+--key-file "$ROTA_KEY"} ;; esac
+  ETCDCTL_API=2 exec "$ROTA_BIN/etcdctl" --endpoints "$ROTA_URL" --no-sync "$@" ls /
+)
 
 # snapshot FILE: a snapshot ends with the SHA-256 of the database before it.
 snapshot() {
@@ -79,7 +144,7 @@ case $1 in
   voters) voters ;;
   members) running ;;
   flatten) flatten "$2" etcd ;;
-  preflight) preflight "$2" "$3" ;;
+  preflight) preflight "$2" "$3" "$4" ;;
   snapshot) snapshot "$2" ;;
   transfer-leadership) transfer_leadership "$2" ;;
   transferred) transferred "$2" ;;

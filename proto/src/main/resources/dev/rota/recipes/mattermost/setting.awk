@@ -1,4 +1,4 @@
-# Prints one string of a JSON configuration: awk -v wanted=SECTION.NAME. Like the server, it ignores the case of names.
+# Prints one string or boolean of a JSON configuration: awk -v wanted=SECTION.NAME. Like the server, it ignores the case of names.
 function unescape(text,    result, at, code, i) {
   while ((at = index(text, "\\")) > 0) {
     result = result substr(text, 1, at - 1)
@@ -25,6 +25,7 @@ function utf8(code) {
 # Records alternate between punctuation and the content of a string.
 BEGIN { RS = "\"" }
 !quoted {
+  if (depth == 2 && /^[ \t\r\n]*:[ \t\r\n]*(true|false)/ && tolower(name[1] "." name[2]) == tolower(wanted)) found = /^[^a-z]*t/ ? "true" : "false"
   is_value = /:[ \t\r\n]*$/
   depth += gsub(/[[{]/, "") - gsub(/[]}]/, "")
   quoted = 1

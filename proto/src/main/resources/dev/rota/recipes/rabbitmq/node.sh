@@ -51,7 +51,7 @@ survey() {
     [ -z "$inside" ] || unsupported "$inside is inside the release's directory. Move RabbitMQ's data and configuration out of it"
   fi
   disabled=$(disabled_stable_flags | paste -sd ' ' -)
-  [ -z "$disabled" ] || echo "warning=these feature flags are disabled, and an upgrade enables them at its end: $disabled"
+  [ -z "$disabled" ] || echo "warning=these feature flags are disabled: $disabled. An upgrade is held in check if the new release requires one, and enables the others at its end"
 }
 
 # preflight PLUGINS VERSION PREVIOUS: inspects the staged release with the installed Erlang.
@@ -60,7 +60,8 @@ preflight() {
   # A package depends on the Erlang that it needs, and may bring it along.
   [ "$ROTA_LAYOUT" = package ] || inspect "$1" erlang
   [ -n "$(servers)" ] || return 0
-  required=$(inspect "$1" required_flags)
+  features=$(inspect "$1" features)
+  required=$(echo "$features" | sed -n 's/^required //p')
   disabled=$(ask 'maps:keys(rabbit_feature_flags:list(disabled))')
   missing=$(echo "$disabled" | grep -xF -e "$required" | paste -sd ' ' -)
   [ -z "$missing" ] ||
@@ -68,6 +69,41 @@ preflight() {
   case $3:$2 in
     3.13.*:4.*) echo "$disabled" | grep -qx khepri_db || fail "RabbitMQ 3.13 with the flag khepri_db cannot be upgraded to $2" ;;
   esac
+  check_plugins "$1" "$2"
+  check_deprecations "$2"
+}
+
+# check_plugins PLUGINS VERSION: a plugin that runs must come with the release, or be outside the old one and accept the new version.
+check_plugins() {
+  needed=$(ask "Identity = fun(Path) -> {ok, Info} = file:read_file_info(Path), {element(10, Info), element(12, Info)} end,
+    Own = Identity(filename:dirname(code:lib_dir(rabbit))), Enabled = rabbit_plugins:read_enabled(rabbit_plugins:enabled_plugins_file()),
+    [Name || Plugin <- rabbit_plugins:list(rabbit_plugins:plugins_dir()), Name <- [element(2, Plugin)],
+      lists:member(Name, Enabled), lists:keymember(Name, 1, application:which_applications()),
+      Identity(filename:dirname(element(7, Plugin))) =:= Own orelse not rabbit_plugins:is_version_supported(\"$2\", element(8, Plugin))]")
+  missing=$(for plugin in $needed; do ls -d "$1/$plugin"-[0-9]* >/dev/null 2>&1 || echo "$plugin"; done | paste -sd ' ' -)
+  [ -z "$missing" ] || fail "RabbitMQ $2 would start without these enabled plugins: $missing." \
+    "Disable them, or put a build for $2 into the release or into another directory of PLUGINS_DIR"
+}
+
+# check_deprecations VERSION: with a denied feature in use, a release does not boot, or it ignores the feature. 3.12 has no deprecations.
+check_deprecations() {
+  used=$(ask 'try [Name || Name <- maps:keys(rabbit_deprecated_features:list(used)), not rabbit_feature_flags:is_enabled(Name)] catch error:undef -> [] end')
+  for feature in $used; do
+    case $(echo "$features" | sed -n "s/ $feature\$//p") in
+      "" | permitted_by_default) ;;
+      denied_by_default)
+        permits "$feature" || fail "RabbitMQ $1 denies the deprecated feature $feature, which is in use." \
+          "Stop using it, or add 'deprecated_features.permit.$feature = true' to rabbitmq.conf on every node"
+        ;;
+      *) fail "RabbitMQ $1 has removed the feature $feature, which is in use. Migrate away from it first" ;;
+    esac
+  done
+}
+
+# permits FEATURE: a changed file takes effect with the new release.
+permits() {
+  [ -z "$(ask "[yes || maps:get($1, application:get_env(rabbit, permit_deprecated_features, #{}), false)]")" ] || return 0
+  ask 'rabbit_config:config_files()' | as_node xargs -r grep -qsE "^[[:space:]]*deprecated_features\.permit\.$1[[:space:]]*=[[:space:]]*true"
 }
 
 inspect() { as_node env ERL_CRASH_DUMP_BYTES=0 erl -noshell -boot no_dot_erlang -eval "$(cat "$ROTA_RELEASE_ERL")" -extra "$@"; }

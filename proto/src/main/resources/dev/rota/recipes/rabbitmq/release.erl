@@ -6,11 +6,13 @@ try
       logger:set_primary_config(level, none),
       code:add_paths(filelib:wildcard(Plugins ++ "/*/ebin")),
       rabbit_prelaunch_erlang_compat:check(#{});
-    "required_flags" ->
+    % Prints "required FLAG", and "PHASE FEATURE" for each deprecated feature.
+    "features" ->
       Beams = [_ | _] = filelib:wildcard(Plugins ++ "/rabbit*/ebin/*.beam"),
-      Attributes = fun(Beam) -> {ok, {_, [{attributes, Found}]}} = beam_lib:chunks(Beam, [attributes]), Found end,
-      [io:format("~s~n", [Name]) || Beam <- Beams, {rabbit_feature_flag, Flags} <- Attributes(Beam),
-        {Name, #{stability := required} = Flag} <- Flags, maps:get(require_level, Flag, hard) =:= hard]
+      Attributes = [Attribute || Beam <- Beams, Attribute <- begin {ok, {_, [{attributes, Found}]}} = beam_lib:chunks(Beam, [attributes]), Found end],
+      [io:format("required ~s~n", [Name]) || {rabbit_feature_flag, Flags} <- Attributes,
+        {Name, #{stability := required} = Flag} <- Flags, maps:get(require_level, Flag, hard) =:= hard],
+      [io:format("~s ~s~n", [Phase, Name]) || {rabbit_deprecated_feature, Features} <- Attributes, {Name, #{deprecation_phase := Phase}} <- Features]
   end
 catch
   error:undef -> Fail("the release does not load on the installed Erlang/OTP ~s; upgrade Erlang first", [erlang:system_info(otp_release)]);

@@ -49,3 +49,16 @@ if [ "$(major "$to")" -ge 12 ]; then
     *) fail "ALLOWED_HOSTS in $conf/seahub_settings.py has no 127.0.0.1, which $to uses for internal requests: add it" ;;
   esac
 fi
+if [ "$(major "$to")" -ge 13 ] && [ "$(major "$from")" -lt 13 ]; then
+  variable() { sed -nE "s/^[[:space:]]*(export +)?$1=[\"']?([^\"'[:space:]]*).*/\\2/p" "$conf/.env" | tail -n 1; }
+  case $(variable CACHE_PROVIDER) in
+    redis) name=REDIS port=6379 ;;
+    memcached) name=MEMCACHED port=11211 ;;
+    *) fail "$to takes its cache from $conf/.env and ignores the earlier settings: set CACHE_PROVIDER there to redis or memcached" ;;
+  esac
+  host=$(variable "${name}_HOST") own_port=$(variable "${name}_PORT")
+  [ -n "$host" ] || fail "$conf/.env has no ${name}_HOST: add the address of the cache server"
+  # shellcheck disable=SC2016 # expanded by bash
+  timeout 5 bash -c ': <>"/dev/tcp/$0/$1"' "$host" "${own_port:-$port}" 2>/dev/null ||
+    fail "the cache server $host:${own_port:-$port} does not accept connections: start it, or correct ${name}_HOST and ${name}_PORT in $conf/.env"
+fi

@@ -159,6 +159,13 @@ final class HopPlanner {
         List<Inventory.Node> nodes = allStop ? in.selected(request.options().selection()) : todo;
         warnings.addAll(survey.warnings(nodes));
         warnings.addAll(hopWarnings);
+        Version target = planned.get(planned.size() - 1).to();
+        in.recipe()
+                .procedure()
+                .newest()
+                .filter(newest -> target.compareTo(newest) > 0 && !target.beginsWith(newest))
+                .ifPresent(newest -> warnings.add("the recipe knows " + in.recipe().name() + " up to " + newest
+                        + ", so its paths, hazards and checks may miss what " + target + " needs"));
         warnings.addAll(AvailabilityWarnings.of(in, nodes, true));
         if (request.options().deferFinalize() && !in.recipe().phases().containsKey(Phase.FINALIZE)) {
             warnings.add(

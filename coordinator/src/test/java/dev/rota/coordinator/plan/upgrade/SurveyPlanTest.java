@@ -94,6 +94,22 @@ class SurveyPlanTest {
     }
 
     @Test
+    void aRefusalAfterAFailedDiscoveryNamesThatFirst() {
+        Survey survey = new Survey(Map.of("unsupported_installation", "no unit"), List.of(), "timed out", "", List.of());
+
+        assertThat(shop().surveyed("n2", survey).refused().sentence())
+                .isEqualTo("n2: timed out. If that was temporary, plan again. Otherwise: no unit");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23.01, 1", "22, 1", "23, 0", "23.04, 0", "24.02, 0"})
+    void aTargetBeyondTheNewestKnownReleaseIsAWarning(String newest, int warnings) {
+        assertThat(shop().recipeText(t -> t + "newest: '" + newest + "'\n").plan().evidence().warnings())
+                .filteredOn(w -> w.startsWith("the recipe knows shop up to " + newest))
+                .hasSize(warnings);
+    }
+
+    @Test
     void aFailedSurveyLeavesFactsToTheOperator() {
         Situation s = hazardFor("mnesia").surveyed(storage("postgresql")).surveyed("n3", FAILED);
         assertThat(s.plan().mode()).isEqualTo(Mode.FULL_STOP);
