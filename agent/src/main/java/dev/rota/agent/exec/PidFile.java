@@ -3,7 +3,9 @@ package dev.rota.agent.exec;
 import dev.rota.agent.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.OptionalLong;
 
 /**
@@ -33,7 +35,22 @@ public final class PidFile {
         }
         String expected = DurableFiles.readText(started).orElse("").strip();
         boolean same = expected.isEmpty() || expected.equals(start.getAsLong() + " " + ProcessTable.bootId());
-        return same ? OptionalLong.of(pid) : OptionalLong.empty();
+        return same || startedManually(pid) ? OptionalLong.of(pid) : OptionalLong.empty();
+    }
+
+    /** Whether the file was written again while this process ran. A process that reuses a number is younger than the file. */
+    private boolean startedManually(long pid) throws IOException {
+        try {
+            Instant written = Files.getLastModifiedTime(file).toInstant();
+            return written.isAfter(
+                            Files.getLastModifiedTime(started).toInstant().plusSeconds(1))
+                    && ProcessHandle.of(pid)
+                            .flatMap(process -> process.info().startInstant())
+                            .filter(start -> !start.isAfter(written))
+                            .isPresent();
+        } catch (NoSuchFileException removedMeanwhile) {
+            return false;
+        }
     }
 
     /** Removes the file if {@link Daemons} wrote it; a product's own file is the product's. */

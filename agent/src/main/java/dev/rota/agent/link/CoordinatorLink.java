@@ -296,7 +296,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                                 message.getObserve().getOkToStop(),
                                 message.getObserve().getSmoke(),
                                 message.getObserve().getChecks(),
- message.getObserve().getPatches(), message.getObserve().getInstalls()));
+                                message.getObserve().getPatches(),
+                                message.getObserve().getInstalls()));
             }
             case LIST_BACKUPS -> {
                 long requestId = message.getListBackups().getRequestId();

@@ -15,13 +15,17 @@ import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The actions run and service. */
 class CommandsTest {
@@ -122,6 +126,26 @@ class CommandsTest {
         Files.writeString(dir.resolve("d.pid.started"), "1 " + ProcessTable.bootId() + "\n");
         bench.perform(stop());
         assertThat(ProcessTable.runs(self)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "30, true"})
+    void stopsADaemonThatWasStartedManuallyUnlessThePidFileIsOlderThanIt(int fileAgeMinutes, boolean survives)
+            throws ActionFailure, IOException, InterruptedException {
+        Process manual = new ProcessBuilder("sleep", "60").start();
+        try {
+            Instant now = Instant.now().plusSeconds(1);
+            Path record = Files.writeString(dir.resolve("d.pid.started"), "1 " + ProcessTable.bootId() + "\n");
+            Path file = Files.writeString(dir.resolve("d.pid"), manual.pid() + "\n");
+            Files.setLastModifiedTime(record, FileTime.from(now.minus(Duration.ofHours(1))));
+            Files.setLastModifiedTime(file, FileTime.from(now.minus(Duration.ofMinutes(fileAgeMinutes))));
+
+            bench.perform(stop());
+
+            assertThat(ProcessTable.runs(manual.pid())).isEqualTo(survives);
+        } finally {
+            manual.destroyForcibly();
+        }
     }
 
     private static Work stop() {

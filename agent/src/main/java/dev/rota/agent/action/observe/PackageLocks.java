@@ -20,7 +20,8 @@ final class PackageLocks {
             .map(Path::of)
             .toList();
 
-    private static final Pattern LOCK = Pattern.compile("\\d+: POSIX +\\w+ +WRITE (?<pid>\\d+) \\w+:\\w+:(?<inode>\\d+) .*");
+    private static final Pattern LOCK =
+            Pattern.compile("\\d+: POSIX +\\w+ +WRITE (?<pid>\\d+) \\w+:\\w+:(?<inode>\\d+) .*");
 
     private PackageLocks() {}
 
