@@ -30,9 +30,12 @@ abstract class PackagedDnfContract extends PackageActionContract {
     @Test
     void aRepositoryThatRequiresSignaturesIsObeyed() throws IOException, InterruptedException {
         sh("sed -i s/gpgcheck=0/gpgcheck=1/ /etc/yum.repos.d/test.repo");
-        assertThat(failure("step stage 1.0 2.0 shop=2.0")).containsAnyOf("gpgkey", "not signed").doesNotContain("password");
+        assertThat(failure("step stage 1.0 2.0 shop=2.0"))
+                .containsAnyOf("gpgkey", "not signed")
+                .doesNotContain("password");
 
         sh("echo gpgkey=file:///dev/null >> /etc/yum.repos.d/test.repo");
-        assertThat(failure("step stage 1.0 2.0 shop=2.0")).containsAnyOf("GPG check FAILED", "Signature verification failed");
+        assertThat(failure("step stage 1.0 2.0 shop=2.0"))
+                .containsAnyOf("GPG check FAILED", "Signature verification failed");
     }
 }

@@ -75,7 +75,8 @@ class RabbitMajorUpgradeIT {
     }
 
     private void run(String program, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(directory.resolve("n1/bin/" + program).toString()));
+        List<String> command =
+                new ArrayList<>(List.of(directory.resolve("n1/bin/" + program).toString()));
         command.addAll(List.of(arguments));
         try (Processes processes = new Processes(directory.resolve("commands"))) {
             processes.run(command, Map.of(), directory, Scene.LONG, line -> {}).orThrow(program);

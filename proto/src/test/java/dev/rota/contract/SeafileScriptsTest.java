@@ -2,10 +2,10 @@ package dev.rota.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import dev.rota.contract.RecipeRun.Ended;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -284,7 +284,8 @@ class SeafileScriptsTest {
         try (ServerSocket cache = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             file(
                     "conf/.env",
-                    "JWT_PRIVATE_KEY=x\nCACHE_PROVIDER=redis\nREDIS_HOST=127.0.0.1\nREDIS_PORT=" + cache.getLocalPort());
+                    "JWT_PRIVATE_KEY=x\nCACHE_PROVIDER=redis\nREDIS_HOST=127.0.0.1\nREDIS_PORT="
+                            + cache.getLocalPort());
             assertThat(needs("12.0.4", "13.0.2").code()).isZero();
         }
         assertThat(needs("12.0.4", "13.0.2").output()).contains("does not accept connections");

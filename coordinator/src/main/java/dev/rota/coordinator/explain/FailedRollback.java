@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +35,23 @@ public final class FailedRollback {
                             + ", perhaps because " + old + " cannot use the current data; to restore the backups, run "
                             + (s.status().ended() ? "" : "'rota rollouts abort " + s.id() + "', then ")
                             + "'rota plan " + plan.cluster() + " --rollback-of "
-                            + plan.rollbackOf().orElse(s.id()) + " --from-backups --accept-loss'";
+                            + plan.rollbackOf().orElse(s.id()) + " --from-backups --accept-loss'"
+                            + "; or, also if the recipe restores none, return to the new release with 'rota upgrade "
+                            + plan.cluster() + " --to "
+                            + (r.back() ? s.hop().to() : s.hop().from()) + "'";
                 });
+    }
+
+    /** The way on from an aborted rollback that had begun to exchange releases or data for those of the backups. */
+    public static Optional<String> unfinishedRestore(RolloutState s) {
+        Plan plan = s.plan();
+        return plan.rollbackOf()
+                .filter(id -> plan.restoresBackups()
+                        && s.status() instanceof RolloutStatus.Aborted
+                        && s.nodes().keySet().stream()
+                                .anyMatch(n -> s.attempts(n, Phase.INSTALL) + s.attempts(n, Phase.RESTORE) > 0))
+                .map(id -> "rollout " + s.id() + " did not finish restoring the backups; repeat it with 'rota plan "
+                        + plan.cluster() + " --rollback-of " + id + " --from-backups --accept-loss'");
     }
 
     private static boolean failed(StepRecord r) {

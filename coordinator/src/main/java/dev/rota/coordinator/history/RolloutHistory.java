@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -21,6 +22,7 @@ import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.rollback.SavedBackup;
 import dev.rota.coordinator.plan.upgrade.HopProgress;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
 import dev.rota.coordinator.rollout.state.NodeState;
@@ -117,7 +119,27 @@ public final class RolloutHistory {
                 backups,
                 done.byHand(),
                 done.changed(),
-                done.converted());
+                done.converted() || mixEnded(all, state, done));
+    }
+
+    /** Where the old release reads the data only while one of its nodes is a member, removing or replacing the last one ends that. */
+    private static boolean mixEnded(CoordinatorState all, RolloutState state, RolloutSummary.Done done) {
+        RollbackFeasibility planned = RollbackFeasibility.of(state.plan(), done.hop());
+        List<String> present = all.inventory()
+                .cluster(state.plan().cluster())
+                .map(Inventory.Cluster::nodeNames)
+                .orElse(planned.holders());
+        return planned.path().whileMixed()
+                && !planned.path().readsNewerData()
+                && planned.holders().stream()
+                        .filter(n -> !done.changed().contains(n)
+                                && !planned.upgradedBefore().contains(n))
+                        .noneMatch(n -> present.contains(n)
+                                && all.registry()
+                                        .inventory()
+                                        .replacedAt(n)
+                                        .filter(state.startedAt()::isBefore)
+                                        .isEmpty());
     }
 
     private static boolean replaced(CoordinatorState all, String node, RollbackSource.Backup backup) {
@@ -424,7 +446,18 @@ public final class RolloutHistory {
         String statement = unchanged
                 ? "possible, but only needed if a node is still outside the cluster"
                 : describe(state, past.hops(), verdict);
-        return new Outlook(verdict.reversibility(), statement + conditions);
+        String failed = new RollbackChain(all, state)
+                .attempts().stream()
+                        .filter(r -> verdict.reversibility() == Reversibility.REVERSIBLE
+                                && r.plan().to().equals(from)
+                                && r.history().stream()
+                                        .anyMatch(step -> step.phase() == Phase.START
+                                                && step.outcome() == StepReport.Outcome.FAILED))
+                        .map(r -> "unproven: " + from + " failed to start in rollout " + r.id()
+                                + ", perhaps because of the current data")
+                        .findFirst()
+                        .orElse(statement);
+        return new Outlook(verdict.reversibility(), failed + conditions);
     }
 
     /** The sentence of the {@link #outlook}. */

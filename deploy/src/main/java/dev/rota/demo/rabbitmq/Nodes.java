@@ -30,8 +30,13 @@ final class Nodes {
 
     private static final String EPMD = "epmd";
     private static final String LOOPBACK_ONLY = "-kernel inet_dist_use_interface {127,0,0,1}";
-    private static final List<String> COMMANDS =
-            List.of("rabbitmqctl", "rabbitmq-diagnostics", "rabbitmq-queues", "rabbitmq-upgrade", "rabbitmq-plugins", Node.SERVER);
+    private static final List<String> COMMANDS = List.of(
+            "rabbitmqctl",
+            "rabbitmq-diagnostics",
+            "rabbitmq-queues",
+            "rabbitmq-upgrade",
+            "rabbitmq-plugins",
+            Node.SERVER);
     private static final Duration START_WITHIN = Duration.ofMinutes(3);
     private static final Duration ASK_WITHIN = Duration.ofSeconds(5);
 

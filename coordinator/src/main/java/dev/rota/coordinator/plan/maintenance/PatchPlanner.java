@@ -1,10 +1,10 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.coordinator.domain.NameLists;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;

@@ -83,7 +83,13 @@ public final class RestartPlanner {
      * @param unsure what could not be found out
      * @param byHand what else updates packages, and a person must keep from it meanwhile
      */
-    record Patching(Recipe recipe, List<Inventory.Node> nodes, Patch patch, List<Reason> unsure, List<String> byHand, List<String> warnings) {}
+    record Patching(
+            Recipe recipe,
+            List<Inventory.Node> nodes,
+            Patch patch,
+            List<Reason> unsure,
+            List<String> byHand,
+            List<String> warnings) {}
 
     /** Plans it; a full stop only where the operator asks for one. */
     public static PlanResult plan(PlanInputs in, PlanRequest request) {

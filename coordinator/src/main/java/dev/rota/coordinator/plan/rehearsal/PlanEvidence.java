@@ -101,11 +101,27 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
                 return Optional.of(new PlanResult.Refused(
                         RefusalCode.REHEARSAL_REQUIRED,
                         "cluster " + plan.cluster() + " requires a rehearsal of the soft upgrade from " + hop.from()
-                                + " to " + hop.to() + open + "; run '" + command(hop)
-                                + "', or plan with --mode full-stop"));
+                                + " to " + hop.to() + open
+                                + obstacle(hop)
+                                        .map(why -> ", but " + why + "; ")
+                                        .orElse("; run '" + command(hop) + "', or ")
+                                + "plan with --mode full-stop"));
             }
         }
         return Optional.empty();
+    }
+
+    /** Why no rehearsal can meet the requirement for a soft hop. */
+    public Optional<String> obstacle(PlannedHop hop) {
+        return recipe.filter(r -> hop.mode() == Mode.SOFT).flatMap(r -> {
+            if (r.rehearsal().isEmpty()) {
+                return Optional.of("the recipe " + r.name() + " has no section rehearsal");
+            }
+            return r.rehearsal().get().stages().containsKey(Recipe.Rehearsal.Stage.MIXED)
+                            || soft(hop) != Source.UNPROVEN
+                    ? Optional.empty()
+                    : Optional.of("the recipe " + r.name() + " has no stage mixed that could prove it");
+        });
     }
 
     /** Only the last hop of an upgrade is tried with the old release. */

@@ -153,7 +153,7 @@ final class RepairEligibility {
                     + in.cluster().name() + " --rollback-of " + out.get(0).rollout()
                     + "', or start the product with its own commands, then try again");
         } else if (installed.isEmpty()) {
-            return Optional.of(node + " is not running, and its installed release is not in the catalogue" + byHand);
+            return Optional.of(node + " is not running, and Rota cannot tell which release it has installed" + byHand);
         } else if (!others && !startsUnaided(in, node)) {
             return Optional.of("no node of " + in.cluster().name() + " serves" + first(in)
                     + " with the product's own commands, then try again; or " + restart(in)

@@ -456,7 +456,10 @@ public final class RollbackPlanner {
             Optional<String> node = Stream.concat(down.stream(), order.stream().filter(done.changed()::contains))
                     .findFirst();
             node.ifPresent(n -> warnings.add(done.hop().from() + " is first tried on " + n
-                    + " alone; if it fails on the current data, abort and plan again with --from-backups"));
+                    + " alone; if it fails on the current data, abort and "
+                    + (in.recipe().rollback().containsKey(Phase.RESTORE)
+                            ? "plan again with --from-backups"
+                            : "upgrade that node again")));
             return node;
         }
         warnings.add("all nodes stop before " + done.hop().from()

@@ -164,8 +164,9 @@ final class HopPlanner {
                 .procedure()
                 .newest()
                 .filter(newest -> target.compareTo(newest) > 0 && !target.beginsWith(newest))
-                .ifPresent(newest -> warnings.add("the recipe knows " + in.recipe().name() + " up to " + newest
-                        + ", so its paths, hazards and checks may miss what " + target + " needs"));
+                .ifPresent(
+                        newest -> warnings.add("the recipe knows " + in.recipe().name() + " up to " + newest
+                                + ", so its paths, hazards and checks may miss what " + target + " needs"));
         warnings.addAll(AvailabilityWarnings.of(in, nodes, true));
         if (request.options().deferFinalize() && !in.recipe().phases().containsKey(Phase.FINALIZE)) {
             warnings.add(

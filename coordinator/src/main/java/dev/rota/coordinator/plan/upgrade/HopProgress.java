@@ -39,7 +39,7 @@ public record HopProgress(Set<Phase> phases, Set<String> changed, Set<String> ba
     }
 
     /** Whether the new release may have written to the data. */
-    boolean touchedData() {
+    public boolean touchedData() {
         return phases.contains(Phase.START) || phases.contains(Phase.MIGRATE) || phases.contains(Phase.RESTORE);
     }
 }

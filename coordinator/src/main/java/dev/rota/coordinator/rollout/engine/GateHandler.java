@@ -227,7 +227,7 @@ public final class GateHandler {
                 productMs,
                 0,
                 "",
-                g.trace().facts(),
+                SmokeEvaluation.passingFacts(s, g, view),
                 PendingEffects.rollsBack(s, node, g.step()));
     }
 

@@ -151,8 +151,8 @@ final class HealthGate {
             return;
         }
         // Without ok_to_stop, an agent objects only while the package database is locked.
-        String objection = own.stopObjection()
-                .orElse(plan.safeguards().okToStop() ? "its agent did not evaluate the check" : "");
+        String objection =
+                own.stopObjection().orElse(plan.safeguards().okToStop() ? "its agent did not evaluate the check" : "");
         if (!objection.isEmpty()) {
             add(HoldCode.NOT_OK_TO_STOP, node + " is not ok to stop: " + objection, node);
         }

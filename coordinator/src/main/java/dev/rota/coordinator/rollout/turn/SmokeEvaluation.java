@@ -36,6 +36,9 @@ public final class SmokeEvaluation {
     /** The prefix of the facts that record failures. */
     private static final String FACT = "smoke.";
 
+    /** The prefix of the facts that record a tolerated failure as gone. */
+    private static final String RECOVERED = "recovered.";
+
     /** How long a verdict covers the steps that follow it without a wait. */
     private static final Duration FRESH = Duration.ofMinutes(1);
 
@@ -154,14 +157,35 @@ public final class SmokeEvaluation {
                         .anyMatch(later -> later.has(Phase.STOP));
     }
 
-    /** The failures that a rollout began with, or that an operator has skipped. */
+    /** The failures that a rollout began with, or that an operator has skipped, until a gate has seen them pass. */
     public static Predicate<BaselineProblem> tolerated(RolloutState s) {
         Set<String> keys = new TreeSet<>();
         s.monitoring().known().forEach(problem -> keys.add(key(problem)));
-        s.history().stream()
-                .filter(r -> r.gate().isPresent() && r.facts().containsKey(TurnGates.SKIPPED))
-                .forEach(r -> keys.addAll(r.facts().keySet()));
+        for (StepRecord r : s.history()) {
+            if (r.gate().isPresent()) {
+                keys.removeIf(key -> r.facts().containsKey(RECOVERED + key));
+                if (r.facts().containsKey(TurnGates.SKIPPED)) {
+                    keys.addAll(r.facts().keySet());
+                }
+            }
+        }
         return problem -> keys.contains(key(problem));
+    }
+
+    /** The facts of a gate that passes, with the failures of the baseline that are gone in its observations. */
+    public static SortedMap<String, String> passingFacts(
+            RolloutState s, Gating gate, Map<String, NodeObservation> view) {
+        SortedMap<String, String> facts = new TreeMap<>(gate.trace().facts());
+        s.monitoring().known().stream()
+                .filter(known -> known.code().equals(HoldCode.SMOKE_FAILED.name()))
+                .filter(tolerated(s))
+                .filter(known -> Optional.ofNullable(view.get(known.node()))
+                        .filter(NodeObservation::healthy)
+                        .flatMap(NodeObservation::smoke)
+                        .filter(report -> !report.failures().containsKey(known.test()))
+                        .isPresent())
+                .forEach(known -> facts.put(RECOVERED + key(known), "the test passes again"));
+        return facts;
     }
 
     private static String key(BaselineProblem problem) {
@@ -223,7 +247,7 @@ public final class SmokeEvaluation {
 
     /** Adds a record for each judged node. Only the holder's has the failures. */
     public RolloutState recorded(String holder, Gating gate, Instant now) {
-        SortedMap<String, String> facts = problems().isEmpty() ? gate.trace().facts() : facts();
+        SortedMap<String, String> facts = problems().isEmpty() ? passingFacts(state, gate, view) : facts();
         Outcome outcome = problems().isEmpty() ? Outcome.DONE : Outcome.FAILED;
         long productMs = view.values().stream()
                 .mapToLong(NodeObservation::productMs)

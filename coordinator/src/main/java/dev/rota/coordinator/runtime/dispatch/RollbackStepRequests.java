@@ -31,12 +31,16 @@ final class RollbackStepRequests {
         Stream<String> needed =
                 phase == Phase.CLEANUP ? DataRecords.neededAfter(state, rollout).stream() : Stream.empty();
         Stream.concat(undone, needed).distinct().forEach(order::addKeepBackups);
-        rollout.hop().rollbackOf().ifPresent(source -> complete(order, source, step, data));
+        rollout.hop().rollbackOf().ifPresent(source -> complete(order, rollout, source, step, data));
     }
 
     /** In a rollback plan the ordinary steps go back, and those that undo a failed turn go forward. */
     private static void complete(
-            RunStep.Builder order, RollbackSource source, Effect.RunStep step, Supplier<ClusterData> data) {
+            RunStep.Builder order,
+            RolloutState rollout,
+            RollbackSource source,
+            Effect.RunStep step,
+            Supplier<ClusterData> data) {
         order.setBack(!step.back());
         if (order.getModules()) {
             // The files that a reload has replaced are kept under its own id.
@@ -44,7 +48,10 @@ final class RollbackStepRequests {
         }
         String node = step.key().node();
         RollbackSource.Backup backup = source.restored().get(node);
-        if (backup != null && WITH_BACKUP.contains(step.key().phase()) && !step.back()) {
+        // A node that does not serve has no check.
+        boolean instead = step.key().phase() == Phase.STAGE
+                && rollout.lane(node).stream().noneMatch(planned -> planned.phase() == Phase.CHECK);
+        if (backup != null && (instead || WITH_BACKUP.contains(step.key().phase())) && !step.back()) {
             // An upgrade that was split or repeated has its backups in several rollouts.
             String hop = data.get().backups().stream()
                     .filter(b -> b.node().equals(node) && b.file().equals(backup))

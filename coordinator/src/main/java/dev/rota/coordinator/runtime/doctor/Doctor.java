@@ -18,7 +18,9 @@ import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -116,8 +118,8 @@ public final class Doctor {
             all.addAll(data(cluster));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
         }
-        // A rollout that waits for the calendar is no finding, and must not hide a node that is down.
-        if (active.filter(r -> !(r.status() instanceof RolloutStatus.WaitingForCalendar))
+        // A rollout that waits for the calendar or at a gate is no finding, and must not hide a node that is down.
+        if (active.filter(r -> !(r.status() instanceof RolloutStatus.WaitingForCalendar) && !blockedBeforeTurn(r))
                 .isEmpty()) {
             cluster.nodeNames().stream()
                     .filter(n ->
@@ -285,6 +287,17 @@ public final class Doctor {
     private static Finding module(
             Inventory.Cluster cluster, String node, String code, String sentence, String reload, String advice) {
         return new Finding("", cluster.name(), node, code, sentence, Optional.empty(), reload, false, advice);
+    }
+
+    /** Whether a running rollout has every node in service, and a gate keeps the next turn from beginning. A blocker can do that for an hour. */
+    static boolean blockedBeforeTurn(RolloutState r) {
+        return r.status() instanceof RolloutStatus.Running
+                && r.facts().outOfService().isEmpty()
+                && r.nodes().values().stream()
+                        .anyMatch(n -> n instanceof NodeState.Gating g
+                                && g.purpose() == GatePurpose.TAKE_OUT
+                                && g.passingSince().isEmpty()
+                                && !g.evidence().isEmpty());
     }
 
     /** A node that is not well, of which nothing else is known. */

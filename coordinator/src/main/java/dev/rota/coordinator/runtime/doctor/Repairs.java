@@ -140,14 +140,22 @@ public final class Repairs {
                 failedRollbacks(cluster, chosen)));
     }
 
-    /** By node, if the last rollout that started it was a rollback that failed there. */
+    /** By node, if the last rollout that started it was a rollback that failed there, or a restore broke off before its start. */
     private Map<String, String> failedRollbacks(Inventory.Cluster cluster, List<Compensation> chosen) {
         Map<String, String> advice = new HashMap<>();
+        Optional<String> unfinished = state.get().inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(cluster.name())
+                        && !r.plan().operation().keepsReleaseAndData())
+                .reduce((earlier, later) -> later)
+                .flatMap(FailedRollback::unfinishedRestore);
+        Set<String> startable =
+                RolloutHistory.startable(state.get(), cluster.name(), chosen).keySet();
         for (Compensation c : chosen) {
             state.get().inOrder().stream()
                     .filter(r -> r.plan().cluster().equals(cluster.name()) && r.attempts(c.node(), Phase.START) > 0)
                     .reduce((earlier, later) -> later)
                     .flatMap(r -> FailedRollback.advice(r, c.node()))
+                    .or(() -> unfinished.filter(text -> !startable.contains(c.node())))
                     .ifPresent(text -> advice.put(c.node(), text));
         }
         return advice;

@@ -37,7 +37,7 @@ public final class ServiceDoctor {
     public CompletableFuture<Result> examine(Inventory.Cluster cluster) {
         return state.get()
                 .active(cluster.name())
-                .filter(r -> r.status().waitsSince().isEmpty())
+                .filter(r -> r.status().waitsSince().isEmpty() && !Doctor.blockedBeforeTurn(r))
                 .map(r -> CompletableFuture.completedFuture(new Result(
                         List.of(),
                         List.of("the nodes of " + cluster.name() + " were not checked, because rollout " + r.id()

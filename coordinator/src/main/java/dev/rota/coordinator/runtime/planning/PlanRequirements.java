@@ -239,12 +239,18 @@ public final class PlanRequirements {
             var all = state.get().registry().rehearsals();
             Optional<PlanResult.Refused> obstacle = RehearsalRules.obstacle(all, plan);
             if (obstacle.isEmpty() && config.checks(plan.cluster()).rehearsal()) {
-                obstacle = new PlanEvidence(plan, config.recipes().find(plan.product(), plan.recipeDigest()), all)
-                        .unrehearsed();
+                obstacle = evidence().unrehearsed();
             }
             if (obstacle.isPresent()) {
                 throw Refusal.of(obstacle.get());
             }
+        }
+
+        private PlanEvidence evidence() {
+            return new PlanEvidence(
+                    plan,
+                    config.recipes().find(plan.product(), plan.recipeDigest()),
+                    state.get().registry().rehearsals());
         }
 
         private void review() throws Refusal {
@@ -283,7 +289,11 @@ public final class PlanRequirements {
                             "approve the plan, as an operator other than " + plan.createdBy(),
                             "rota plan approve " + shortId()));
                 case REHEARSAL_REQUIRED ->
-                    List.of(new Answer("rehearse", "try the upgrade on a copy", "rota rehearse " + shortId()));
+                    plan.hops().stream()
+                                    .anyMatch(hop -> evidence().obstacle(hop).isPresent())
+                            ? replan(" --mode full-stop")
+                            : List.of(
+                                    new Answer("rehearse", "try the upgrade on a copy", "rota rehearse " + shortId()));
                 case REHEARSAL_RUNNING, REHEARSAL_FAILED ->
                     RehearsalRules.deciding(state.get().registry().rehearsals(), plan).stream()
                             .map(r -> new Answer("rehearsal", "show the rehearsal", "rota rehearse show " + r.id()))

@@ -75,7 +75,8 @@ final class PlanStaleness {
 
     /** A hazard that was not known when a soft upgrade was planned, or a rollback of one that keeps the data. */
     private Optional<String> missedHazard(Plan plan) {
-        MissedHazards missed = new MissedHazards(config.recipes().find(plan.product()));
+        MissedHazards missed = new MissedHazards(
+                config.recipes().find(plan.product()), state.get().registry().rehearsals());
         Plan upgrade = plan.rollbackOf()
                 .flatMap(state.get()::rollout)
                 .map(RolloutState::plan)
@@ -87,8 +88,19 @@ final class PlanStaleness {
                                         && back.rollbackOf()
                                                 .filter(source -> !source.restores())
                                                 .isPresent()))
-                .flatMap(hop -> missed.of(upgrade, hop).stream())
+                .flatMap(hop ->
+                        missed
+                                .of(upgrade, hop)
+                                .or(() -> missed.rehearsed(upgrade, hop).filter(why -> revertsData(plan)))
+                                .stream())
                 .findFirst();
+    }
+
+    /** Whether the plan is a rollback, and the new release has run or migrated in the rollout that it undoes. */
+    private boolean revertsData(Plan plan) {
+        return plan.rollbackOf().flatMap(state.get()::rollout).stream()
+                .flatMap(r -> RolloutHistory.of(state.get(), r).hops().stream())
+                .anyMatch(done -> done.progress().touchedData());
     }
 
     /** Why the rollout that the plan rolls back is gone, or has been followed by another since planning. Only for a plan that is not applied. */

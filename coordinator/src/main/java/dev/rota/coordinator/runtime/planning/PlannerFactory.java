@@ -118,8 +118,10 @@ public final class PlannerFactory {
     /** Clients get "not found" when the release to return to was never added, and a plain refusal when it was withdrawn. */
     private static Planner rollbackPlanner(
             CoordinatorState state, Recipe recipe, String id, OperationRequest.Rollback rollback) throws Refusal {
-        RolloutSummary past =
-                RolloutHistory.of(state, RolloutLookup.find(state, id), new MissedHazards(Optional.of(recipe)));
+        RolloutSummary past = RolloutHistory.of(
+                state,
+                RolloutLookup.find(state, id),
+                new MissedHazards(Optional.of(recipe), state.registry().rehearsals()));
         boolean unknown =
                 state.release(past.plan().product(), past.plan().from()).isEmpty();
         return (in, request) -> {

@@ -195,7 +195,10 @@ public final class RolloutCommands {
                 || plan.members().stream().noneMatch(m -> rollout.begun(m.node(), Phase.START))) {
             return;
         }
-        Optional<String> hazard = new MissedHazards(config.recipes().find(plan.product())).of(plan, rollout.hop());
+        Optional<String> hazard = new MissedHazards(
+                        config.recipes().find(plan.product()),
+                        state.get().registry().rehearsals())
+                .of(plan, rollout.hop());
         if (hazard.isPresent()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

@@ -49,7 +49,8 @@ public final class LiveRolloutViews {
     /** The rollout, with only those answers to a hold that can work now. */
     public Rollout rollout(RolloutState s) {
         Finalization finalization = Finalization.of(state.get(), s);
-        MissedHazards missed = revisions.hazards(s.plan());
+        MissedHazards missed =
+                revisions.hazards(s.plan(), state.get().registry().rehearsals());
         Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
                 .setReversibility(RolloutHistory.fromHere(s, missed).label())
                 .setGoingBack(RolloutHistory.sentence(s, missed))
@@ -70,7 +71,10 @@ public final class LiveRolloutViews {
 
     /** What a plan to roll it back would find. */
     public RolloutHistory.Outlook outlook(RolloutState s) {
-        return RolloutHistory.outlook(state.get(), s, revisions.hazards(s.plan()));
+        return RolloutHistory.outlook(
+                state.get(),
+                s,
+                revisions.hazards(s.plan(), state.get().registry().rehearsals()));
     }
 
     WaitExplanation why(RolloutState s) {

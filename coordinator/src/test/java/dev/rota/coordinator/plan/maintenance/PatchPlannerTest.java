@@ -2,8 +2,6 @@ package dev.rota.coordinator.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.StoredPlans;
@@ -26,6 +24,8 @@ import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PatchPlannerTest {
     private static final OperationRequest.Patch ALL = OperationRequest.Patch.PLAIN;
@@ -103,7 +103,9 @@ class PatchPlannerTest {
     @Test
     void aNewReleaseOfTheProductAloneIsNoPatch() {
         Patches s = Patches.of(Situation.of("shop", "3.10.8", "3.10.8", "n1", "n2"));
-        s.packages().replaceAll((node, list) -> Patches.seen(Patches.pack("broker", "3.10.8-1", "4.0.5-1", Change.CODE, "")));
+        s.packages()
+                .replaceAll(
+                        (node, list) -> Patches.seen(Patches.pack("broker", "3.10.8-1", "4.0.5-1", Change.CODE, "")));
 
         assertThat(refused(s.result(ALL)).sentence()).contains("broker of n1 is kept at 3.10.8", "--to 4.0.5'");
     }

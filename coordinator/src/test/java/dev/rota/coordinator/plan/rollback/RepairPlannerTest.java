@@ -172,7 +172,7 @@ class RepairPlannerTest {
         assertThat(plan.to()).isEqualTo(Version.parse("1.1"));
 
         view.put("n2", node("n2", "", false, "f".repeat(64)));
-        assertThat(why(plan(desk, state, view))).contains("its installed release is not in the catalogue");
+        assertThat(why(plan(desk, state, view))).contains("cannot tell which release it has installed");
         view.put("n2", node("n2", "", false, sha));
         view.put("n1", node("n1", "1.1", false, sha, "n1"));
         view.put("n3", node("n3", "1.1", false, sha, "n3"));

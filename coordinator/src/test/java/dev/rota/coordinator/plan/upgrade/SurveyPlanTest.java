@@ -95,7 +95,8 @@ class SurveyPlanTest {
 
     @Test
     void aRefusalAfterAFailedDiscoveryNamesThatFirst() {
-        Survey survey = new Survey(Map.of("unsupported_installation", "no unit"), List.of(), "timed out", "", List.of());
+        Survey survey =
+                new Survey(Map.of("unsupported_installation", "no unit"), List.of(), "timed out", "", List.of());
 
         assertThat(shop().surveyed("n2", survey).refused().sentence())
                 .isEqualTo("n2: timed out. If that was temporary, plan again. Otherwise: no unit");
@@ -104,7 +105,10 @@ class SurveyPlanTest {
     @ParameterizedTest
     @CsvSource({"23.01, 1", "22, 1", "23, 0", "23.04, 0", "24.02, 0"})
     void aTargetBeyondTheNewestKnownReleaseIsAWarning(String newest, int warnings) {
-        assertThat(shop().recipeText(t -> t + "newest: '" + newest + "'\n").plan().evidence().warnings())
+        assertThat(shop().recipeText(t -> t + "newest: '" + newest + "'\n")
+                        .plan()
+                        .evidence()
+                        .warnings())
                 .filteredOn(w -> w.startsWith("the recipe knows shop up to " + newest))
                 .hasSize(warnings);
     }

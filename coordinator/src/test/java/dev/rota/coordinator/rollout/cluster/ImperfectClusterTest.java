@@ -21,6 +21,7 @@ import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Finalization;
@@ -337,6 +338,23 @@ class ImperfectClusterTest {
         finish(second.control(Control.ROLLBACK_ALL), view -> view);
         assertThat(second.rollout().status()).isInstanceOf(RolloutStatus.RolledBack.class);
         assertThat(second.rollout().rollbacks()).containsOnlyKeys("n1", "n2");
+    }
+
+    @Test
+    void theMixAlsoEndsWhenItsLastOldNodeIsRemoved() {
+        Situation s = Vault.of(3).recipeText(t -> t.replace("downgrade: true", "downgrade: while-mixed"));
+        Drive d = Drive.of(s)
+                .untilWorking("n2", Phase.START)
+                .control(Control.ABORT)
+                .until(r -> r.status().ended());
+        assertThat(RolloutHistory.of(d.state(), d.rollout()).verdict().possible())
+                .isTrue();
+
+        d.apply(new Entry.InventoryDeclared(Vault.of(2).inventory()));
+        assertThat(d.rejection()).isEmpty();
+
+        assertThat(RolloutHistory.of(d.state(), d.rollout()).verdict().possible())
+                .isFalse();
     }
 
     @Test

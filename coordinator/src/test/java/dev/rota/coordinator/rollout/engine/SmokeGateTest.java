@@ -3,7 +3,10 @@ package dev.rota.coordinator.rollout.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -11,12 +14,15 @@ import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -66,6 +72,25 @@ class SmokeGateTest {
                         .status()
                         .label())
                 .isEqualTo("succeeded");
+    }
+
+    @Test
+    void aFailureOfTheBaselineCountsAgainOnceItWasSeenToPass() {
+        Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3");
+        Plan plan = shop.plan();
+        plan = PlanCodec.address(plan.withOversight(plan.oversight().withSmokeTests(List.of("login"), List.of())));
+        Instant now = Drive.of(shop).rollout().startedAt();
+        Drive d = Drive.at(CoordinatorState.empty(), now);
+        d.apply(new Entry.InventoryDeclared(shop.inventory()));
+        d.apply(new Entry.PlanMade("", plan));
+        List<BaselineProblem> known = List.of(new BaselineProblem("n3", "SMOKE_FAILED", "n3 fails", "login"));
+        d.apply(new Entry.RolloutStarted("", Drive.ID, plan.id(), "ann", now, known, CalendarAdmission.FREE));
+
+        untilGate(d, "n1").look("n1", failing("n3", "login"));
+        untilGate(d, "n2").look("n2");
+        lasting(untilGate(d, "n3"), "n3", failing("n3", "login"));
+
+        assertThat(d.held().sentence()).startsWith("after the turn of n3: n3 fails");
     }
 
     @Test

@@ -43,6 +43,7 @@ final class Events {
         switch (fault) {
             case "stop-agent" -> agent.stop();
             case "lose-jobs" -> agent.loseJobs();
+            case "lose-backups" -> s.backups.clear();
             case "sicken" -> s.sick = s.runs();
             case "break-on-start" -> s.fragile = true;
             case "break" ->

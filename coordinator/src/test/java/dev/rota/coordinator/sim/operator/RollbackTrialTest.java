@@ -58,7 +58,51 @@ class RollbackTrialTest {
 
         assertThat(trace.substring(0, abort)).contains("'rota rollouts abort shop-2', then '" + RECOVERY);
         assertThat(trace.substring(abort, trace.indexOf("# sleep 1")))
-                .contains("has failed on n3, perhaps because 1.0", RECOVERY)
+                .contains("has failed on n3, perhaps because 1.0", RECOVERY, "'rota upgrade shop --to 2.0'")
                 .doesNotContain("--fix");
+    }
+
+    @Test
+    void aMissingBackupOfAStoppedNodeIsFoundBeforeTheOthersStop() {
+        String trace = afterAnUpgrade("", "crash n3\nlose-backups n3\n" + RECOVERY + " --apply\nsettle\nsleep 1");
+
+        assertThat(trace.substring(0, trace.indexOf("# sleep 1")))
+                .contains("shop-2/n3.stage.1 the backup is missing")
+                .doesNotContain("shop-2/n1.drain", "shop-2/n2.drain");
+    }
+
+    @Test
+    void aRehearsalAfterTheUpgradeMakesASavedRollbackStale() {
+        String trace = afterAnUpgrade("--nodes n1", """
+                rota plan shop --to 2.0
+                rehearsals rewrite
+                rota rehearse PLAN
+                rota plan shop --rollback-of shop-1
+                sleep 30
+                rota apply PLAN
+                """);
+
+        assertThat(trace).contains("needs the backup", "[STALE_PLAN]").doesNotContain("shop-2/");
+    }
+
+    @Test
+    void theDoctorReportsANodeThatIsDownWhileAGateKeepsTheTurnWaiting() {
+        String trace = afterAnUpgrade(
+                "", "rota restart shop --apply\nuntil undrain\nsicken n3\nsleep 12\nrota doctor\nsleep 1");
+
+        assertThat(trace.substring(trace.indexOf("$ rota doctor"), trace.lastIndexOf("# sleep 1\n")))
+                .contains("n3 is not serving")
+                .doesNotContain("is held");
+    }
+
+    @Test
+    void theDoctorRepeatsARestoreThatWasAborted() {
+        String trace = afterAnUpgrade(
+                "",
+                "fail install FAILS_AFTER_EFFECT\n" + RECOVERY
+                        + " --apply\nsettle\nrota rollouts abort shop\nsettle\nrota doctor\nsleep 1");
+
+        assertThat(trace.substring(trace.indexOf("$ rota doctor"), trace.indexOf("# sleep 1")))
+                .contains("shop-2 did not finish restoring the backups; repeat it with '" + RECOVERY);
     }
 }

@@ -30,6 +30,8 @@ final class ShopRecipe {
               restore: {within: 20s, do: [{run: [/bin/load]}]}
               start: {within: 20s, do: [{run: [/bin/start]}]}
               stop: {within: 20s, do: [{run: [/bin/stop]}]}
+              previous: {within: 20s, do: [{run: [/bin/start-old]}]}
+              mixed: {within: 20s, do: [{run: [/bin/start-both]}]}
             modules:
               list: {run: [/bin/modules], each: '^(?<name>\\S+) (?<loaded>\\S*) (?<installed>\\S*) (?<change>\\S+)$'}
               gate: {retry: 6s, every: 2s}
