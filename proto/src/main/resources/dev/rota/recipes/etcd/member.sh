@@ -47,7 +47,9 @@ preflight() {
   # Flags and variables are read from the running process.
   restart=$([ -n "$file" ] || echo ", and restart the members with 'rota restart'")
   check_options "$1" "$2"
-  check_v2_data "$1" "$2" "$3"
+  # A full stop also includes members that have been upgraded.
+  running=$(answers | cut -d ' ' -f 2)
+  check_v2_data "$1" "$2" "${running:-$3}"
 }
 
 # lacks PROGRAM OPTION: the option comes last, so that it cannot take --version as its value.
@@ -66,7 +68,7 @@ check_options() {
   [ -z "$lost" ] || fail "etcd $2 would ignore these options in ${file:-the environment}: $lost. Replace or remove them${restart}"
 }
 
-# check_v2_data DIRECTORY VERSION PREVIOUS: 3.4 turns the v2 API off by default, and 3.6 does not start with v2 data.
+# check_v2_data DIRECTORY VERSION RUNNING: 3.4 turns the v2 API off by default, and 3.6 does not start with v2 data.
 check_v2_data() {
   case $3:$2 in
     3.3.*:3.4.*)
