@@ -96,6 +96,12 @@ class CalendarSimulationTest {
         }
         rareMoment(
                 Nights.beside().at(AtClose.FINISH), whole, CALM, seed, Map.of(), r -> works(r, Phase.ANNOUNCE), freeze);
+        for (int beginsIn : List.of(0, 20)) {
+            rareMoment(soft, whole, CALM, seed, Map.of(), CalendarSimulationTest::gateOpens, n -> {
+                n.unhealthy(5_000);
+                n.pauseAroundAFreeze(beginsIn);
+            });
+        }
         Night tight = Night.daily(Situation.T0.plus(Duration.ofMinutes(1)), soft.least());
         for (Operator.Habits operator : List.of(CALM, new Operator.Habits(100, 0, 0))) {
             rareMoment(

@@ -117,6 +117,19 @@ final class NightShift {
         until("freeze", host -> host.coordinator().calendar().add("freeze", freeze, true));
     }
 
+    /** The operator pauses, adds a freeze that begins after this many seconds, and removes it again. */
+    void pauseAroundAFreeze(int beginsIn) {
+        ask("pause", host -> host.operations().control("pause", world.rolloutId(), Event.Control.PAUSE, "ben"));
+        schedule.in(300, () -> {
+            Instant from = schedule.now().plusSeconds(beginsIn);
+            Freeze freeze =
+                    new Freeze("f", from, from.plusSeconds(3_600), Scope.ALL, "incident", "ben", schedule.now());
+            ask("freeze", host -> host.coordinator().calendar().add("freeze", freeze, true));
+        });
+        schedule.in(
+                1_500, () -> ask("thaw", host -> host.coordinator().calendar().removeFreeze("thaw", "f", "ben")));
+    }
+
     /** The operator pauses just when a waiting turn no longer fits the window, before the leader's next tick notices that. */
     void pauseWhenTooLate() {
         RolloutState rollout = world.rollout();

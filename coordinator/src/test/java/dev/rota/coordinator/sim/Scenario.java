@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -102,6 +103,15 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
     /** The first node alone, since it migrates for all, then two at once. */
     static Scenario beside(String... names) {
         return of("soft-beside", Situation.of("shop", "23.01", "23.04", names).bounds(2, 1));
+    }
+
+    /** Two nodes that may both be skipped, because neither migrates for the other: with a manual step, and with a pause after the canary. */
+    static List<Scenario> skippable() {
+        Supplier<Situation> shop =
+                () -> Situation.of("shop", "23.01", "23.04", "n1", "n2").migratesEverywhere();
+        return List.of(
+                of("soft-manual-each", shop.get().note("23.04.md", MANUAL).assume("storage", "mysql")),
+                of("soft-canary-each", shop.get().canaries(new Canaries(1, List.of(), true))));
     }
 
     /** More than one node out at once. */

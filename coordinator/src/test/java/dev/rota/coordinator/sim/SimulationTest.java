@@ -166,6 +166,12 @@ class SimulationTest {
                                 n -> new StepKey(World.ROLLOUT, n, Phase.CHECK, 1), n -> Fault.REFUSED)),
                 Operator.Habits.BACKWARDS,
                 seed);
+        rareMoment(
+                Scenario.beside("n1", "n2", "n3"),
+                Map.of(new StepKey(World.ROLLOUT, "n2", Phase.DRAIN, 1), Fault.FAILS_BEFORE_EFFECT),
+                Operator.Habits.BACKWARDS,
+                seed);
+        allSkipped(seed);
         besideAnother(seed);
         timedAnswers(seed);
         endsEarly(seed);
@@ -177,6 +183,21 @@ class SimulationTest {
                 Fault.AGENT_GONE_BEFORE_EFFECT)) {
             pausedWhileAllFail(f, seed);
             undoFails(f, seed);
+        }
+    }
+
+    private void allSkipped(long seed) {
+        for (Scenario s : Scenario.skippable()) {
+            for (List<String> failing : List.of(List.of("n1"), List.of("n1", "n2"))) {
+                rareMoment(
+                        s,
+                        failing.stream()
+                                .collect(Collectors.toMap(
+                                        n -> new StepKey(World.ROLLOUT, n, Phase.CHECK, 1),
+                                        n -> Fault.FAILS_BEFORE_EFFECT)),
+                        Operator.Habits.BACKWARDS,
+                        seed);
+            }
         }
     }
 
