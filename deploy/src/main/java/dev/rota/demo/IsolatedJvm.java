@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the demonstration in a JVM with its own network namespace. The bridge of the systemd hosts is created there, so the load reaches
+ * Runs a demonstration or benchmark in a JVM with its own network namespace. The bridge of the systemd hosts is created there, so the load reaches
  * them directly and this machine's network is not changed.
  */
-final class IsolatedJvm {
+public final class IsolatedJvm {
     private static final String PROPERTY = "rota.demo.isolated";
 
     private IsolatedJvm() {}
@@ -19,8 +19,8 @@ final class IsolatedJvm {
         return Boolean.getBoolean(PROPERTY);
     }
 
-    /** Builds the image while the network is still reachable, then runs the demonstration and returns its exit code. */
-    static int run(Path repository, String image, List<String> arguments) throws IOException, InterruptedException {
+    /** Builds the image while the network is still reachable, then runs the class with the repository and the arguments. Returns its exit code. */
+    public static int run(Class<?> main, Path repository, String image, List<String> arguments) throws IOException, InterruptedException {
         int built = await(new ProcessBuilder(SystemdHosts.script(repository, "hosts.sh"), "image", image)
                 .inheritIO()
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD));
@@ -32,7 +32,7 @@ final class IsolatedJvm {
         command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-D" + PROPERTY + "=true", "-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(Demo.class.getName(), repository.toString()));
+        command.addAll(List.of(main.getName(), repository.toString()));
         command.addAll(arguments);
         return await(new ProcessBuilder(command).inheritIO());
     }

@@ -1,5 +1,8 @@
 package dev.rota.bench;
 
+import java.util.List;
+import java.nio.file.Path;
+import dev.rota.demo.IsolatedJvm;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
@@ -19,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The first soft upgrade and the first full stop of three packaged ejabberd nodes, under the demo's load. */
-final class EjabberdUpgrades implements Benchmark {
+public final class EjabberdUpgrades implements Benchmark {
+    private static final PackagedSetup SETUP = new PackagedSetup("23.01", false, false);
+    private static final int UNAVAILABLE = 77;
+
     @Override
     public String name() {
         return "ejabberd";
@@ -27,11 +33,30 @@ final class EjabberdUpgrades implements Benchmark {
 
     @Override
     public void run(Ground ground) throws IOException, InterruptedException, Skipped {
-        try {
-            soft(ground);
-            fullStop(ground);
-        } catch (Unavailable e) {
-            throw (Skipped) new Skipped(String.valueOf(e.getMessage())).initCause(e);
+        for (String part : List.of("soft", "full")) {
+            int exit = IsolatedJvm.run(
+                    EjabberdUpgrades.class,
+                    ground.repository(),
+                    SETUP.image(),
+                    List.of(part, ground.directory().toString()));
+            if (exit == UNAVAILABLE) {
+                throw new Skipped("this machine cannot run the test hosts");
+            } else if (exit != 0) {
+                throw new IOException("the part '" + part + "' ended with exit code " + exit);
+            }
+        }
+    }
+
+    /** Runs one part in the hosts' network. The arguments are the repository, the part and the work directory. */
+    public static void main(String[] arguments) throws IOException, InterruptedException, Unavailable {
+        Path directory = Path.of(arguments[2]);
+        try (Processes processes = new Processes(directory)) {
+            Ground ground = new Ground(Path.of(arguments[0]), directory, processes);
+            if (arguments[1].equals("soft")) {
+                soft(ground);
+            } else {
+                fullStop(ground);
+            }
         }
     }
 
@@ -99,7 +124,9 @@ final class EjabberdUpgrades implements Benchmark {
 
     private static JsonObject upgrade(Installation rota, String version) throws IOException, InterruptedException {
         rota.importNotes();
-        Processes.Outcome outcome = rota.rota("apply", Json.text(rota.plan(version), "id"), "--wait");
+        // The time for which a healthy node is watched is the operator's choice, and would count as overhead.
+        JsonObject plan = rota.plan(version, "--stable", "0s");
+        Processes.Outcome outcome = rota.rota("apply", Json.text(plan, "id"), "--wait");
         while (outcome.exit() != 0 && rota.confirmManualSteps()) {
             outcome = rota.rota("rollouts", "watch", "chat");
         }
@@ -111,7 +138,7 @@ final class EjabberdUpgrades implements Benchmark {
         return new Stage(
                 ground.repository(),
                 Files.createDirectory(ground.directory().resolve(name)),
-                site -> new PackagedEjabberd(site, new PackagedSetup("23.01", false, false), false),
+                site -> new PackagedEjabberd(site, SETUP, false),
                 3,
                 Optional.empty(),
                 1,
