@@ -1,5 +1,7 @@
 package dev.rota.bench;
 
+import java.util.LinkedHashMap;
+import com.google.gson.JsonElement;
 import java.util.List;
 import java.nio.file.Path;
 import dev.rota.demo.IsolatedJvm;
@@ -84,8 +86,21 @@ public final class EjabberdUpgrades implements Benchmark {
                     inProduct,
                     own,
                     100 * own / inProduct);
+            System.out.println("  overhead in ms by phase, on the slowest node: " + overheadByPhase(rollout));
             System.out.println("  " + product.stopLoad() + " " + product.reportExtras());
         }
+    }
+
+    private static Map<String, Long> overheadByPhase(JsonObject rollout) {
+        Map<String, Long> slowest = new LinkedHashMap<>();
+        for (JsonElement node : Json.list(rollout, "nodes")) {
+            for (JsonElement element : Json.list(node.getAsJsonObject(), "steps")) {
+                JsonObject step = element.getAsJsonObject();
+                long own = Json.number(step, "tookMs") - Json.number(step, "commandMs") - Json.number(step, "waitMs");
+                slowest.merge(Json.text(step, "phase"), own, Math::max);
+            }
+        }
+        return slowest;
     }
 
     private static void fullStop(Ground ground) throws IOException, InterruptedException, Unavailable {
