@@ -58,7 +58,8 @@ public final class Demo implements Operator.Desk {
             ReportFile.check(options.report().get());
         }
         if (options.packaged().isPresent() && !IsolatedJvm.isCurrent()) {
-            return IsolatedJvm.run(Demo.class, repository, options.packaged().get().image(), words);
+            return IsolatedJvm.run(
+                    Demo.class, repository, options.packaged().get().image(), words);
         }
         return run(harness, options);
     }

@@ -20,7 +20,8 @@ public final class IsolatedJvm {
     }
 
     /** Builds the image while the network is still reachable, then runs the class with the repository and the arguments. Returns its exit code. */
-    public static int run(Class<?> main, Path repository, String image, List<String> arguments) throws IOException, InterruptedException {
+    public static int run(Class<?> main, Path repository, String image, List<String> arguments)
+            throws IOException, InterruptedException {
         int built = await(new ProcessBuilder(SystemdHosts.script(repository, "hosts.sh"), "image", image)
                 .inheritIO()
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD));

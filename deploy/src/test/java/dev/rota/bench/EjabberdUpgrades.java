@@ -1,12 +1,9 @@
 package dev.rota.bench;
 
-import java.util.LinkedHashMap;
 import com.google.gson.JsonElement;
-import java.util.List;
-import java.nio.file.Path;
-import dev.rota.demo.IsolatedJvm;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Installation;
+import dev.rota.demo.IsolatedJvm;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.Network;
@@ -19,6 +16,9 @@ import dev.rota.demo.ejabberd.PackagedSetup;
 import dev.rota.e2e.EjabberdReleases;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
