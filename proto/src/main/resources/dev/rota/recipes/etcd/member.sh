@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2153 # the recipe sets the ROTA_* variables
+# shellcheck shell=sh disable=SC2153,SC2031 # the recipe sets the ROTA_* variables, and query_at clears one only for itself
 # sh member COMMAND [ARGUMENT...]: the queries and actions of the etcd recipe.
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh

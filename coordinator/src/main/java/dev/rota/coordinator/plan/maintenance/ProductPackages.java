@@ -7,13 +7,9 @@ import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.plan.PlanInputs;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Keeps a patch from installing another release of the product, which would bypass the upgrade path, the checks and the review. */
 record ProductPackages(PlanInputs in) {
-    private static final Pattern UPSTREAM = Pattern.compile("(?:\\d+:)?(?<numbers>\\d+(?:\\.\\d+)*)");
-
     /** A node's list, in which such updates are kept back. New package revisions of the same release remain. */
     ObservedModules keptBack(String node, ObservedModules listed) {
         return new ObservedModules(
@@ -67,7 +63,6 @@ record ProductPackages(PlanInputs in) {
     }
 
     private static Optional<Version> upstream(String packageVersion) {
-        Matcher version = UPSTREAM.matcher(packageVersion);
-        return version.lookingAt() ? Version.tryParse(version.group("numbers")) : Optional.empty();
+        return Version.tryParse(packageVersion.replaceFirst("^(?:\\d+:)?(\\d+(?:\\.\\d+)*).*", "$1"));
     }
 }

@@ -165,6 +165,9 @@ class DataRulesTest {
         c.accept(false, "n2");
         assertThat(halfMigrated(c)).isPresent();
         c.startAndAccept();
+        assertThat(halfMigrated(c))
+                .hasValueSatisfying(r -> assertThat(r.sentence()).contains("accept chat --restored"));
+        c.accept(true, "n1", "n2", "n3");
         assertThat(halfMigrated(c)).isEmpty();
         assertThat(nodesWith(planned(c.soft(NEWEST)), Phase.MIGRATE)).hasSize(1);
     }

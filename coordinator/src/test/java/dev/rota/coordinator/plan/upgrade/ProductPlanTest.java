@@ -157,10 +157,10 @@ class ProductPlanTest {
 
     @Test
     void aMinorVersionNobodyKnowsIsNotTakenSoftly() {
-        Plan plan = Situation.of("mattermost", "11.10.1", "11.12.0", "n1", "n2").plan();
+        Plan plan = Situation.of("mattermost", "11.11.1", "11.12.0", "n1", "n2").plan();
         assertThat(of(plan, Code.PATH_SKIPS).sentence())
-                .isEqualTo("11.12.0 is not known to directly follow 11.10.1; if it does, re-add it with --follows"
-                        + " 11.10.1");
+                .isEqualTo("11.12.0 is not known to directly follow 11.11.1; if it does, re-add it with --follows"
+                        + " 11.11.1");
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
     }
 
