@@ -1,154 +1,185 @@
 package dev.rota.e2e;
 
+import static dev.rota.e2e.StandinScene.DONE;
+import static dev.rota.e2e.StandinScene.HELD;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rota.demo.Installation;
+import dev.rota.contract.Version;
 import dev.rota.demo.Json;
-import dev.rota.demo.Network;
-import dev.rota.demo.Processes.Outcome;
-import dev.rota.demo.Stage;
+import dev.rota.demo.Ports;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Site;
+import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Optional;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A major upgrade, its rehearsal and its rollback with the real releases in {@code ROTA_NEXTCLOUD_ARCHIVES}. */
+/**
+ * The real releases in {@code ROTA_NEXTCLOUD_ARCHIVES} behind PHP-FPM, from {@code rota-agent join} to a rollback. No parameter is set
+ * and no file is written for Rota.
+ */
 @Tag("web")
 class NextcloudRealIT {
-    /** The app "outdated" declares that it is incompatible. "crashing" does not, and has a fatal error on the next major. */
-    private static final String CUSTOMIZE = """
-            major=${1%%.*}
-            app() {
-              mkdir -p "$ROOT/apps/$1/appinfo" "$ROOT/apps/$1/lib/AppInfo"
-              echo "<info><id>$1</id><name>$1</name><version>1.0.0</version>
-                <dependencies><nextcloud min-version='$major' max-version='$2'/></dependencies></info>" >"$ROOT/apps/$1/appinfo/info.xml"
-            }
-            app outdated $major; app crashing 99; app working 99
-            sed "s/MAJOR/$major/" >"$ROOT/apps/crashing/lib/AppInfo/Application.php" <<'END'
-            <?php
-            namespace OCA\\Crashing\\AppInfo;
-            class Application extends \\OCP\\AppFramework\\App implements \\OCP\\AppFramework\\Bootstrap\\IBootstrap {
-              function __construct() { parent::__construct('crashing'); }
-              function register($context): void {}
-              function boot($context): void {
-                if (\\OCP\\Util::getVersion()[0] > MAJOR) { eval('class Incomplete implements \\Countable {}'); }
-              }
-            }
-            END
-            chown -R www-data: "$ROOT/apps"
-            occ app:enable outdated crashing working
-            echo upload_max_filesize=16G >>"$ROOT/.user.ini"
-            sed -i -e '1i Header set X-Above local' -e '$a Header set X-Below local' "$ROOT/.htaccess"
-            dav M%C3%BCller.txt -X PUT -d before
-            """;
+    private static final Pattern ARCHIVE = Pattern.compile("nextcloud-([\\d.]+)\\.tar\\.bz2");
+    private static final String HOST = "n1";
+    private static final String FILE = "dav M%C3%BCller.txt";
 
-    /** Reads a file until the stage ends it. */
-    private static final String CLIENT = """
-            while :; do echo "$(dav M%C3%BCller.txt 2>&1)"; sleep 2; done >answers 2>&1 </dev/null &
-            """;
+    private SystemdHosts hosts;
+    private Path archives;
+    private String installed;
+    private String target;
 
-    private static final String LAYOUT = "cd \"$ROOT\"; ls -A . apps config; cat .htaccess .user.ini; occ app:list";
-
-    @Test
-    void upgradeWithAnIncompatibleAppAndRollback(@TempDir Path directory)
-            throws IOException, InterruptedException, Unavailable {
-        try (Stage stage = stage(directory)) {
-            stage.bringUp();
-            RealNextcloud cloud = (RealNextcloud) stage.product();
-            cloud.shell(CUSTOMIZE, cloud.installedVersion());
-            String layout = cloud.shell(LAYOUT);
-            stage.rota().addReleases();
-            upgrade(stage.rota(), cloud);
-            rollBack(stage.rota(), cloud);
-            assertThat(cloud.shell(LAYOUT)).isEqualTo(layout);
+    @BeforeEach
+    void findReleases(@TempDir Path directory) throws IOException {
+        hosts = new SystemdHosts(
+                new Site(InstalledHost.REPOSITORY, directory, 1, new Ports(), new Processes(directory)), List.of(HOST));
+        String variable = System.getenv().getOrDefault("ROTA_NEXTCLOUD_ARCHIVES", "");
+        assumeFalse(variable.isEmpty(), "ROTA_NEXTCLOUD_ARCHIVES does not name a directory of real releases");
+        archives = InstalledHost.REPOSITORY.resolve(variable);
+        try (Stream<Path> files = Files.list(archives)) {
+            List<String> versions = files.map(file -> ARCHIVE.matcher(String.valueOf(file.getFileName())))
+                    .filter(Matcher::matches)
+                    .map(name -> name.group(1))
+                    .sorted(Comparator.comparing(Version::parse))
+                    .toList();
+            assertThat(versions).as("%s in %s", ARCHIVE, archives).hasSize(2);
+            installed = versions.get(0);
+            target = versions.get(1);
         }
     }
 
+    @AfterEach
+    void removeHost() {
+        hosts.close();
+    }
+
     @Test
-    void aRehearsalFindsTheCrashingAppWhileProductionServes(@TempDir Path directory)
-            throws IOException, InterruptedException, Unavailable {
-        try (Stage stage = stage(directory)) {
-            stage.bringUp();
-            RealNextcloud cloud = (RealNextcloud) stage.product();
-            cloud.shell(CUSTOMIZE, cloud.installedVersion());
-            String layout = cloud.shell(LAYOUT);
-            stage.rota().addReleases();
-            String plan = Json.text(stage.rota().plan(cloud.defaultTarget(), "--stable", "0s"), "id");
-            cloud.shell(CLIENT);
+    void nginxAndPostgresql() throws IOException, InterruptedException {
+        join("nginx_with_postgresql");
+        String layout = sh("layout");
+        String plan = plan("--to " + target);
+        assertThat(rota("plan cloud --to " + target, DONE)).contains("configure nginx").doesNotContain("the login page");
+        rota("rehearse " + plan, DONE);
 
-            assertThat(RehearsalReports.failed(stage.rota(), plan))
-                    .contains("the login page answers 500", "Apps enabled again: crashing, working.");
-            assertThat(cloud.shell(LAYOUT)).isEqualTo(layout);
-            cloud.shell("occ config:app:set crashing enabled --value=no");
-            assertThat(RehearsalReports.passed(stage.rota(), plan)).contains("not compatible: outdated", "oc_");
+        rota("apply --wait " + plan, HELD);
+        rota("rollouts confirm cloud m1", DONE);
+        rota("rollouts watch cloud", DONE);
+        assertRuns(target);
 
-            assertThat(cloud.shell("cat answers").lines()).isNotEmpty().containsOnly("before");
-            assertThat(cloud.verify(cloud.installedVersion())).isEmpty();
-        }
+        rollBack();
+        assertThat(sh("layout")).isEqualTo(layout);
+        assertThat(sh("grep -rlF \"$password\" /var/lib/rota /var/lib/rota-agent/log || :")).isEmpty();
     }
 
-    private static Stage stage(Path directory) throws IOException {
-        String archives = System.getenv().getOrDefault("ROTA_NEXTCLOUD_ARCHIVES", "");
-        assumeFalse(archives.isEmpty(), "ROTA_NEXTCLOUD_ARCHIVES does not name a directory of real releases");
-        assumeTrue("root".equals(System.getProperty("user.name")), "running Nextcloud as www-data needs root");
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path repository = Path.of(System.getProperty("rota.repository")).toRealPath();
-        return new Stage(
-                repository,
-                directory.toRealPath(),
-                site -> new RealNextcloud(site, repository.resolve(archives)),
-                1,
-                Optional.empty(),
-                1,
-                Network.LOOPBACK);
-    }
-
-    private static void upgrade(Installation rota, RealNextcloud cloud) throws IOException, InterruptedException {
-        var plan = rota.plan(cloud.defaultTarget(), "--stable", "0s");
-        assertThat(plan.toString())
+    @Test
+    void apacheAndMariadbWithACrashingAppAndLocalEdits() throws IOException, InterruptedException {
+        join("apache_with_mariadb");
+        sh("customize " + installed.replaceFirst("\\..*", ""));
+        String layout = sh("layout");
+        String plan = plan("--to " + target);
+        assertThat(rota("plan cloud --to " + target, DONE))
                 .contains(".user.ini has local edits", ".htaccess has local edits")
-                .doesNotContain("login page");
-        Outcome held = rota.rota("apply", Json.text(plan, "id"), "--wait");
-        assertThat(held.exit()).as(held.output()).isEqualTo(StandinScene.HELD);
-        assertThat(Json.object(rota.rollout(), "hold").toString())
-                .contains("the login page answers 500", "Apps enabled again: crashing, working.");
+                .doesNotContain("the login page", "nginx");
 
-        cloud.shell("occ config:app:set crashing enabled --value=no");
-        rota.rota("rollouts", "retry", "cloud").orThrow("retry");
-        rota.rota("rollouts", "watch", "cloud").orThrow("the upgrade");
-        assertThat(cloud.verify(cloud.defaultTarget())).isEmpty();
-        assertThat(rota.rota("logs", "cloud").output())
+        sh("touch /srv/reading; while [ -e /srv/reading ]; do " + FILE
+                + " || :; echo; sleep 2; done >/srv/answers 2>&1 </dev/null &");
+        assertThat(rota("rehearse " + plan, StandinScene.ENDED_BADLY))
+                .contains("the login page answers 500", "Apps enabled again: crashing, working.");
+        assertThat(sh("layout")).isEqualTo(layout);
+        sh("occ config:app:set crashing enabled --value=no");
+        assertThat(rota("rehearse " + plan, DONE)).contains("not compatible: outdated", "oc_");
+        assertThat(sh("rm /srv/reading; cat /srv/answers").lines()).isNotEmpty().containsOnly("before");
+        sh("occ app:enable crashing");
+
+        rota("apply --wait " + plan, HELD);
+        assertThat(rota("why cloud --all", HELD))
+                .contains("the login page answers 500", "Apps enabled again: crashing, working.")
+                .containsPattern("last error in \\S+/nextcloud.log, at \\S+ Class Incomplete");
+        sh("occ config:app:set crashing enabled --value=no");
+        rota("rollouts retry cloud", DONE);
+        rota("rollouts watch cloud", DONE);
+        assertRuns(target);
+        assertThat(rota("logs cloud", DONE))
                 .contains("crashing is still disabled", "outdated is still disabled", "kept the local edits")
                 .doesNotContain("cannot merge", "X-Below");
-        assertThat(cloud.root().resolve(".user.ini")).content().contains("upload_max_filesize=16G");
-        assertThat(cloud.shell("dav M%C3%BCller.txt -i")).contains("X-Above: local", "X-Below: local", "before");
-    }
+        assertThat(sh("cat $root/.user.ini")).contains("upload_max_filesize=16G");
+        assertThat(sh(FILE + " -i")).contains("X-Above: local", "X-Below: local");
 
-    private static void rollBack(Installation rota, RealNextcloud cloud) throws IOException, InterruptedException {
-        cloud.shell("dav M%C3%BCller.txt -X PUT -d later; echo max_input_time=9 >>\"$ROOT/.user.ini\"");
-        String plan = rota.rota(
-                        "plan",
-                        "cloud",
-                        "--rollback-of",
-                        "cloud",
-                        "--accept-loss",
-                        "--stable",
-                        "0s",
-                        "--output",
-                        "json")
-                .orThrow("planning the rollback");
-        rota.rota("apply", Json.text(Json.parse(plan), "id"), "--wait").orThrow("the rollback");
-        assertThat(cloud.verify(cloud.installedVersion())).isEmpty();
-        assertThat(cloud.shell("dav M%C3%BCller.txt").strip()).isEqualTo("before");
-        assertThat(rota.rota("logs", "cloud").output())
+        sh("echo max_input_time=9 >>$root/.user.ini");
+        rollBack();
+        assertThat(rota("logs cloud", DONE))
                 .contains(".user.ini was changed after the backup")
                 .doesNotContain(".htaccess was changed");
+        assertThat(sh("layout")).isEqualTo(layout);
+
+        sh("echo 'parameters: {web: apache2}' >>/etc/rota/agent.yaml; systemctl restart rota-agent");
+        await().atMost(Scene.LONG)
+                .untilAsserted(() -> assertThat(
+                                hosts.run(HOST, "rota plan cloud --to " + target).output())
+                        .contains("UNSUPPORTED_INSTALLATION", "(php8.2-fpm)"));
+    }
+
+    private void join(String stack) throws IOException, InterruptedException {
+        Path deb = RotaPackages.deb();
+        try {
+            hosts.upBare("bookworm-nextcloud");
+        } catch (Unavailable e) {
+            abort(String.valueOf(e.getMessage()));
+        }
+        RotaPackages.share(hosts, InstalledHost.REPOSITORY.resolve("deploy/src/test/resources/nextcloud/fixture.sh"));
+        sh("set_up " + share(installed) + " " + stack);
+        sh("dpkg --install " + RotaPackages.share(hosts, deb) + "; rota-coordinator init");
+        assertThat(sh(sh("rota tokens create --cluster cloud 2>/dev/null"))).contains("Found nextcloud " + installed);
+        await().atMost(Scene.LONG).until(() -> sh("rota nodes").contains(installed));
+        for (String version : List.of(installed, target)) {
+            rota("releases add nextcloud " + version + " --file " + share(version), DONE);
+        }
+        rota("releases review nextcloud " + target + " --accept", DONE);
+        assertThat(rota("doctor", DONE)).doesNotContain("warning");
+    }
+
+    private String share(String version) throws IOException {
+        return RotaPackages.share(hosts, archives.resolve("nextcloud-" + version + ".tar.bz2"));
+    }
+
+    private void rollBack() throws IOException, InterruptedException {
+        sh(FILE + " -X PUT -d later");
+        rota("apply --wait " + plan("--rollback-of cloud --accept-loss"), DONE);
+        assertRuns(installed);
+    }
+
+    private void assertRuns(String version) throws IOException, InterruptedException {
+        assertThat(sh("curl -fsSk --connect-to ::127.0.0.1: $(cat /srv/site)/status.php"))
+                .contains("\"versionstring\":\"" + version + "\"", "\"maintenance\":false");
+        assertThat(sh(FILE)).isEqualTo("before");
+    }
+
+    private String plan(String options) throws IOException, InterruptedException {
+        return Json.text(Json.parse(sh("rota plan cloud --stable 0s --output json " + options)), "id");
+    }
+
+    /** The output, as one line. */
+    private String rota(String words, int exit) throws IOException, InterruptedException {
+        Processes.Outcome outcome = hosts.run(HOST, "rota " + words);
+        assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
+        return outcome.output().replaceAll("\\s+(\\| )?", " ");
+    }
+
+    private String sh(String script) throws IOException, InterruptedException {
+        return hosts.sh(HOST, ". /shared/fixture.sh; " + script);
     }
 }

@@ -53,6 +53,7 @@ parameters:
   saved: {default: /var/lib/rota-appcircle/saved, about: "Working directory for saved volumes and unpacked backups."}
   engine: {default: "", about: "docker or podman, if both are installed."}
   snapshot: {default: "", about: "Program that saves the volumes of the containers: it is called with take or restore, and a directory."}
+  images: {default: "", about: "For a host without a registry: a directory with each release's offline images in a sub-directory named after its version."}
   page: {default: "", about: "Address of the login page; empty: the subdomain my of external.mainDomain in global.yaml."}
 user: "${user}"
 health:
@@ -123,9 +124,18 @@ phases:
         reject: ['Services are not started']
       - title: the login page is reachable
         run: [sh, "${script.page}", reachable, "${root}/projects/${project}/global.yaml", "${page}"]
+      - title: the registry answers
+        when: {images: ""}
+        run: [sh, "${script.images}", registry, "${root}/projects/${project}/global.yaml", "${engine}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      - title: the offline images are present
+        when: {images: .+}
+        run: [sh, "${script.images}", present, "${images}/${release.version}", "${root}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the working directory is writable
         run: [sh, -c, 'mkdir -p "$0" 2>/dev/null && [ -w "$0" ] || { echo "error: $(id -un) cannot write to $0; create it with install -d -o $(id -un) $0"; exit 1; }', "${saved}"]
       - title: packages can be installed without a password
+        when: {images: ""}
         run: [sudo, -n, -l, "${root}/ac-self-hosted.sh"]
   backup:
     stopped: true                       # so that the backup misses no write
@@ -156,7 +166,9 @@ phases:
       # The projects are kept.
       - title: copy the new release over the old one
         run: [cp, -a, "${releases}/${release.version}/.", "${root}/"]
+      # The vendor's offline upgrade installs none.
       - title: install the packages it needs
+        when: {images: ""}
         run: [sudo, -n, "${root}/ac-self-hosted.sh", -i]
         dir: "${root}"
         within: 30m
@@ -165,7 +177,15 @@ phases:
         dir: "${root}"
         within: 10m
       - title: pull the images
+        when: {images: ""}
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", upgrade]
+        dir: "${root}"
+        within: 1h
+      - when: {images: .+}
+        link: {path: "${root}/container-images", to: "${images}/${release.version}"}
+      - title: load the offline images
+        when: {images: .+}
+        run: ["${root}/ac-self-hosted.sh", -n, "${project}", load]
         dir: "${root}"
         within: 1h
   start:
@@ -217,5 +237,6 @@ rollback:
         within: 10m
       - remove: {paths: ["${saved}/restored", "${saved}/volumes-are-back.${hop.id}"]}
 scripts:
+  images: {file: appcircle/images.sh}
   page: {file: appcircle/page.sh}
   volumes: {file: appcircle/volumes.sh}

@@ -55,7 +55,7 @@ evidence:
 full_stop: {strategy: shrink}
 parameters:
   # Discovered from the running node.
-  layout: {default: tree, about: "How ejabberd is installed: package, installer, tree or other."}
+  layout: {default: tree, about: "How ejabberd is installed: package, installer, tree, source or other."}
   package: {default: ejabberd, about: The package that contains ejabberd.}
   unit: {default: "", about: ejabberd's systemd unit; empty if it has none.}
   user: {default: "", about: The system user that ejabberd runs as.}
@@ -122,6 +122,8 @@ environment:
   ROTA_PREFLIGHT_ERL: "${script.preflight-erl}"
   ROTA_INSTALLATION: "${script.installation}"
   ROTA_INSTALLER: "${script.installer}"
+  ROTA_SOURCE: "${script.source}"
+  ROTA_PREFLIGHT: "${script.preflight}"
   ROTA_BACKUP: "${script.backup}"
   ROTA_BACKUP_ERL: "${script.backup-erl}"
   ROTA_DATABASE: "${script.database}"
@@ -158,10 +160,12 @@ phases:
     do:
       - when: {layout: package}
         package: {do: stage, name: "${package}", to: "${state.dir}/staged"}
-      - when: {layout: tree|installer}
+      - when: {layout: tree|installer|source}
         fetch: artifact
       - when: {layout: tree}
         unpack: {from: "${artifact.file}", to: "${root}/releases/${release.version}"}
+      - when: {layout: source}
+        unpack: {from: "${artifact.file}", to: "${records}/releases/${release.version}"}
       - title: extract the installer
         when: {layout: installer, artifact.file: .+}
         run: [sh, "${script.installer}", stage, "${artifact.file}", "${state.dir}/staged"]
@@ -262,10 +266,13 @@ phases:
     do:
       - when: {layout: package}
         package: {do: install, name: "${package}"}
+      - title: replace the applications and ejabberdctl
+        when: {layout: source}
+        run: [sh, "${script.source}", install, "${release.version}"]
       - title: run the installer
         when: {layout: installer}
         run: [sh, "${script.installer}", install, "${release.version}", "${artifact.file}"]
-      - when: {layout: tree|installer}
+      - when: {layout: tree|installer|source}
         link: {path: "${records}/current", to: "${records}/releases/${release.version}"}
   start:
     within: 30m
@@ -326,8 +333,8 @@ phases:
     estimate: 100ms
     do:
       - title: keep the newest releases
-        when: {layout: tree}
-        remove: {paths: ["${root}/releases"], keep: 3}
+        when: {layout: tree|source}
+        remove: {paths: ["${records}/releases"], keep: 3}
       - when: {layout: package}
         package: {do: clean, name: "${package}", keep: 3}
       - remove: {paths: ["${state.dir}/staged"]}
@@ -365,9 +372,9 @@ rehearsal:
     do:
       - when: {layout: package}
         package: {do: stage, name: "${package}", to: "${rehearsal.dir}/releases/${release.version}"}
-      - when: {layout: tree|installer}
+      - when: {layout: tree|installer|source}
         fetch: artifact
-      - when: {layout: tree}
+      - when: {layout: tree|source}
         unpack: {from: "${artifact.file}", to: "${rehearsal.dir}/releases/${release.version}"}
       - title: extract the installer
         when: {layout: installer}
@@ -500,6 +507,7 @@ scripts:
   preflight-erl: {file: ejabberd/preflight.erl}
   installation: {file: lib/installation.sh}
   installer: {file: ejabberd/installer.sh}
+  source: {file: ejabberd/source.sh}
   backup: {file: ejabberd/backup.sh}
   backup-erl: {file: ejabberd/backup.erl}
   database: {file: ejabberd/database.sh}

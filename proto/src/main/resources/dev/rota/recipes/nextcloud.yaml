@@ -9,7 +9,7 @@ version:
   series: 1                             # 18.0.5 to 18.0.11 is an update, 18 to 19 an upgrade
   detect:
     # The running version: occ also answers for a stopped server, and PHP may have cached older code.
-    http: {get: "${url}/status.php"}
+    run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php]
     capture: '"versionstring": ?"(?<version>\d+(?:\.\d+)+)"'
 newest: "34"
 path:
@@ -30,7 +30,9 @@ parameters:
   root: {default: /var/www/nextcloud, about: The installation; its archive contains a directory nextcloud.}
   user: {default: www-data, about: "Owner of config/config.php; occ must run as this user."}
   php: {default: php, about: The command-line PHP program.}
-  url: {default: "http://127.0.0.1", about: "The address at which this node answers status.php without a redirect, with the sub-directory if there is one."}
+  url: {default: "http://127.0.0.1", about: "The address at which this node answers status.php, with the sub-directory if there is one."}
+  host: {default: "", about: "The virtual host to request at url, if it is not the host in url."}
+  log: {default: "${data}/nextcloud.log", about: "Nextcloud's log, whose last error is quoted when a page fails."}
   web: {default: apache2, about: "The systemd unit that runs PHP for the web: apache2, or php8.2-fpm. Its restart clears the code cache."}
   data: {default: "${root}/data", about: "Directory of the users' files; the path of the directory config leaves them out of the backup."}
   database: {default: mysql, about: "mysql (also MariaDB), pgsql, or sqlite (one app server only)."}
@@ -47,28 +49,36 @@ secrets:
   - {file: "${root}/config/config.php", each: '(?:password|passwordsalt|secret)["''] *=> *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
 user: "${user}"
 environment:
+  ROTA_HOST: "${host}"
+  ROTA_LOG: "${log}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
   ROTA_RESTORE_LIB: "${script.restore-lib}"
 health:
   # Health must hold in maintenance mode, so undrain checks the login page.
-  - {http: {get: "${url}/status.php", expect: ['"installed": ?true']}}
+  - {run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php], expect: ['"installed": ?true']}
 smoke:
   - title: login page
-    run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", smoke, "${script.login-probe}", "${url}", "${state.dir}"]
+    run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", smoke, "${script.probe}", "${url}", "${state.dir}"]
   - title: storage of the test account
     when: {test_authorization: .+}
-    http: {get: "${url}/ocs/v2.php/cloud/user", headers: {Authorization: "${test_authorization}", OCS-APIRequest: "true"}, expect: [<quota>]}
+    run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", ocs/v2.php/cloud/user]
+    env: {ROTA_AUTHORIZATION: "${test_authorization}"}
+    expect: [<quota>]
 doctor:
   - the expected release runs, and there is enough disk space
   - occ runs as the owner of the configuration
+  - the unit that runs PHP is known
   - the files and the database to back up are those of this installation
   - the database can be dumped
   - the owner of the installation has write access
 installed: "${root}/updater"            # Nextcloud's own updater refuses to work beside unknown files
+discover:
+  run: [sh, "${script.discover}", "${script.config}", "${script.probe}", "${script.web}", "${state.dir}", "${php}", "${root}", "${url}", "${database_password}"]
+  each: '^(?<name>\w+)=(?<value>.*)$'
 survey:
-  run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.login-probe}", "${script.web-config}",
+  run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.probe}", "${script.web-config}", "${script.web}", "${web}",
         "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
   each: '^(?<name>\w+)=(?<value>.*)$'
 while_stopped: refuse                   # later phases rely on what check and drain record
@@ -102,6 +112,8 @@ phases:
             owner=$(stat -L -c %U "$0/config/config.php") && [ "$owner" = "$(id -un)" ] ||
               { echo "error: $0/config/config.php belongs to $owner, and occ would run as $(id -un): set the parameter user"; exit 1; }
           - "${root}"
+      - title: the unit that runs PHP is known
+        run: [sh, "${script.web}", check, "${web}"]
       # They keep the old code, and write to the database in maintenance mode too.
       - title: no permanent occ worker runs (stop the workers' units until the rollout has ended)
         wait: true
@@ -151,6 +163,9 @@ phases:
         unless: [{run: [test, -z, "${hop.backup}"]}]
       - title: the database can be dumped
         run: [sh, "${script.backups}", dumpable, "${database}", "${database_name}", "${database_password}"]
+      - title: the new release supports the database server
+        run: [sh, "${script.backups}", supported, "${database}", "${database_name}", "${database_password}", "${release.version}"]
+        unless: [{run: ["${php}", -r, 'exit((int) ((int) $argv[1] > (int) $argv[2]));', --, "${release.version}", "${release.previous}"]}]
       - title: the owner of the installation has write access
         run:
           - sh
@@ -190,7 +205,7 @@ phases:
     within: 5m
     do:
       - title: record whether the login page is reachable
-        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", note, "${script.login-probe}", "${url}", "${state.dir}"]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", note, "${script.probe}", "${url}", "${state.dir}"]
       - title: record the background job mode
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", note, "${reloads}/jobs"]
       - title: record the enabled third-party apps
@@ -213,6 +228,11 @@ phases:
         until: [{run: [sh, -c, '! systemctl --quiet is-active -- "$0"', "${web}"]}]
         every: 500ms
         within: 5m
+      - title: no other unit serves Nextcloud (the parameter web names the one that runs PHP)
+        wait: true
+        until: [{run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php], exit: [0, 1], reject: ['"installed"']}]
+        every: 500ms
+        within: 30s
   install:
     within: 30m
     do:
@@ -261,7 +281,7 @@ phases:
     do:
       - service: {unit: "${web}", do: start}
         until:
-          - {http: {get: "${url}/status.php", expect: ['"installed": ?true']}}
+          - {run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php], expect: ['"installed": ?true']}
           - {version: "${release.version}"}
         every: 500ms
         within: 3m
@@ -281,7 +301,7 @@ phases:
       - title: enable apps that an abandoned upgrade disabled
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", resume, "", "", ""]
       - title: end maintenance mode and check the login page
-        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", open, "${script.login-probe}", "${url}", "${state.dir}", "${script.apps}"]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", open, "${script.probe}", "${url}", "${state.dir}", "${script.apps}"]
         until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance off$, ^no upgrade pending$]}]
         every: 500ms
   cleanup:
@@ -374,13 +394,13 @@ rehearsal:
         run: [sh, "${script.backups}", dump, "${database}", "${database_name}", "${database_password}", "${backup.dir}"]
       - title: copy the installation without the users' files
         run: [sh, "${script.rehearsal}", backup, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}",
-              "${php}", "${root}", "${script.rehearsal-config}", "${releases}", "${reloads}"]
+              "${php}", "${root}", "${script.config}", "${releases}", "${reloads}"]
   restore:
     within: 12h
     do:
       - title: restore the database
         run: [sh, "${script.rehearsal}", restore, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}",
-              "${php}", "${root}", "${script.rehearsal-config}", "${backup.dir}"]
+              "${php}", "${root}", "${script.config}", "${backup.dir}"]
       - title: record the background job mode
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", note, "${rehearsal.dir}/jobs"]
   schema: {title: list the schema, run: [sh, "${script.rehearsal}", schema, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
@@ -416,7 +436,7 @@ rehearsal:
     within: 10m
     do:
       - title: end maintenance mode and check the login page
-        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", rehearse, "${script.login-probe}", "http://127.0.0.1:8080", "${state.dir}",
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", rehearse, "${script.probe}", "http://127.0.0.1:8080", "${state.dir}",
               "${script.apps}", "${rehearsal.dir}/nextcloud.log"]
       - title: nothing is left to upgrade
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"]
@@ -451,7 +471,7 @@ modules:
         - title: clear the records of enabled apps
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", missing, "", "${cluster.name}", ""]
         - title: record whether the login page is reachable
-          run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", note, "${script.login-probe}", "${url}", "${state.dir}"]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", note, "${script.probe}", "${url}", "${state.dir}"]
         - title: the apps exist, and there is space for their copies
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", check, "${reloads}/none", "${module.names}", "${artifact.file}"]
           until: [{free: "${root}", at_least: 200MB}]
@@ -465,7 +485,7 @@ modules:
       do:
         # What PHP has compiled may be minutes old otherwise. Requests that are in progress are answered.
         - service: {unit: "${web}", do: reload}
-          until: [{http: {get: "${url}/status.php", expect: ['"installed": ?true']}}]
+          until: [{run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php], expect: ['"installed": ?true']}]
           every: 200ms
           within: 1m
     verify:
@@ -474,7 +494,7 @@ modules:
         - title: the newest versions are enabled
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove, "${reloads}/${rollout.id}", "${module.names}", ""]
         - title: check the login page
-          run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", verify, "${script.login-probe}", "${url}", "${state.dir}"]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", verify, "${script.probe}", "${url}", "${state.dir}"]
     cleanup:
       within: 5m
       do:
@@ -503,12 +523,14 @@ scripts:
   apps: {file: nextcloud/apps.sh}
   backups: {file: nextcloud/backups.sh}
   login: {file: nextcloud/login.sh}
-  login-probe: {file: nextcloud/login.php}
+  probe: {file: nextcloud/probe.php}
+  discover: {file: nextcloud/discover.sh}
+  web: {file: nextcloud/web.sh}
   web-config: {file: nextcloud/web-config.php}
   survey: {file: nextcloud/survey.sh}
   installation: {file: lib/installation.sh}
   rehearsal: {file: nextcloud/rehearsal.sh}
-  rehearsal-config: {file: nextcloud/rehearsal.php}
+  config: {file: nextcloud/config.php}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}

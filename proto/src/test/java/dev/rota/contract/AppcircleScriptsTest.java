@@ -53,6 +53,33 @@ class AppcircleScriptsTest {
                 .isEqualTo(right);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "manifest for X not found: manifest unknown, true",
+        "denied: Unauthenticated request, true",
+        "dial tcp: lookup registry.test: no such host, false",
+        "dial tcp 10.0.0.1:443: connect: permission denied, false",
+        "x509: certificate signed by unknown authority, false",
+        "'', false"
+    })
+    void theRegistryMustAnswerBeforeTheServerStops(String error, boolean answers)
+            throws IOException, InterruptedException {
+        server.text("server/projects/spacetech/global.yaml", "image:\n  registry:\n    url: registry.test:8083/ac\n");
+        server.program("docker", "case $2 in registry.test:8083/ac/*) echo '" + error + "' ;; esac; exit 1");
+        assertThat(server.run(Phase.CHECK, "the registry answers").asWanted()).isEqualTo(answers);
+    }
+
+    @Test
+    void offlineImagesMustBeThoseOfTheRelease() throws IOException, InterruptedException {
+        String title = "the offline images are present";
+        server.with("images", top.resolve("images").toString()).text("images/3.29.3/all.zip", "x");
+        assertThat(server.run(Phase.CHECK, title).output()).contains("no images in", "images/3.29.4");
+        server.text("images/3.29.4/all.zip", "x");
+        assertThat(server.run(Phase.CHECK, title).asWanted()).isTrue();
+        server.text("server/container-images/old.zip", "x");
+        assertThat(server.run(Phase.CHECK, title).output()).contains("container-images away");
+    }
+
     /** Nobody has written down what its exit code means. */
     @ParameterizedTest
     @CsvSource({

@@ -99,6 +99,45 @@ class NextcloudScriptsTest {
         assertThat(cloud.run(Phase.MIGRATE, "upgrade the database").asWanted()).isEqualTo(wanted);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "apache2, php, apache2, ''",
+        "apache2 php8.2-fpm, php, apache2, ''",
+        "apache2 php8.2-fpm, proxy_fcgi, apache2, (php8.2-fpm)",
+        "apache2 php8.2-fpm, proxy_fcgi, php8.2-fpm.service, ''",
+        "nginx php8.2-fpm, none, nginx, (php8.2-fpm)",
+        "nginx php8.1-fpm php8.2-fpm, none, '', several units run PHP (php8.1-fpm php8.2-fpm)",
+        "nginx php8.1-fpm, none, php8.2-fpm, ''"
+    })
+    void aWebServerThatRunsNoPhpIsRefused(String active, String module, String web, String refusal)
+            throws IOException, InterruptedException {
+        cloud.text("run/systemd/system/x", "");
+        cloud.text("etc/apache2/mods-enabled/x.load", "LoadModule " + module + "_module x.so\n");
+        cloud.program("systemctl", "printf '%s.service loaded active running\\n' " + active);
+        cloud.program("sh", "ROTA_SYSTEM_ROOT='" + top + "' exec /bin/sh \"$@\"");
+        Ended ended = cloud.with("web", web).run(Phase.CHECK, "the unit that runs PHP is known");
+        assertThat(ended.output()).contains(refusal);
+        assertThat(ended.asWanted()).isEqualTo(refusal.isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pgsql, 13.18 (Debian), 32.0.1, true",
+        "pgsql, 13.18 (Debian), 33.0.0, false",
+        "pgsql, 14.0, 33.0.0, true",
+        "mysql, 10.6.21-MariaDB, 35.0.0, false",
+        "mysql, 10.11.6-MariaDB, 35.0.0, true",
+        "mysql, 8.0.40, 35.0.0, false"
+    })
+    void theDatabaseServerMustBeSupported(String kind, String server, String release, boolean supported)
+            throws IOException, InterruptedException {
+        cloud.program(kind.equals("pgsql") ? "psql" : "mysql", "echo '" + server + "'");
+        cloud.with("database", kind).with("release.version", release);
+        assertThat(cloud.run(Phase.CHECK, "the new release supports the database server")
+                        .asWanted())
+                .isEqualTo(supported);
+    }
+
     @Test
     void occRunsOnlyAsTheOwnerOfTheConfiguration() throws IOException, InterruptedException {
         String title = "occ runs as the owner of the configuration";

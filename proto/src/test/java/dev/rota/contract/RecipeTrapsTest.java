@@ -228,7 +228,6 @@ class RecipeTrapsTest {
         assertThat(toTheWebServer(cloud.phases(), Phase.START)).containsExactly(Work.Service.Verb.START);
         assertThat(toTheWebServer(cloud.modules().orElseThrow().phases(), Phase.RELOAD))
                 .containsExactly(Work.Service.Verb.RELOAD);
-        assertThat(cloud.detect().source()).isInstanceOf(Work.Http.class);
     }
 
     /** Files that somebody has replaced say nothing about the server that still runs. */
@@ -236,7 +235,8 @@ class RecipeTrapsTest {
     @ValueSource(strings = {"mattermost", "nextcloud"})
     void theServerThatRunsIsAskedForItsVersion(String recipe) {
         assertThat(Recipes.load(null).find(recipe).orElseThrow().detect().source())
-                .isInstanceOf(Work.Http.class);
+                .asString()
+                .contains("${url}");
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** Combines the surveys of a cluster's nodes. A fact is detected only if every node reports the same value. */
 public final class ClusterSurvey {
     private static final int MAX_WARNINGS = 200;
+    private static final String CANNOT_INSTALL = "cannot_install";
 
     private final int nodeCount;
     private final SortedMap<String, Survey> surveys = new TreeMap<>();
@@ -97,8 +98,18 @@ public final class ClusterSurvey {
 
     /** The first node whose installation the recipe cannot manage, with the reason. */
     public Optional<String> unsupportedInstallation() {
+        return firstReason("unsupported_installation", surveys.keySet());
+    }
+
+    /** The first of these nodes on which the recipe can do anything but install a release, with the reason. */
+    public Optional<String> cannotInstall(Collection<String> nodes) {
+        return firstReason(CANNOT_INSTALL, nodes);
+    }
+
+    private Optional<String> firstReason(String fact, Collection<String> nodes) {
         return surveys.entrySet().stream()
-                .flatMap(e -> Optional.ofNullable(e.getValue().facts().get("unsupported_installation"))
+                .filter(e -> nodes.contains(e.getKey()))
+                .flatMap(e -> Optional.ofNullable(e.getValue().facts().get(fact))
                         .map(reason -> e.getKey() + ": " + afterError(e.getValue()) + reason)
                         .stream())
                 .findFirst();
@@ -182,6 +193,7 @@ public final class ClusterSurvey {
     private List<String> keys() {
         return surveys.values().stream()
                 .flatMap(s -> s.facts().keySet().stream())
+                .filter(key -> !key.equals(CANNOT_INSTALL))
                 .distinct()
                 .sorted()
                 .toList();

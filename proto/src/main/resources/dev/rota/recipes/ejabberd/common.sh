@@ -22,8 +22,8 @@ yes_or_no apply_sql "${ROTA_APPLY_SQL:-no}" && ROTA_APPLY_SQL=$choice
 yes_or_no sql_backup "${ROTA_SQL_BACKUP:-yes}" && ROTA_SQL_BACKUP=$choice
 yes_or_no validate "${ROTA_VALIDATE:-yes}" && ROTA_VALIDATE=$choice
 case ${ROTA_LAYOUT:-tree} in
-  package | installer | tree | other) ;;
-  *) fail "the parameter layout must be package, installer, tree or other, not $ROTA_LAYOUT" ;;
+  package | installer | tree | source | other) ;;
+  *) fail "the parameter layout must be package, installer, tree, source or other, not $ROTA_LAYOUT" ;;
 esac
 
 # Replaces a file atomically and durably with standard input.
@@ -76,6 +76,9 @@ ctl_path() {
     *) printf '%s\n' "$ROTA_CTL" ;;
   esac
 }
+
+# The directory of applications that `make install` has written into ejabberdctl.
+ctl_libraries() { sed -n "s|^ERL_LIBS='\(/[^\$:]*\)'\$|\1|p" "$ROTA_CTL"; }
 
 shell_quote() { printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"; }
 

@@ -63,6 +63,9 @@ case $code in
     package=$(owning_package "$code/ebin/ejabberd.app")
     case $package:$code in
       :/opt/ejabberd-[0-9]*/lib/*) layout=installer ;;
+      :*/ejabberd-[0-9]*)
+        if [ ! -L "$ROTA_CTL" ] && [ "$(readlink -m "$(ctl_libraries)/")" = "${code%/*}" ]; then layout=source; else layout=other; fi
+        ;;
       :*) layout=other ;;
       *) layout=package ;;
     esac
@@ -74,6 +77,8 @@ if [ "$layout" != tree ]; then
 fi
 if [ "$layout" = installer ]; then
   sh "$ROTA_INSTALLER" adopt "${code%%/lib/*}"
+elif [ "$layout" = source ]; then
+  ROTA_CTL=$ROTA_CTL sh "$ROTA_SOURCE" adopt "$code"
 fi
 cmp -s "$environment" "$ROTA_STATE/environment" || store "$ROTA_STATE/environment" <"$environment"
 printf '%s\n' "$node" | grep -E '^(erlang_node|spool|config_file|log)='

@@ -111,6 +111,7 @@ case $1 in
     unsupported=$(runs || sh "$ROTA_INSTALLATION" survey ejabberd "$ROTA_SPOOL" . '^-mnesia$')
     if [ -n "$unsupported" ]; then echo "$unsupported" && exit; fi
     status warnings
+    sh "$ROTA_PREFLIGHT" survey
     unit_problem | sed 's/^/warning=/'
     sh "$ROTA_DATABASE" facts
     ;;

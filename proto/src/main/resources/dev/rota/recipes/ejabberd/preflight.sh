@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Refuses what would fail after the node is stopped: sh preflight VERSION PREVIOUS. Both are equal when nothing is installed.
+# `sh preflight survey` prints only why no release can be installed, as a fact.
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
 . "$ROTA_COMMON"
@@ -33,7 +34,8 @@ follows_current() {
   if [ -L "$1" ]; then follows_current "$(cd "${1%/*}" && realpath --no-symlinks "$(readlink "$1")")"; else grep -qsF "$ROTA_ROOT/current" "$1"; fi
 }
 
-check_install_takes_effect() {
+# Whether this installation can take any release.
+check_installable() {
   starter=$(ctl_path)
   if [ -n "$ROTA_UNIT" ]; then
     starter=$(unit_ctl)
@@ -43,17 +45,9 @@ check_install_takes_effect() {
     tree)
       { [ -L "$ROTA_ROOT/current" ] && follows_current "$starter" && follows_current "$ROTA_CTL"; } ||
         fail "install switches the link $ROTA_ROOT/current, but ejabberd is started by $starter, which does not follow it"
-      if [ -z "${ROTA_CTL##"$ROTA_ROOT"/current/*}" ]; then
-        found=$(ROTA_CTL=$staged/${ROTA_CTL#"$ROTA_ROOT"/current/} && ctl_code)
-        case $found in "$ROTA_ROOT"/current/*) ;; *)
-          same_file "$found" "${application%.app}.beam" || fail "the ejabberdctl of release $version would start $found instead of its own code" ;;
-        esac
-      fi
       ;;
     package)
       package_files | grep -qxF "$code/ebin/ejabberd.app" || fail "the node runs from $code, which is not part of the package $ROTA_PACKAGE"
-      [ "$(echo "$code" | cut -d / -f 2)" = "$(echo "${application#"$staged"}" | cut -d / -f 2)" ] ||
-        fail "release $version is packaged for another layout than $code, and would start without this node's configuration and data"
       if [ -n "$ROTA_UNIT" ] && [ -z "${starter##*/ejabberd-[0-9]*}" ]; then
         refuse_pinned "$starter"
         fragment=$(unit_property FragmentPath)
@@ -66,14 +60,36 @@ check_install_takes_effect() {
         fail "the installer changes /etc/systemd/system/ejabberd.service, but that unit does not start this node"
       refuse_pinned "$starter"
       ;;
+    source)
+      { [ -w "${code%/*}" ] && [ -w "${ROTA_CTL%/*}" ]; } || fail "$agent_user cannot replace $code and $ROTA_CTL; run the agent as root"
+      ;;
+    *) fail "ejabberd runs from $code, which was not installed by a package, an installer or make install, and is not in $ROTA_ROOT/releases; Rota can restart and reload it, but not install a release" ;;
   esac
 }
 
 refuse_pinned() {
   drop_ins=$(unit_property DropInPaths)
   for file in $drop_ins; do
-    ! grep -qF "$1" "$file" || fail "$file names $1, so the unit would not start release $version"
+    ! grep -qF "$1" "$file" || fail "$file names $1, so the unit would not start another release"
   done
+}
+
+check_install_takes_effect() {
+  case $ROTA_LAYOUT in
+    tree)
+      if [ -z "${ROTA_CTL##"$ROTA_ROOT"/current/*}" ]; then
+        found=$(ROTA_CTL=$staged/${ROTA_CTL#"$ROTA_ROOT"/current/} && ctl_code)
+        case $found in "$ROTA_ROOT"/current/*) ;; *)
+          same_file "$found" "${application%.app}.beam" || fail "the ejabberdctl of release $version would start $found instead of its own code" ;;
+        esac
+      fi
+      ;;
+    package)
+      [ "$(echo "$code" | cut -d / -f 2)" = "$(echo "${application#"$staged"}" | cut -d / -f 2)" ] ||
+        fail "release $version is packaged for another layout than $code, and would start without this node's configuration and data"
+      ;;
+    source) sh "$ROTA_SOURCE" check "$version" ;;
+  esac
 }
 
 # Loads the configuration with the staged code, and with the staged Erlang if the release brings one.
@@ -88,17 +104,22 @@ validate() {
 node=$(status installation)
 vm=$(vm_pid)
 code=$(readlink -m "$(field code "$node")")
+if [ "$1" = survey ]; then
+  (check_installable) 2>&1 | sed -n 's/^error: /cannot_install=/p'
+  exit
+fi
 check_parameters
 if same_release "$version" "$2"; then
   [ "$ROTA_VALIDATE" = no ] || evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate Calls=
   exit
 fi
 
+check_installable
 case $ROTA_LAYOUT in
+  source) staged=$(release_directory "$ROTA_WORK/releases/" "$version") ;;
   tree) staged=$(release_directory "$ROTA_ROOT/releases/" "$version") ;;
   package) staged=$ROTA_WORK/staged ;;
   installer) staged=$(release_directory "$ROTA_WORK/staged/ejabberd-" "$version" 2>/dev/null || release_directory /opt/ejabberd- "$version") ;;
-  *) fail "ejabberd runs from $code, which belongs to no package, installer or $ROTA_ROOT/releases; Rota can restart and reload it, but not install a release" ;;
 esac
 application=$(release_application "$staged" "$version")
 check_install_takes_effect

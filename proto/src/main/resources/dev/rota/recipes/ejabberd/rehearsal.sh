@@ -29,7 +29,7 @@ sql() { ROTA_SCRATCH=$scratch sh "$ROTA_DATABASE" "$@"; }
 # Production
 
 possible() {
-  [ "$ROTA_LAYOUT" != other ] || fail "ejabberd belongs to no package, installer or $ROTA_ROOT/releases, so Rota cannot stage a release"
+  [ "$ROTA_LAYOUT" != other ] || fail "Rota cannot stage a release for this kind of installation"
   services=$(ask_node describe)
   if [ -n "$(field redis "$services")" ] && ! in_configuration "$uses_redis" >/dev/null; then
     fail "the copy cannot reach Redis, and can use Mnesia instead only if a .yml file in $ROTA_CONFIG names redis without a macro"

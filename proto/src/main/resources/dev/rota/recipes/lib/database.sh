@@ -49,6 +49,21 @@ database_check() {
   esac
 }
 
+# database_require_version PRODUCT RELEASE SERVER:RELEASE=MINIMUM...: fails if the server is too old for that release of the product.
+database_require_version() {
+  if [ "$type" = mysql ]; then query='SELECT version();' server=MySQL; else query='SHOW server_version;' server=PostgreSQL; fi
+  found=$(echo "$query" | database_sql) || fail "cannot query the version of the database"
+  case $found in *MariaDB*) server=MariaDB ;; esac
+  found=${found%%[!0-9.]*} product=$1 release=$2
+  shift 2
+  for rule; do
+    since=${rule#"$server":} minimum=${rule#*=}
+    if [ "$since" != "$rule" ] && printf '%s\n' "${since%=*}" "$release.0.0" | sort -C -V && ! printf '%s\n' "$minimum" "$found.0.0" | sort -C -V; then
+      fail "$product $release needs $server $minimum or newer, but the database runs $found; upgrade the database first"
+    fi
+  done
+}
+
 # database_require_space DIRECTORY: fails if a dump cannot be expected to fit there. The directory need not exist.
 # Tables contain unused space, so only half their size is required: this catches a full disk, and guarantees nothing.
 database_require_space() {

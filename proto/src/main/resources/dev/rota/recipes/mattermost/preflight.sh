@@ -38,24 +38,9 @@ check_identity() {
     fail "the server at $url runs on another database than its configuration names; correct the configuration or the parameter url"
 }
 
-# require_version PRODUCT FOUND RELEASE=MINIMUM...
-require_version() {
-  product=$1 found=$2
-  shift 2
-  for rule; do
-    if at_least "$version" "${rule%=*}" && ! at_least "$found" "${rule#*=}"; then
-      fail "Mattermost $version needs $product ${rule#*=} or newer, but the database runs $found; upgrade the database first"
-    fi
-  done
-}
-
 check_version() {
-  if [ "$type" = mysql ]; then query='SELECT version();'; else query='SHOW server_version;'; fi
-  found=$(echo "$query" | database_sql) || fail "cannot query the version of the database"
-  case $type in
-    mysql) require_version MySQL "${found%%[!0-9.]*}" 9.5=8.0 6.0=5.7.12 ;;
-    *) require_version PostgreSQL "${found%%[!0-9.]*}" 11.0=14 10.6=13 8.0=11 5.32=10 ;;
-  esac
+  database_require_version Mattermost "$version" MySQL:9.5=8.0 MySQL:6.0=5.7.12 PostgreSQL:11.0=14 PostgreSQL:10.6=13 PostgreSQL:8.0=11 \
+    PostgreSQL:5.32=10
 }
 
 # postgresql_obstacle CONNECTION start|restore: prints the first reason why it would fail.

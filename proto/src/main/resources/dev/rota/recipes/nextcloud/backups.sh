@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2119 # the options of database_check are optional
 # sh backups dumpable KIND DATABASE SECRET
+# sh backups supported KIND DATABASE SECRET RELEASE
 # sh backups space|dump KIND DATABASE SECRET DIRECTORY
 # sh backups check|restore|forget KIND DATABASE SECRET RESTORED DUMP HOP NODE DIRECTORY...
 command=$1 database=$3 secret=$4 restored=$5 dumps=$5/$(basename "$6") hop=$7 node=$8
@@ -31,6 +32,8 @@ restore_shared() { database_restore "$dumps/database.sql" && restore_files "$@";
 
 case $command-$type in
   dumpable-*) database_check ;;
+  supported-sqlite) ;;
+  supported-*) database_require_version Nextcloud "$5" PostgreSQL:33=14 MySQL:35=8.4 MariaDB:35=10.11 ;;
   space-*) database_require_space "$5" ;;
   dump-postgresql) database_dump "$5/database.sql" --no-owner --no-comments ;;
   dump-mysql) database_dump "$5/database.sql" ;;

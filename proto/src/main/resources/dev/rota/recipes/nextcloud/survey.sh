@@ -1,14 +1,17 @@
 # shellcheck shell=sh
-# Refusals and warnings for a plan: sh survey PHP ROOT URL LOGIN-PROBE WEB-CONFIG INSTALLATION-SCRIPT ARGUMENT...
-php=$1 root=$2 url=$3 probe=$4 web_config=$5
-shift 5
+# Refusals and warnings for a plan: sh survey PHP ROOT URL PROBE WEB-CONFIG WEB-SCRIPT WEB INSTALLATION-SCRIPT ARGUMENT...
+php=$1 root=$2 url=$3 probe=$4 web_config=$5 web_script=$6 web=$7
+shift 7
 
 if ! unsupported=$(sh "$@") || [ -n "$unsupported" ]; then
   printf '%s\n' "$unsupported"
   [ "${unsupported%%=*}" = unsupported_installation ]
   exit
 fi
-"$php" "$web_config" survey "$root" || exit 1
+sh "$web_script" survey "$web" && "$php" "$web_config" survey "$root" || exit 1
+if grep -qszE '^(taskprocessing|background-job):worke[r]$' /proc/[0-9]*/cmdline; then
+  echo "warning=a permanent occ worker runs: stop its unit before the rollout starts, and until it has ended"
+fi
 login=$("$php" -d allow_url_fopen=1 "$probe" "$url" 4) || { printf '%s\n' "$login"; exit 1; }
 printf '%s\n' "$login" | sed -n '
   s/^blocked \(.*\)/warning=\1, so Rota cannot verify it. Let the node itself request that page, or check it after the rollout/p

@@ -66,6 +66,7 @@ final class PlanStepsView {
         plan.getManualList().stream()
                 .map(step -> CONDITION.matcher(step.getTitle()))
                 .filter(Matcher::find)
+                .filter(m -> !plan.containsDetected(m.group(1)))
                 .findFirst()
                 .ifPresent(m -> text.paragraph(
                         2,

@@ -104,6 +104,11 @@ final class HopPlanner {
     }
 
     PlanResult plan(List<Hop> hops) {
+        Optional<String> cannotInstall = in.survey()
+                .cannotInstall(todo.stream().map(Inventory.Node::name).toList());
+        if (cannotInstall.isPresent()) {
+            return new Refused(RefusalCode.UNSUPPORTED_INSTALLATION, cannotInstall.get());
+        }
         Optional<FailedVersion> failed = failed(hops);
         if (failed.isPresent() && upgrade.again().isEmpty()) {
             return rolledBackBefore(failed.get());

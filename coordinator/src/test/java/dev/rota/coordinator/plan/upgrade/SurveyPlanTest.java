@@ -94,6 +94,14 @@ class SurveyPlanTest {
     }
 
     @Test
+    void aNodeThatCannotInstallRefusesAnUpgrade() {
+        var refusal = shop().surveyed("n2", facts(Map.of("cannot_install", "built by hand")))
+                .refused();
+        assertThat(refusal.code()).isEqualTo("UNSUPPORTED_INSTALLATION");
+        assertThat(refusal.sentence()).isEqualTo("n2: built by hand");
+    }
+
+    @Test
     void aRefusalAfterAFailedDiscoveryNamesThatFirst() {
         Survey survey =
                 new Survey(Map.of("unsupported_installation", "no unit"), List.of(), "timed out", "", List.of());

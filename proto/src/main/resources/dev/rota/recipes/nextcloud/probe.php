@@ -1,12 +1,31 @@
 <?php
-// Requests this node's login page: php login.php URL SECONDS
-// Prints one line that begins with "works", "blocked" (the web server did not pass the request on), "unavailable" or "broken".
+// Requests a page of this node: php probe.php URL SECONDS [PATH]
+// With PATH, it prints that page or fails. Without, it requests the login page and prints one line that begins with "works",
+// "blocked" (the web server did not pass the request on), "unavailable" or "broken".
 // Every connection goes to the host of URL: a redirect's host may be another node, or an identity provider.
+// Optional variables: ROTA_HOST (the virtual host), ROTA_AUTHORIZATION (that header), ROTA_LOG (nextcloud.log).
+
+$path = $argv[3] ?? '';
 
 function result($kind, $text)
 {
-    echo "\n$kind the login page $text\n";
-    exit(0);
+    global $path;
+    echo $path ? "\n$path $text\n" : "\n$kind the login page $text\n";
+    exit($path ? 1 : 0);
+}
+
+/** The newest error among the last lines of Nextcloud's log. */
+function logged_error()
+{
+    $log = (string) getenv('ROTA_LOG');
+    $tail = is_file($log) ? @file_get_contents($log, false, null, max(0, filesize($log) - (1 << 18))) : '';
+    foreach (array_reverse(explode("\n", (string) $tail)) as $line) {
+        $entry = json_decode($line, true);
+        if (($entry['level'] ?? 0) >= 3 && is_string($entry['message'] ?? null)) {
+            return " (last error in $log, at {$entry['time']}: " . preg_replace('/\s+/', ' ', substr($entry['message'], 0, 300)) . ')';
+        }
+    }
+    return '';
 }
 
 function authority(array $url)
@@ -17,16 +36,20 @@ function authority(array $url)
 /** Requests $page from $server, both as from parse_url. Returns status, headers and body, or null without an answer. */
 function request(array $server, array $page, $seconds)
 {
+    global $path;
+    $headers = ['Host: ' . authority($page), "X-Forwarded-Proto: {$page['scheme']}", 'Accept: text/html', 'Connection: close'];
+    $authorization = getenv('ROTA_AUTHORIZATION');
+    // The certificate matters only if a secret leaves this host.
+    $verify = $authorization && $server['host'] !== '127.0.0.1';
     $context = stream_context_create([
         'http' => [
-            'header' => ['Host: ' . authority($page), "X-Forwarded-Proto: {$page['scheme']}", 'Accept: text/html', 'Connection: close'],
+            'header' => array_merge($headers, $authorization ? ["Authorization: $authorization", 'OCS-APIRequest: true'] : []),
             'user_agent' => 'Rota', 'protocol_version' => 1.1, 'follow_location' => 0, 'ignore_errors' => true, 'timeout' => $seconds,
         ],
-        // The request holds no secret, and PHP need not trust the authorities that the agent trusts.
-        'ssl' => ['peer_name' => $page['host'], 'verify_peer' => false, 'verify_peer_name' => false],
+        'ssl' => ['peer_name' => $page['host'], 'verify_peer' => $verify, 'verify_peer_name' => $verify],
     ]);
     // The query asks single sign-on apps for the local form.
-    $stream = @fopen("{$server['scheme']}://" . authority($server) . "{$page['path']}?direct=1&noredir=1", 'r', false, $context);
+    $stream = @fopen("{$server['scheme']}://" . authority($server) . $page['path'] . ($path ? '' : '?direct=1&noredir=1'), 'r', false, $context);
     if (!$stream) {
         return null;
     }
@@ -40,19 +63,23 @@ function same_page(array $one, array $other)
 }
 
 $seconds = (float) $argv[2];
-$node = $page = parse_url(rtrim($argv[1], '/') . '/index.php/login');
+$node = $page = parse_url(rtrim($argv[1], '/') . '/' . ($path ?: 'index.php/login'));
 if (!isset($node['scheme'], $node['host'])) {
     result('broken', "has no valid address: the parameter url is $argv[1]");
 }
+$page['host'] = getenv('ROTA_HOST') ?: $page['host'];
 $answer = request($node, $page, $seconds);
 for ($redirects = 0; $answer; $redirects++) {
     list($status, $headers, $body) = $answer;
+    if ($status === 200 && $path) {
+        exit("\n$body\n");
+    }
     if ($status === 200) {
         // PHP can report a fatal error with status 200.
         strpos($body, 'data-requesttoken') !== false ? result('works', 'answers 200') : result('blocked', 'answers 200 without a Nextcloud page');
     }
     if ($status >= 500) {
-        result(in_array($status, [502, 503, 504]) ? 'unavailable' : 'broken', "answers $status");
+        result(in_array($status, [502, 503, 504]) ? 'unavailable' : 'broken', "answers $status" . ($status === 500 || $path && $status === 503 ? logged_error() : ''));
     }
     if ($status >= 400 || !preg_match('/^Location:\s*([^?\s]+)/mi', $headers, $location)) {
         result('blocked', "answers $status");

@@ -1,0 +1,91 @@
+# shellcheck shell=bash
+# Installs and inspects a real Nextcloud on a bookworm-nextcloud host. Nothing here prepares the host for Rota.
+root=/var/www/nextcloud
+password='a:b"c\d #e'
+
+occ() { runuser -u www-data -- php $root/occ "$@"; }
+
+# dav FILE [CURL-OPTION]...
+dav() {
+    curl -fsSk --connect-to ::127.0.0.1: -u admin:for-this-test-only "${@:2}" "$(cat /srv/site)/remote.php/dav/files/admin/$1"
+}
+
+layout() { (cd $root && ls -A . apps config && cat .htaccess .user.ini && occ app:list); }
+
+# A virtual host with TLS beside Debian's default site, and the users' files outside the installation.
+nginx_with_postgresql() {
+    echo https://cloud.test > /srv/site
+    cat > /etc/nginx/sites-enabled/cloud <<END
+server { listen 80; server_name cloud.test; return 301 https://\$server_name\$request_uri; }
+server {
+    listen 443 ssl;
+    server_name cloud.test;
+    include snippets/snakeoil.conf;
+    root $root;
+    location ~ \.php(\$|/) { include snippets/fastcgi-php.conf; fastcgi_pass unix:/run/php/php8.2-fpm.sock; }
+    location / { try_files \$uri /index.php\$request_uri; }
+}
+END
+    systemctl start nginx postgresql@15-main
+    (cd / && runuser -u postgres -- psql -qv ON_ERROR_STOP=1 -c "CREATE USER cloud PASSWORD '$password'" \
+        -c "CREATE DATABASE files OWNER cloud TEMPLATE template0 ENCODING 'UTF8'")
+    install -d -o www-data -m 750 /srv/cloud-files
+    options=(--database pgsql --database-host localhost:5432 --data-dir /srv/cloud-files)
+}
+
+# A sub-directory of the default site.
+apache_with_mariadb() {
+    echo http://cloud.test/nextcloud > /srv/site
+    printf '%s\n' "Alias /nextcloud $root/" "<Directory $root/>" 'AllowOverride All' '</Directory>' > /etc/apache2/conf-enabled/nextcloud.conf
+    a2enmod proxy_fcgi rewrite headers && a2enconf php8.2-fpm
+    systemctl start apache2 mariadb
+    mysql -e "CREATE DATABASE files; GRANT ALL ON files.* TO cloud@localhost IDENTIFIED BY '${password//\\/\\\\}'"
+    options=(--database mysql --database-host localhost)
+}
+
+# set_up ARCHIVE nginx_with_postgresql|apache_with_mariadb: PHP never looks for changed code, as the vendor's tuning guide suggests.
+set_up() {
+    local options
+    tar -C /var/www -xf "$1"
+    echo opcache.validate_timestamps=0 > /etc/php/8.2/fpm/conf.d/99-cache.ini
+    echo memory_limit=512M >> /etc/php/8.2/fpm/conf.d/99-cache.ini
+    "$2"
+    cat > $root/config/config.php <<END
+<?php \$CONFIG = ['appstoreenabled' => false, 'has_internet_connection' => false, 'updatechecker' => false, 'setup_create_db_user' => false,
+  'proxy' => '127.0.0.1:80', 'skeletondirectory' => '', 'overwrite.cli.url' => '$(cat /srv/site)', 'htaccess.RewriteBase' => '/nextcloud'];
+END
+    chown -R www-data: $root
+    occ maintenance:install "${options[@]}" --database-name files --database-user cloud --database-pass "$password" \
+        --admin-user admin --admin-pass for-this-test-only
+    occ config:system:set trusted_domains 1 --value=cloud.test
+    occ maintenance:update:htaccess
+    systemctl start php8.2-fpm
+    dav M%C3%BCller.txt -X PUT -d before
+    # The first page creates a cache directory, and a second request at that moment would fail.
+    curl -fsSk --connect-to ::127.0.0.1: -o /dev/null "$(cat /srv/site)/index.php/login"
+}
+
+# customize MAJOR: the app "outdated" declares that it is incompatible. "crashing" does not, and has a fatal error on the next major.
+customize() {
+    local app
+    for app in "outdated:$1" crashing:99 working:99; do
+        mkdir -p "$root/apps/${app%:*}"/{appinfo,lib/AppInfo}
+        echo "<info><id>${app%:*}</id><name>${app%:*}</name><version>1.0.0</version>
+            <dependencies><nextcloud min-version='$1' max-version='${app#*:}'/></dependencies></info>" > "$root/apps/${app%:*}/appinfo/info.xml"
+    done
+    sed "s/MAJOR/$1/" > $root/apps/crashing/lib/AppInfo/Application.php <<'END'
+<?php
+namespace OCA\Crashing\AppInfo;
+class Application extends \OCP\AppFramework\App implements \OCP\AppFramework\Bootstrap\IBootstrap {
+  function __construct() { parent::__construct('crashing'); }
+  function register($context): void {}
+  function boot($context): void {
+    if (\OCP\Util::getVersion()[0] > MAJOR) { eval('class Incomplete implements \Countable {}'); }
+  }
+}
+END
+    chown -R www-data: $root/apps
+    occ app:enable outdated crashing working
+    echo upload_max_filesize=16G >> $root/.user.ini
+    sed -i -e '1i Header set X-Above local' -e "\$a Header set X-Below local" $root/.htaccess
+}

@@ -1,0 +1,55 @@
+# shellcheck shell=sh
+# shellcheck disable=SC2015 # A && B || fail is meant to fail for either
+# Finds the parameters of a running installation: sh discover CONFIG PROBE WEB-SCRIPT STATE PHP ROOT URL PASSWORD-FILE
+# The last four are empty unless they are configured. Without a password file, it keeps one in STATE, made from config.php.
+config=$1 probe=$2 web=$3 state=$4 php=${5:-php} root=$6 url=$7 secret=$8
+
+fail() { echo "error: $*"; exit 1; }
+setting() { printf '%s\n' "$settings" | sed -n "s/^$1=//p"; }
+answers() { ROTA_HOST=$host "$php" -d allow_url_fopen=1 "$probe" "$url" 3 status.php | grep -qE '"installed": ?true'; }
+
+if [ -z "$root" ]; then
+  for root in /var/www/nextcloud /var/www/html/nextcloud /var/www/html /srv/nextcloud /srv/www/htdocs/nextcloud ''; do
+    if [ -f "$root/occ" ]; then break; fi
+  done
+  [ -n "$root" ] || fail "found no installation: set the parameter root"
+fi
+settings=$("$php" "$config" "$root" settings) || fail "$(id -un) cannot read the configuration in $root/config"
+
+host=${ROTA_HOST:-}
+if [ -n "$url" ]; then
+  answers || fail "$url/status.php does not answer"
+else
+  while read -r url name && [ -n "$url" ]; do
+    host=${ROTA_HOST:-$name}
+    if answers; then break; fi
+  done <<END
+$(setting address && echo http://127.0.0.1)
+END
+  [ -n "$url" ] || fail "status.php does not answer on 127.0.0.1: start the web server, or set the parameter url"
+fi
+# The units were listed while the site answered, so that of Nextcloud is among them.
+sh "$web" discover && answers || fail "status.php stopped answering"
+printf '%s\n' "root=$root" "url=$url" "host=$host" "log=$(setting log)" "database=$(setting type)"
+
+# A default that works stays, because backups and held rollouts rely on it.
+case $(readlink -m "$(setting data)")/ in
+  "$(readlink -m "$root/data")"/*) ;;
+  *) printf 'data=%s\n' "$(setting data)" ;;
+esac
+if [ -d "$state/reloads" ] || ! { [ -w /var/lib/rota-nextcloud/reloads ] || [ -w /var/lib/rota-nextcloud ]; }; then
+  echo "reloads=$state/reloads"
+fi
+if [ -z "$secret" ] && [ ! -e "$root/config/rota-dump.secret" ]; then
+  secret=$state/database.secret
+  # PHP's warnings precede the file's first line.
+  credentials=$("$php" "$config" "$root" credentials | sed -nE '/^(\[client\]$|\*:)/,$p') && [ -n "$credentials" ] ||
+    fail "cannot read the database's password from $root/config"
+  if [ "$credentials" != "$(cat "$secret" 2>/dev/null)" ]; then
+    (umask 077 && printf '%s\n' "$credentials" >"$secret.new") && sync "$secret.new" && mv "$secret.new" "$secret" || exit 1
+  fi
+  echo "database_password=$secret"
+elif [ "$(setting type)" = pgsql ]; then
+  exit 0 # the operator's password file may be for another connection
+fi
+printf 'database_name=%s\n' "$(setting database)"

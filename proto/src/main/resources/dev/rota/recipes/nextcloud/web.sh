@@ -1,0 +1,34 @@
+# shellcheck shell=sh
+# The systemd units that serve the site: sh web discover | survey UNIT | check UNIT
+# Unless the unit that runs PHP is restarted, its code cache keeps the old release.
+command=$1 web=${2:-}
+system=${ROTA_SYSTEM_ROOT:-} # tests supply their own /run and /etc
+
+[ -d "$system/run/systemd/system" ] || exit 0
+active=$(systemctl list-units --state=active --plain --no-legend '*php*fpm*.service' apache2.service httpd.service nginx.service) || exit 1
+running() { printf '%s\n' "$active" | sed -nE "s/^($1)\.service .*/\1/p"; }
+apache_loads() { grep -qsRE "^[[:space:]]*LoadModule[[:space:]]+($1)_module" "$system/etc/apache2/mods-enabled" "$system/etc/httpd/conf.modules.d"; }
+
+apache=$(running 'apache2|httpd') nginx=$(running nginx) units=$(running '[^ ]*fpm[^ ]*')
+if [ -n "$apache" ] && apache_loads 'php[0-9]*|fcgid'; then
+  if [ -z "$nginx" ] && ! apache_loads 'proxy_fcgi|fastcgi'; then units=$apache; else units="$apache $units"; fi
+fi
+# shellcheck disable=SC2086 # unit names have no spaces
+set -- $units
+
+if [ "$command" = discover ]; then
+  if [ $# = 1 ]; then echo "web=$1"; elif [ $# -gt 1 ]; then echo web=; fi
+  exit 0
+fi
+if [ "$command" = survey ]; then
+  case ${apache:+apache}$nginx in apache | nginx) echo "web_server=${apache:+apache}$nginx" ;; esac
+fi
+for unit; do [ "$unit" != "${web%.service}" ] || exit 0; done
+# Another unit may be one that is not known here, or is stopped for now.
+case ${web%.service} in
+  '') problem="several units run PHP ($*): set the parameter web to the one that serves Nextcloud" ;;
+  "$apache" | "$nginx") problem="the parameter web is $web, which does not run PHP: set it to the unit that does ($*)" ;;
+  *) exit 0 ;;
+esac
+[ $# -gt 0 ] || [ -z "$web" ] || exit 0
+if [ "$command" = survey ]; then echo "unsupported_installation=$problem"; else echo "error: $problem" && exit 1; fi
