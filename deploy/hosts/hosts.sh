@@ -194,6 +194,12 @@ supervise() {
     mkdir work
     mount -t overlay -o lowerdir=../../image,upperdir=upper,workdir=work,volatile overlay root
     mount -t tmpfs tmpfs /run
+    # A container engine needs a real file system, this host's network settings, and two system calls that weaken the isolation.
+    if [ -d root/etc/docker ]; then
+        mkdir -p docker
+        binds+=("--bind=$PWD/docker:/var/lib/docker" '--system-call-filter=@keyring bpf')
+        export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
+    fi
     while [ "$status" = 133 ]; do # nspawn's exit code for a reboot
         status=0
         (

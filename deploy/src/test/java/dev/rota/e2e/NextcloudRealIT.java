@@ -34,12 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("web")
 class NextcloudRealIT {
-    private static final Pattern ARCHIVE = Pattern.compile("nextcloud-([\\d.]+)\\.tar\\.bz2");
     private static final String HOST = "n1";
     private static final String FILE = "dav M%C3%BCller.txt";
 
     private SystemdHosts hosts;
-    private Path archives;
+    private NextcloudReleases releases;
     private String installed;
     private String target;
 
@@ -47,19 +46,9 @@ class NextcloudRealIT {
     void findReleases(@TempDir Path directory) throws IOException {
         hosts = new SystemdHosts(
                 new Site(InstalledHost.REPOSITORY, directory, 1, new Ports(), new Processes(directory)), List.of(HOST));
-        String variable = System.getenv().getOrDefault("ROTA_NEXTCLOUD_ARCHIVES", "");
-        assumeFalse(variable.isEmpty(), "ROTA_NEXTCLOUD_ARCHIVES does not name a directory of real releases");
-        archives = InstalledHost.REPOSITORY.resolve(variable);
-        try (Stream<Path> files = Files.list(archives)) {
-            List<String> versions = files.map(file -> ARCHIVE.matcher(String.valueOf(file.getFileName())))
-                    .filter(Matcher::matches)
-                    .map(name -> name.group(1))
-                    .sorted(Comparator.comparing(Version::parse))
-                    .toList();
-            assertThat(versions).as("%s in %s", ARCHIVE, archives).hasSize(2);
-            installed = versions.get(0);
-            target = versions.get(1);
-        }
+        releases = NextcloudReleases.find();
+        installed = releases.installed();
+        target = releases.target();
     }
 
     @AfterEach
@@ -106,7 +95,7 @@ class NextcloudRealIT {
         sh("occ app:enable crashing");
 
         rota("apply --wait " + plan, HELD);
-        assertThat(rota("why cloud --all", HELD))
+        assertThat(rota("why cloud --all", DONE))
                 .contains("the login page answers 500", "Apps enabled again: crashing, working.")
                 .containsPattern("last error in \\S+/nextcloud.log, at \\S+ Class Incomplete");
         sh("occ config:app:set crashing enabled --value=no");
@@ -153,7 +142,7 @@ class NextcloudRealIT {
     }
 
     private String share(String version) throws IOException {
-        return RotaPackages.share(hosts, archives.resolve("nextcloud-" + version + ".tar.bz2"));
+        return RotaPackages.share(hosts, releases.archive(version));
     }
 
     private void rollBack() throws IOException, InterruptedException {

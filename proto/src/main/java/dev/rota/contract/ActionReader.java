@@ -13,7 +13,7 @@ final class ActionReader {
 
     private static final List<String> KINDS = List.of(
             "run", "fetch", "unpack", "link", "copy", "archive", "restore", "remove", "service", "proxy", "http",
-            "wait", "package");
+            "wait", "package", "compose");
     private static final int MAX_KEEP = 1000;
     private static final int DEFAULT_KEEP = 3;
 
@@ -73,6 +73,7 @@ final class ActionReader {
                         node.map().get("keep").map(n -> n.integer(0, MAX_KEEP)).orElse(0));
             }
             case "package" -> packages(node.map());
+            case "compose" -> new ComposeReader(templates).action(node);
             case "service" -> service(node);
             default -> waiting(map, node);
         };

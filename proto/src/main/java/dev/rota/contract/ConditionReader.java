@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Reads the conditions of {@code health}, {@code smoke}, {@code unless} and {@code until}. */
 final class ConditionReader {
     private static final List<String> KINDS =
-            List.of("run", "http", "tcp", "file", "members", "process", "link", "version", "free", "backup_fits");
+            List.of("run", "http", "tcp", "file", "members", "process", "link", "version", "free", "backup_fits", "compose");
     private static final List<String> OTHERS =
             RequestReader.concat(RequestReader.RUN_KEYS, List.of("open", "exists", "to", "at_least"));
     private static final int MAX_SMOKE_TESTS = 32;
@@ -98,6 +98,10 @@ final class ConditionReader {
             case "version" -> {
                 map.allowOnly("version");
                 yield new Condition.VersionRuns(templates.word(map.require("version")));
+            }
+            case "compose" -> {
+                map.allowOnly("compose");
+                yield new ComposeReader(templates).condition(map.require("compose"));
             }
             case "backup_fits" -> {
                 map.allowOnly("backup_fits");

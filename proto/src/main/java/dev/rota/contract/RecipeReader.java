@@ -40,7 +40,11 @@ final class RecipeReader {
         if (isSystem()) {
             own.addAll(Values.OF_SYSTEM);
         }
-        this.templates = TemplateCheck.of(own, keys(scripts));
+        Set<String> files = keys(scripts);
+        if (root.has("compose")) {
+            files.add(Compose.SCRIPT);
+        }
+        this.templates = TemplateCheck.of(own, files);
     }
 
     private boolean isSystem() {
@@ -94,6 +98,7 @@ final class RecipeReader {
                 "survey",
                 "sql",
                 "secrets",
+                "compose",
                 "rehearsal");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
@@ -129,7 +134,7 @@ final class RecipeReader {
                 !AvailabilityReader.rollbackWhileMixed(root) && flag("downgrade", false),
                 flag("shared_data", false),
                 declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()),
-                root.get("environment").map(templates::variables).orElse(Map.of()),
+                environment(),
                 root.get("user")
                         .map(templates.in(TemplateCheck.Scope.USER)::word)
                         .orElse(""),
@@ -153,7 +158,7 @@ final class RecipeReader {
                                 .orElse(List.of()),
                         root.get("doctor").map(n -> doctor(n, phases)).orElse(List.of())),
                 root.get("modules").map(new ModulesReader(templates, membersKnown)::read),
-                texts,
+                root.has("compose") ? ComposeReader.scripts(texts) : texts,
                 new Recipe.Installation(
                         root.get("discover").map(n -> queries.each(n, "name", "value")),
                         root.get("survey").map(n -> queries.each(n, "name", "value")),
@@ -167,6 +172,13 @@ final class RecipeReader {
             scripts.ifPresent(map -> ScriptReader.refuseUnused(map, templates.used()));
         }
         return recipe;
+    }
+
+    private Map<String, String> environment() {
+        Map<String, String> own = root.get("environment").map(templates::variables).orElse(Map.of());
+        return root.get("compose")
+                .map(section -> new ComposeReader(templates).environment(section, own))
+                .orElse(own);
     }
 
     private static List<Recipe.Action> doctor(YamlNode titles, Map<Phase, Recipe.PhaseSpec> phases) {

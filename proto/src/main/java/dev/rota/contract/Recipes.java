@@ -26,8 +26,11 @@ public final class Recipes {
     /** The recipe with which every agent upgrades Rota itself; also that of hosts that run only a coordinator. */
     public static final String ROTA = "rota";
 
+    /** The recipe for any service under Docker Compose. */
+    public static final String COMPOSE = "compose";
+
     private static final List<String> BUILT_IN = List.of(
-            "appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", ROTA, "sample", "seafile", SYSTEM);
+            "appcircle", COMPOSE, "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", ROTA, "sample", "seafile", SYSTEM);
 
     /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
     private static final List<String> RELEASED = List.of("released/2/", "released/1/");

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Reads commands and HTTP requests, which actions, conditions and queries share. */
 final class RequestReader {
     /** The keys of a command beside {@code run}. */
-    static final List<String> RUN_KEYS = List.of("env", "dir", "stdin", "exit", "expect", "reject");
+    static final List<String> RUN_KEYS = List.of("env", "dir", "stdin", "exit", "expect", "reject", "in", "as");
 
     /** The same where the command is an action. */
     static final List<String> ACTION_KEYS = concat(RUN_KEYS, List.of("log"));
@@ -27,7 +27,7 @@ final class RequestReader {
     }
 
     Work.Run run(YamlMap map) {
-        return new Work.Run(
+        Work.Run run = new Work.Run(
                 templates.command(map.require("run")),
                 map.get("env").map(templates::variables).orElse(Map.of()),
                 map.get("dir").map(templates::path),
@@ -36,6 +36,11 @@ final class RequestReader {
                 patterns(map.get("expect")),
                 patterns(map.get("reject")),
                 map.get("log").map(templates::path));
+        if (!map.has("in")) {
+            map.get("as").ifPresent(user -> user.problem("'as' needs 'in'; on the host, the recipe's 'user' applies"));
+            return run;
+        }
+        return new ComposeReader(templates).inContainer(run, map.require("in"), map.get("as"));
     }
 
     Work.Http http(YamlNode node) {

@@ -104,6 +104,15 @@ final class TemplateCheck {
         return used;
     }
 
+    /** The template of one value, which a node uses without naming it. */
+    String value(YamlNode node, String name) {
+        return checked(node, "${" + name + "}");
+    }
+
+    boolean hasScript(String name) {
+        return scripts.contains(Values.script(name));
+    }
+
     /** Any text. */
     String text(YamlNode node) {
         return checked(node, node.string());

@@ -1,5 +1,7 @@
 package dev.rota.summary;
 
+import java.util.Optional;
+import dev.rota.contract.Recipes;
 import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
@@ -79,8 +81,14 @@ public final class PlanSummary {
                 : "retry " + (policy.getRetries() == 1 ? "once" : "up to " + policy.getRetries() + " times")
                         + " (backoff " + Durations.setting(policy.getBackoffMs()) + "), then ";
         boolean onlyFullStop = plan.getMode().equals("full-stop") && plan.getHopsCount() <= 1;
+        boolean composeService = plan.getProduct().equals(Recipes.COMPOSE)
+                && OperationKind.of(plan.getOperation()).equals(Optional.of(OperationKind.UPGRADE))
+                && plan.getRollbackOf().isEmpty();
+        String ofFullStop = composeService
+                ? "restore the backup and the old image; what the new release has written is lost"
+                : "hold for an operator: a full stop is never rolled back automatically";
         String then = onlyFullStop && policy.getThen().startsWith("rollback")
-                ? "hold for an operator: a full stop is never rolled back automatically"
+                ? ofFullStop
                 : switch (policy.getThen()) {
                     case "rollback-node" -> "roll back the failed node and end the rollout";
                     case "rollback-all" -> "roll back the failed node and those before it, and end the rollout";

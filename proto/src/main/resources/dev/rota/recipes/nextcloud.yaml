@@ -38,6 +38,10 @@ parameters:
   database: {default: mysql, about: "mysql (also MariaDB), pgsql, or sqlite (one app server only)."}
   database_name: {default: nextcloud, about: "What to dump: for MySQL a name, for PostgreSQL a connection string without the password, such as 'host=127.0.0.1 user=nextcloud dbname=nextcloud', for SQLite the file."}
   database_password: {secret: false, default: "${root}/config/rota-dump.secret", about: "Option file of MySQL (a section [client] with user and password), or password file of PostgreSQL."}
+  compose: {default: "", about: "The Compose service, as PROJECT/SERVICE; empty for an installation on the host."}
+  config: {default: "${root}/config", about: "Under Compose: where the directory config is on the host."}
+  database_service: {default: "", about: "Under Compose: the service whose client programs dump the database; empty for those of the host."}
+  skip: {default: "", about: "Under Compose: paths in the container whose mounts are not backed up or restored, separated by spaces."}
   keep_apps: {default: "", about: "Third-party apps that stay enabled during an upgrade, separated by spaces, such as an authentication app."}
   test_authorization: {secret: true, default: "", about: "Authorization header of an account with which the smoke test logs in, such as 'Basic cm90YTpzZWNyZXQ='."}
   releases: {default: "/var/lib/rota-nextcloud/releases", about: Where releases are unpacked before they are installed.}
@@ -46,9 +50,14 @@ parameters:
 secrets:
   - {file: "${database_password}", each: '^(?:(?:[^\\:\n]|\\.)*+:){4}(?<value>.+)$'}
   - {file: "${database_password}", each: '(?i)^[ \t]*passw(?:or)?d[ \t]*=[ \t]*(["'']?)(?<value>.+?)\1[ \t]*$'}
-  - {file: "${root}/config/config.php", each: '(?:password|passwordsalt|secret)["''] *=> *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
+  - {file: "${config}/config.php", each: '(?:password|passwordsalt|secret)["''] *=> *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
 user: "${user}"
+compose: {images: '(^|/)nextcloud$', skip: "${skip}"}
 environment:
+  ROTA_ROOT: "${root}"
+  ROTA_CONFIG: "${config}"
+  ROTA_RELEASES: "${releases}"
+  ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_HOST: "${host}"
   ROTA_LOG: "${log}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
@@ -75,10 +84,10 @@ doctor:
   - the owner of the installation has write access
 installed: "${root}/updater"            # Nextcloud's own updater refuses to work beside unknown files
 discover:
-  run: [sh, "${script.discover}", "${script.config}", "${script.probe}", "${script.web}", "${state.dir}", "${php}", "${root}", "${url}", "${database_password}"]
+  run: [sh, "${script.discover}", "${script.config}", "${script.probe}", "${script.web}", "${script.php}", "${state.dir}", "${php}", "${root}", "${url}", "${database_password}"]
   each: '^(?<name>\w+)=(?<value>.*)$'
 survey:
-  run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.probe}", "${script.web-config}", "${script.web}", "${web}",
+  run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.probe}", "${script.web-config}", "${script.web}", "${web}", "${data}",
         "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
   each: '^(?<name>\w+)=(?<value>.*)$'
 while_stopped: refuse                   # later phases rely on what check and drain record
@@ -87,13 +96,27 @@ phases:
     within: 30m
     do:
       - fetch: artifact
-      - unpack: {from: "${artifact.file}", to: "${releases}/${release.version}"}
+      - when: {compose: ""}
+        unpack: {from: "${artifact.file}", to: "${releases}/${release.version}"}
+      - when: {compose: .+}
+        compose: {do: stage}
   check:
     within: 1h                          # to add up many files
     estimate: 30s
     do:
       - title: the installation is not a container or a snap
+        when: {compose: ""}
         run: [sh, "${script.installation}", check, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
+      - title: there is one app server
+        when: {compose: .+, backup.shared: ""}
+        run: [sh, -c, 'echo "error: under Compose, Nextcloud can have only one app server"; exit 1']
+      - when: {compose: .+}
+        compose: {do: check}
+      - title: there is room for the volumes' backup
+        when: {compose: .+}
+        wait: true
+        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
+        within: 1s
       - title: the expected release runs, and there is enough disk space
         wait: true
         until:
@@ -101,10 +124,12 @@ phases:
           - {free: "${root}", at_least: 1GB}
         within: 30s
       - title: there is room for the backup
+        when: {compose: ""}
         wait: true
         until: [{backup_fits: ["${root}/config", "${root}/themes", "${root}/apps", "${data}"]}]
         within: 1s
       - title: occ runs as the owner of the configuration
+        when: {compose: ""}
         run:
           - sh
           - -c
@@ -113,6 +138,7 @@ phases:
               { echo "error: $0/config/config.php belongs to $owner, and occ would run as $(id -un): set the parameter user"; exit 1; }
           - "${root}"
       - title: the unit that runs PHP is known
+        when: {compose: ""}
         run: [sh, "${script.web}", check, "${web}"]
       # They keep the old code, and write to the database in maintenance mode too.
       - title: no permanent occ worker runs (stop the workers' units until the rollout has ended)
@@ -142,6 +168,7 @@ phases:
           - "${release.previous}"
         unless: [{run: ["${php}", -r, 'exit((int) version_compare($argv[1], $argv[2], ">"));', --, "${release.version}", "${release.previous}"]}]
       - title: the new release runs with this PHP
+        when: {compose: ""}
         run: [sh, -c, '[ ! -f "$1" ] || exec "$0" "$1"', "${php}", "${releases}/${release.version}/nextcloud/lib/versioncheck.php"]
       - title: the archive has the expected version
         run:
@@ -159,6 +186,7 @@ phases:
           - "${release.version}"
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the files and the database to back up are those of this installation
+        when: {compose: ""}
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.parameters}", "${data}", "${database}", "${database_name}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
       - title: the database can be dumped
@@ -167,6 +195,7 @@ phases:
         run: [sh, "${script.backups}", supported, "${database}", "${database_name}", "${database_password}", "${release.version}"]
         unless: [{run: ["${php}", -r, 'exit((int) ((int) $argv[1] > (int) $argv[2]));', --, "${release.version}", "${release.previous}"]}]
       - title: the owner of the installation has write access
+        when: {compose: ""}
         run:
           - sh
           - -c
@@ -181,10 +210,13 @@ phases:
         run: [sh, "${script.backups}", space, "${database}", "${database_name}", "${database_password}", "${dump}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
       - title: the file list of the installed release is readable
+        when: {compose: ""}
         run: [sh, "${script.install}", "${root}", check, "${php}", "${state.dir}"]
       - title: .htaccess and .user.ini are readable
+        when: {compose: ""}
         run: ["${php}", "${script.web-config}", survey, "${root}"]
       - title: the backup can be restored
+        when: {compose: ""}
         run: [sh, "${script.backups}", check, "", "", "", "${reloads}/restored", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
   backup:
@@ -195,11 +227,19 @@ phases:
         run: [sh, "${script.backups}", dump, "${database}", "${database_name}", "${database_password}", "${dump}"]
       # The upgrade updates them, which makes them too new for the restored database.
       - title: save apps that are in other directories
+        when: {compose: ""}
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", save, "${dump}", "", ""]
       - title: save .htaccess and .user.ini
+        when: {compose: ""}
         run: ["${php}", "${script.web-config}", backup, "${root}", "${dump}"]
       - title: archive database, configuration, themes and files
+        when: {compose: ""}
         archive: {paths: ["${dump}", "${root}/config", "${root}/themes", "${root}/apps", "${data}"], to: "${backup.dir}/nextcloud.tar.zst"}
+      - when: {compose: .+}
+        compose: {do: volumes}
+      - title: archive database and volumes
+        when: {compose: .+}
+        archive: {paths: ["${dump}", "${state.dir}/compose/volumes/*"], to: "${backup.dir}/nextcloud.tar.zst"}
       - remove: {paths: ["${dump}"]}
   drain:
     within: 5m
@@ -224,11 +264,17 @@ phases:
         until: [{process: {command: 'cron\.php|occ\s.*(taskprocessing|background-job):worker', runs: false}}]
         every: 1s
         within: 20m
-      - service: {unit: "${web}", do: stop}
+      - when: {compose: .+}
+        compose: {do: stop}
+        until: [{compose: stopped}]
+        every: 500ms
+      - when: {compose: ""}
+        service: {unit: "${web}", do: stop}
         until: [{run: [sh, -c, '! systemctl --quiet is-active -- "$0"', "${web}"]}]
         every: 500ms
         within: 5m
       - title: no other unit serves Nextcloud (the parameter web names the one that runs PHP)
+        when: {compose: ""}
         wait: true
         until: [{run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php], exit: [0, 1], reject: ['"installed"']}]
         every: 500ms
@@ -242,15 +288,23 @@ phases:
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", aside, "${rollout.id}", "${keep_apps}", "", "${reloads}/aside", "${hop.id}"]
         unless: [{run: [sh, -c, 'grep -qx "$0" "$1" || [ "$${2%%.*}" -ge "$${3%%.*}" ]', "${hop.id}", "${reloads}/aside", "${release.previous}", "${release.version}"]}]
       - title: merge local edits of .htaccess and .user.ini
+        when: {compose: ""}
         run: ["${php}", "${script.web-config}", merge, "${root}", "${state.dir}/web-config/${hop.id}", "${releases}/${release.version}/nextcloud"]
       - title: install the new release
+        when: {compose: ""}
         run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}", "${state.dir}"]
       - title: record the installed artifact
+        when: {compose: ""}
         copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${root}/updater/.rota-artifact"}
+      - when: {compose: .+}
+        compose: {do: install}
   migrate:
     once: true
     within: 12h
     do:
+      - title: run the image's entrypoint
+        when: {compose: .+}
+        run: [sh, "${script.entrypoint}", "${state.dir}/entrypoint/${hop.id}"]
       # 2: in maintenance, and nothing left to upgrade.
       - title: upgrade the database
         run: ["${php}", "${root}/occ", upgrade, --no-interaction]
@@ -275,16 +329,27 @@ phases:
         run: ["${php}", "${root}/occ", maintenance:update:htaccess, --no-interaction]
         exit: any
       - title: keep local lines at the end of .htaccess
+        when: {compose: ""}
         run: ["${php}", "${script.web-config}", append, "${root}", "${state.dir}/web-config/${hop.id}"]
   start:
     within: 5m
     do:
-      - service: {unit: "${web}", do: start}
+      - when: {compose: ""}
+        service: {unit: "${web}", do: start}
+      - when: {compose: .+}
+        compose: {do: start}
+        until: [{compose: running}]
+        alive: [{compose: alive}]
+        every: 500ms
+      - title: the release answers
+        wait: true
         until:
           - {run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php], expect: ['"installed": ?true']}
           - {version: "${release.version}"}
         every: 500ms
         within: 3m
+      - when: {compose: .+}
+        compose: {do: unfence}
   verify:
     within: 5m
     do:
@@ -325,7 +390,9 @@ phases:
       - title: check the database schema
         run: ["${php}", "${root}/occ", db:schema:check, --no-interaction]
         exit: any
-      - remove: {paths: ["${releases}"], keep: 2}
+      - remove: {paths: ["${releases}", "${state.dir}/entrypoint"], keep: 2}
+      - when: {compose: .+}
+        compose: {do: clean}
       - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${database}", "${database_name}", "${database_password}", "", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
 rollback:
@@ -334,17 +401,23 @@ rollback:
     within: 30m
     do:
       - title: merge local edits of .htaccess and .user.ini
+        when: {compose: ""}
         run: ["${php}", "${script.web-config}", merge, "${root}", "${state.dir}/web-config/${hop.id}", "${releases}/${release.version}/nextcloud"]
       - title: install the previous release
+        when: {compose: ""}
         run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}", "${state.dir}"]
       - title: record the installed artifact
+        when: {compose: ""}
         copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${root}/updater/.rota-artifact"}
+      - when: {compose: .+}
+        compose: {do: install}
   restore:
     within: 12h
     do:
       - remove: {paths: ["${reloads}/restored"]} # left by an earlier attempt
       - restore: {from: "${backup.dir}/nextcloud.tar.zst", to: "${reloads}/restored"}
       - title: restore database, configuration, themes and files
+        when: {compose: ""}
         run:
           - sh
           - "${script.backups}"
@@ -360,6 +433,12 @@ rollback:
           - "${root}/themes"
           - "${root}/apps"
           - "${data}"
+      - title: restore the database
+        when: {compose: .+}
+        run: [sh, "${script.backups}", restore, "${database}", "${database_name}", "${database_password}", "${reloads}/restored", "${dump}", "${hop.id}", "${node.name}"]
+      - title: restore the volumes, which include the code
+        when: {compose: .+}
+        compose: {do: restore, from: "${reloads}/restored"}
       # Other app servers may still be restoring.
       - title: maintenance mode on
         run: ["${php}", "${root}/occ", maintenance:mode, --on]
@@ -368,8 +447,10 @@ rollback:
         run: ["${php}", "${root}/occ", maintenance:update:htaccess, --no-interaction]
         exit: any
       - title: keep local lines at the end of .htaccess
+        when: {compose: ""}
         run: ["${php}", "${script.web-config}", append, "${root}", "${state.dir}/web-config/${hop.id}"]
       - title: restore .htaccess and .user.ini
+        when: {compose: ""}
         run: ["${php}", "${script.web-config}", restore, "${root}", "${state.dir}/web-config/${hop.id}", "${reloads}/restored", "${dump}"]
       # maintenance:data-fingerprint would give each app server another one, and clients would see it change with every request.
       - title: notify clients of the restore
@@ -526,6 +607,8 @@ scripts:
   probe: {file: nextcloud/probe.php}
   discover: {file: nextcloud/discover.sh}
   web: {file: nextcloud/web.sh}
+  php: {file: nextcloud/php.sh}
+  entrypoint: {file: nextcloud/entrypoint.sh}
   web-config: {file: nextcloud/web-config.php}
   survey: {file: nextcloud/survey.sh}
   installation: {file: lib/installation.sh}

@@ -49,6 +49,7 @@ public final class ActionDispatcher {
                 Optional.ofNullable(task.context().recipe().phases().get(Phase.STAGE));
         FetchedArtifact fetched = new FetchedArtifact(task.context().artifact().orElseThrow(), task.context());
         if (stage.isPresent()
+                && !task.context().isComposeService()
                 && !fetched.holdsPackages()
                 && !fetched.isExecutable()
                 && stage.get().actions().stream()

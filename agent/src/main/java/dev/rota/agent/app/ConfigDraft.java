@@ -2,6 +2,7 @@ package dev.rota.agent.app;
 
 import static dev.rota.enrollment.YamlText.quoted;
 
+import java.util.LinkedHashMap;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
@@ -29,6 +30,12 @@ record ConfigDraft(
 
     ConfigDraft withRecipe(String name) {
         return new ConfigDraft(node, coordinators, data, tls, name, recipes, parameters);
+    }
+
+    ConfigDraft withParameter(String name, String value) {
+        Map<String, String> all = new LinkedHashMap<>(parameters);
+        all.put(name, value);
+        return new ConfigDraft(node, coordinators, data, tls, recipe, recipes, all);
     }
 
     ConfigDraft withData(Path directory) {

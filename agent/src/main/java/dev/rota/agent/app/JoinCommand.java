@@ -1,5 +1,9 @@
 package dev.rota.agent.app;
 
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import dev.rota.contract.Recipes;
+import dev.rota.agent.app.ProductDetector.Found;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
@@ -147,7 +151,7 @@ final class JoinCommand implements Callable<Integer> {
         Path scratch = Files.createTempDirectory(dataDirectory, "join");
         try {
             Files.setPosixFilePermissions(scratch, DataLock.MODE);
-            draft = draft.withRecipe(product(new ProductDetector(scratch), draft));
+            draft = product(new ProductDetector(scratch), draft);
         } finally {
             FileTrees.delete(scratch);
         }
@@ -178,25 +182,60 @@ final class JoinCommand implements Callable<Integer> {
                 + " is unchanged.");
     }
 
-    private String product(ProductDetector detector, ConfigDraft draft) throws IOException, InterruptedException {
-        if (!recipe.isEmpty()) {
-            say(detector.version(draft)
-                    .map(version -> "Found " + recipe + " " + version + ".")
-                    .orElse("warning: " + recipe
-                            + " does not report a version; see why with 'rota-agent observe --config " + config + "'"));
-            return recipe;
+    private ConfigDraft product(ProductDetector detector, ConfigDraft draft) throws IOException, InterruptedException {
+        List<Found> found = new ArrayList<>();
+        List<String> refusals = new ArrayList<>();
+        for (String name : detector.candidates(draft)) {
+            ProductDetector.Containers containers = detector.containers(draft.withRecipe(name));
+            refusals.addAll(containers.refusals());
+            if (recipe.isEmpty() || !containers.services().isEmpty()) {
+                found.addAll(detector.detect(draft.withRecipe(name), containers.services()));
+            }
         }
-        SortedMap<String, String> found = detector.detect(draft);
-        if (found.size() != 1) {
-            throw invalid((found.isEmpty()
-                            ? "found no running product; start it, or give --recipe NAME and any --parameter NAME=VALUE"
-                                    + " that it needs ('rota recipes list'; 'rota' is for a host with only a coordinator)"
-                            : "found several products: " + String.join(", ", found.keySet())
-                                    + "; choose one with --recipe")
-                    + ". The token is still valid");
+        if (found.isEmpty() && !recipe.isEmpty()) {
+            found.add(detector.ask(draft));
         }
-        say("Found " + found.firstKey() + " " + found.get(found.firstKey()) + ".");
-        return found.firstKey();
+        if (found.size() > 1) {
+            throw refused("found several products: "
+                    + found.stream().map(JoinCommand::choice).collect(Collectors.joining(", ")) + "; choose one with --recipe"
+                    + (found.stream().allMatch(one -> one.service().isEmpty()) ? "" : " and --parameter"));
+        }
+        if (found.isEmpty() || (found.get(0).version().isEmpty() && !refusals.isEmpty())) {
+            throw refused(refusals.isEmpty() ? nothingFound(detector, draft) : refusals.get(0));
+        }
+        return announce(found.get(0));
+    }
+
+    private static String nothingFound(ProductDetector detector, ConfigDraft draft) throws IOException, InterruptedException {
+        List<String> services = detector.containers(draft.withRecipe(Recipes.COMPOSE)).services();
+        return "found no running product; start it, or give --recipe NAME and any --parameter NAME=VALUE"
+                + " that it needs ('rota recipes list'; 'rota' is for a host with only a coordinator)"
+                + (services.isEmpty()
+                        ? ""
+                        : ". For a Compose service, give --recipe compose --parameter compose=SERVICE with one of "
+                                + String.join(", ", services));
+    }
+
+    private static String choice(Found found) {
+        return found.draft().recipe() + (found.service().isEmpty() ? "" : " (compose=" + found.service() + ")");
+    }
+
+    private ConfigDraft announce(Found found) throws EnrollmentException {
+        String name = found.draft().recipe();
+        String place = found.service().isEmpty() ? "" : " in the Compose service " + found.service();
+        if (found.refusal().isPresent()) {
+            throw refused("found " + name + place + ", but " + found.refusal().get());
+        }
+        say(found.version()
+                .map(version -> "Found " + name + " " + version + place + ".")
+                .orElse("warning: " + name + place + " does not report a version; see why with 'rota-agent observe --config "
+                        + config + "'"));
+        found.survey().ifPresent(survey -> survey.warnings().forEach(warning -> say("warning: " + warning)));
+        return found.draft();
+    }
+
+    private static EnrollmentException refused(String reason) {
+        return invalid(reason + ". The token is still valid");
     }
 
     private static Optional<JoiningNode> joining(String name, String recipe) throws IOException {

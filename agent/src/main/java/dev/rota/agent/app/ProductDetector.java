@@ -4,68 +4,136 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductQueries;
+import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.job.ContextFactory;
+import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.enrollment.EnrollmentException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/** Finds the products that run on this host, by asking for the version as each recipe would. */
+/** Finds the products that run on this host or under Docker Compose, by asking for the version as each recipe would. */
 final class ProductDetector {
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
     private final Path scratch;
+    private int attempts;
+
+    /**
+     * A product with the configuration for it.
+     *
+     * @param version empty if it does not answer
+     * @param survey of a Compose service
+     */
+    record Found(ConfigDraft draft, Optional<String> version, Optional<Survey> survey) {
+        /** Empty for a product on the host. */
+        String service() {
+            return survey.isEmpty() ? "" : draft.parameters().getOrDefault(Compose.PARAMETER, "");
+        }
+
+        Optional<String> refusal() {
+            return survey.map(found -> found.facts().get(Survey.UNSUPPORTED));
+        }
+    }
+
+    /** The running containers of a product: its Compose services, and why the others are not supported. */
+    record Containers(List<String> services, List<String> refusals) {}
 
     /** The recipes' scripts are written below {@code scratch}, which their users must be able to pass through. */
     ProductDetector(Path scratch) {
         this.scratch = scratch;
     }
 
-    /** The version of each running product, by recipe. Recipes that the draft's parameters do not fit are left out. */
-    SortedMap<String, String> detect(ConfigDraft draft) throws IOException, InterruptedException {
+    /** The draft's recipe, or else all recipes that describe one product. */
+    List<String> candidates(ConfigDraft draft) throws IOException {
         // Reports what is wrong whatever the product, such as the node's name.
-        var unused = new ConfigDraft(
-                        draft.node(),
-                        draft.coordinators(),
-                        draft.data(),
-                        draft.tls(),
-                        Recipes.SYSTEM,
-                        draft.recipes(),
-                        Map.of())
-                .load(scratch);
-        SortedMap<String, String> found = new TreeMap<>();
-        for (Recipe recipe : Recipes.load(draft.recipes().orElse(null)).all()) {
-            // These two describe any host.
-            if (!Set.of(Recipes.SYSTEM, "rota").contains(recipe.name())) {
-                try {
-                    version(draft.withRecipe(recipe.name())).ifPresent(version -> found.put(recipe.name(), version));
-                } catch (EnrollmentException unfit) {
-                    // It needs parameters that were not given, or a user that this host lacks.
+        var unused = withoutParameters(draft).withRecipe(Recipes.SYSTEM).load(scratch);
+        return draft.recipe().isEmpty()
+                ? recipes(draft).all().stream()
+                        .map(Recipe::name)
+                        .filter(name -> !Set.of(Recipes.SYSTEM, Recipes.ROTA, Recipes.COMPOSE).contains(name))
+                        .toList()
+                : List.of(draft.recipe());
+    }
+
+    /** The product on the host if it answers, and each of its services. It is left out where the draft's parameters do not fit. */
+    List<Found> detect(ConfigDraft draft, List<String> services) throws IOException, InterruptedException {
+        List<ConfigDraft> drafts = new ArrayList<>();
+        services.forEach(service -> drafts.add(draft.withParameter(Compose.PARAMETER, service)));
+        if (drafts.isEmpty()) {
+            drafts.add(draft);
+        }
+        List<Found> all = new ArrayList<>();
+        for (ConfigDraft each : drafts) {
+            try {
+                Found found = ask(each);
+                if (found.version().isPresent() || !services.isEmpty()) {
+                    all.add(found);
                 }
+            } catch (EnrollmentException unfit) {
+                // It needs parameters that were not given, or a user that this host lacks.
             }
+        }
+        return all;
+    }
+
+    /** None if the draft has the parameter for a service, even an empty one. */
+    Containers containers(ConfigDraft draft) throws IOException, InterruptedException {
+        Containers found = new Containers(new ArrayList<>(), new ArrayList<>());
+        if (draft.parameters().containsKey(Compose.PARAMETER)
+                || recipes(draft).find(draft.recipe()).filter(Compose::supports).isEmpty()) {
+            return found;
+        }
+        try {
+            ContextFactory contexts = contexts(draft.withParameter(Compose.PARAMETER, "any/any"));
+            contexts.writeFiles();
+            StepContext context = contexts.observation();
+            new ProductQueries(context)
+                    .pairs(Compose.query("find"), Deadline.in(LIMIT, context.clock()), "the containers")
+                    .forEach(pair -> (pair.getKey().equals("service") ? found.services() : found.refusals()).add(pair.getValue()));
+        } catch (ActionFailure e) {
+            found.refusals().add(e.message());
+        } catch (EnrollmentException unfit) {
+            // It needs parameters that were not given.
         }
         return found;
     }
 
-    /** The version that runs; empty if the product does not answer. */
-    Optional<String> version(ConfigDraft draft) throws IOException, InterruptedException {
-        Settings settings = draft.withData(scratch.resolve("data")).load(scratch);
+    Found ask(ConfigDraft draft) throws IOException, InterruptedException {
+        ContextFactory contexts = contexts(draft);
         return LogSilencer.run(() -> {
-            ContextFactory contexts = Wiring.offline(settings);
             var unused = Wiring.prepareQueries(contexts);
             StepContext context = contexts.observation();
+            Optional<Survey> survey = context.isComposeService() ? Optional.of(Survey.of(context)) : Optional.empty();
             try {
-                return Optional.of(
-                        new ProductQueries(context).version(Deadline.in(Duration.ofSeconds(10), context.clock())));
+                String version = new ProductQueries(context).version(Deadline.in(LIMIT, context.clock()));
+                return new Found(draft, Optional.of(version), survey);
             } catch (ActionFailure notRunning) {
-                return Optional.empty();
+                return new Found(draft, Optional.empty(), survey);
             }
         });
+    }
+
+    /** Each attempt has its own directory, so that none sees what another has discovered. */
+    private ContextFactory contexts(ConfigDraft draft) throws IOException, InterruptedException {
+        Settings settings = draft.withData(scratch.resolve("data" + attempts++)).load(scratch);
+        return LogSilencer.run(() -> Wiring.offline(settings));
+    }
+
+    private static Recipes recipes(ConfigDraft draft) throws IOException {
+        return Recipes.load(draft.recipes().orElse(null));
+    }
+
+    private static ConfigDraft withoutParameters(ConfigDraft draft) {
+        return new ConfigDraft(
+                draft.node(), draft.coordinators(), draft.data(), draft.tls(), draft.recipe(), draft.recipes(), Map.of());
     }
 }

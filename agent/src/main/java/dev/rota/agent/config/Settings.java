@@ -1,5 +1,6 @@
 package dev.rota.agent.config;
 
+import dev.rota.contract.Compose;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
@@ -51,7 +52,8 @@ public record Settings(
         Map<String, String> values = new TreeMap<>(parameters);
         values.put(Values.NODE_NAME, node);
         values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
-        return Template.expand(recipe.user(), values);
+        // The product's user exists only in its container, and must not reach the container engine.
+        return Compose.applies(recipe, parameters) ? "" : Template.expand(recipe.user(), values);
     }
 
     /** PEM files: the coordinators' authority, this agent's certificate, and its key. */

@@ -183,6 +183,7 @@ public record ContextFactory(
         if (order.getBack()) {
             // The release that was installed before Rota has no artifact.
             values.putIfAbsent(Values.ARTIFACT_FILE, "");
+            values.putIfAbsent(Values.ARTIFACT_SHA256, "");
         }
         values.put(Values.BACKUP_DIR, backup(order).toString());
         values.putIfAbsent(Values.ROLLOUT_ID, order.getId().getRolloutId());

@@ -191,7 +191,7 @@ final class ObservationQueue {
             if (!b.getHealthy()) {
                 b.setUnhealthyReason(undiscovered.get());
             }
-            if (b.containsFacts("unsupported_installation")) {
+            if (b.containsFacts(Survey.UNSUPPORTED)) {
                 b.setSurveyError(ProductObserver.cut(undiscovered.get(), MAX_ERROR));
             }
         }

@@ -1,5 +1,6 @@
 package dev.rota.cli.client;
 
+import java.util.Map;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.net.ProxySettings;
@@ -74,7 +75,11 @@ public final class Download {
      */
     public static void fetch(URI url, Path into, ProxySettings proxies, LongFunction<TransferListener> progress) {
         try {
-            HttpURLConnection connection = open(url, proxies);
+            HttpURLConnection connection = request(url, Map.of(), proxies);
+            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("the server returned " + connection.getResponseCode()
+                        + proxies.route(URI.create(connection.getURL().toString())).suffix());
+            }
             long announced = connection.getContentLengthLong();
             long received = copy(connection, into, progress.apply(Math.max(0, announced)));
             if (announced >= 0 && received != announced) {
@@ -85,21 +90,22 @@ public final class Download {
         }
     }
 
-    private static HttpURLConnection open(URI url, ProxySettings proxies) throws IOException {
+    /** The answer after redirects, whatever its status. The headers go only to the origin of the URL. */
+    static HttpURLConnection request(URI url, Map<String, String> headers, ProxySettings proxies) throws IOException {
         URI at = url;
         for (int i = 0; i <= MAX_REDIRECTS; i++) {
             ProxySettings.Route route = proxies.route(at);
             HttpURLConnection connection = connection(at, route);
+            if (at.resolve("/").equals(url.resolve("/"))) {
+                headers.forEach(connection::setRequestProperty);
+            }
             try {
                 int status = connection.getResponseCode();
-                if (status == HttpURLConnection.HTTP_OK) {
+                String location = connection.getHeaderField("Location");
+                if (!Redirects.STATUSES.contains(status) || location == null) {
                     return connection;
                 }
-                String location = connection.getHeaderField("Location");
                 connection.disconnect();
-                if (!Redirects.STATUSES.contains(status) || location == null) {
-                    throw new IOException("the server returned " + status);
-                }
                 at = Redirects.target(at, location);
             } catch (IOException e) {
                 throw new IOException(reason(e) + route.suffix(), e);

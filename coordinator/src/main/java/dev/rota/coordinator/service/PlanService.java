@@ -95,7 +95,7 @@ public final class PlanService {
             }
             PlanRequest given = PlanRequests.read(q);
             PlanDefaults inherited =
-                    InheritedDefaults.of(q, config.checks(q.getCluster()).defaults());
+                    InheritedDefaults.of(q, config.defaults(q.getCluster()));
             PlanRequest request = given.with(inherited.applyTo(given.options()));
             gate.requireFeatureLevel(request.options());
             return gate.respond(

@@ -101,7 +101,7 @@ public final class ScriptService {
             }
             ScriptRequests written = ScriptRequests.read(q.getScript());
             ScriptRequests read =
-                    written.withDefaults(cluster -> config.checks(cluster).defaults());
+                    written.withDefaults(cluster -> config.defaults(cluster));
             for (Script.Step step : read.steps().values()) {
                 if (step.task() instanceof Task.Operation o) {
                     gate.requireFeatureLevel(o.request().options());

@@ -7,15 +7,15 @@
 #   secret          PostgreSQL's password file or MySQL's option file
 #   client, dumper  MySQL's programs; optional
 #   label, opt_out  how messages name the database, and advice after a failed dump; optional
-# To connect in another way, it redefines the next five functions.
+# To connect in another way, it redefines the next five functions. With ROTA_DATABASE_SERVICE, the clients of that Compose service are used.
 
-postgresql_run() { PGPASSFILE=$secret PGAPPNAME=rota "$@" --dbname="$database"; }
+postgresql_run() { PGPASSFILE=$secret PGAPPNAME=rota database_program "$@" --dbname="$database"; }
 
 mysql_run() {
   program=$1
   shift
   [ "$program" != "${dumper:-mysqldump}" ] || set -- --loose-set-gtid-purged=OFF "$@"
-  "$program" --defaults-extra-file="$secret" "$@"
+  database_program "$program" --defaults-extra-file="$secret" "$@"
 }
 
 sqlite_run() { sqlite3 -init /dev/null -batch -bail -cmd '.timeout 10000' "$@"; }
@@ -25,6 +25,19 @@ sqlite_snapshot() { sqlite_run "$database" ".backup \"$(printf %s "$database" | 
 
 # Runs a command that touches an SQLite file.
 as_owner() { "$@"; }
+
+database_program() {
+  if [ -z "${ROTA_DATABASE_SERVICE:-}" ]; then
+    "$@"
+    return
+  fi
+  # MariaDB's image has dropped the names of MySQL's programs.
+  # shellcheck disable=SC2016 # expanded in the container
+  ROTA_SECRET=$(cat "$secret") sh "$ROTA_COMPOSE" service "$ROTA_DATABASE_SERVICE" --env ROTA_SECRET --env PGAPPNAME=rota -- sh -c '
+    PGPASSFILE=$(mktemp) && trap "rm -f $PGPASSFILE" EXIT && printf "%s\n" "$ROTA_SECRET" >"$PGPASSFILE" && export PGPASSFILE || exit 1
+    case $1 in --defaults-extra-file=*) shift && set -- --defaults-extra-file="$PGPASSFILE" "$@" ;; esac
+    "$(command -v "$0" || echo "$0" | sed "s/mysqldump/mariadb-dump/; s/mysql/mariadb/")" "$@"' "$@"
+}
 
 # Runs the statements on standard input, and prints the rows.
 database_sql() {

@@ -44,6 +44,7 @@ old_code() {
 }
 
 [ -z "$artifact" ] || fail "apps come from the app store: leave out --from"
+case $command in list | check) [ -z "${ROTA_COMPOSE_SERVICE:-}" ] || fail "apps are not reloaded under Compose: run occ app:update in the container" ;; esac
 case $command in
   save)
     # Directories of apps (apps_paths) beside ROOT/apps, each with its path: apps-1.tar, apps-1.path

@@ -10,6 +10,11 @@ case $2 in
   sqlite) type=sqlite ;;
   *) type=mysql ;;
 esac
+# Under Compose, an SQLite file is saved with its volume.
+if [ -n "${ROTA_COMPOSE_SERVICE:-}" ] && [ "$type" = sqlite ]; then
+  [ "$command" != dump ] || mkdir -p "$5"
+  exit
+fi
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
 # shellcheck source=../lib/restore.sh

@@ -66,6 +66,7 @@ if ($command === 'settings') {
     say('data', $data);
     say('log', $config['logfile'] ?? "$data/nextcloud.log");
     say('type', $type);
+    say('server', $server['host'] ?? '');
     $connection = [];
     foreach (['user' => $user, 'dbname' => $name] + array_diff_key($server, ['socket' => 0]) as $key => $value) {
         $connection[] = preg_match('~^[\w./:-]+$~', $value) ? "$key=$value" : "$key='" . addcslashes($value, "\\'") . "'";

@@ -5,6 +5,10 @@
 # succeeded and exactly one line has its form.
 php=$1 root=$2 script=$3
 shift 3
+# A container for each query would take too long.
+if [ -n "${ROTA_COMPOSE_SERVICE:-}" ] && [ "${script##*/}" = state ]; then
+  ROTA_SHELL="$(sed '$d' "$0" && cat "$script")" exec "$php" php "$root" inline "$@"
+fi
 
 fail() { echo "error: $*"; exit 1; }
 occ() { "$php" "$root/occ" "$@" --no-interaction </dev/null; }

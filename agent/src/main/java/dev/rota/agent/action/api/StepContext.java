@@ -1,5 +1,6 @@
 package dev.rota.agent.action.api;
 
+import dev.rota.contract.Compose;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
@@ -49,6 +50,11 @@ public record StepContext(
     /** Whether the files are on the node already, as for some reloads and rollbacks: {@code artifact.file} is known then, and empty. */
     public boolean offersNothing() {
         return artifact.isEmpty() && values.isEmpty(Values.ARTIFACT_FILE);
+    }
+
+    /** Whether the product on this node is a Compose service. */
+    public boolean isComposeService() {
+        return Compose.applies(recipe, values.asMap());
     }
 
     /** Guards what is written below a path. */

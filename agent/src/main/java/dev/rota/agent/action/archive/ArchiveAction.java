@@ -1,5 +1,7 @@
 package dev.rota.agent.action.archive;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -28,13 +30,14 @@ public final class ArchiveAction implements Action<Work.Archive> {
     public ActionResult perform(Work.Archive work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         Path to = Path.of(work.to()).toAbsolutePath();
-        checkPaths(work.paths(), to);
+        List<String> named = entries(work.paths());
+        checkPaths(named, to);
         Path parent = to.getParent();
         if (parent != null) {
             Files.createDirectories(parent);
         }
         FileTrees.sweep(to);
-        List<Path> paths = distinct(work.paths()).stream().map(Path::of).toList();
+        List<Path> paths = distinct(named).stream().map(Path::of).toList();
         try {
             ArchiveJob.Result made = ArchiveRunner.run(
                     ArchiveJob.of(ArchiveJob.Operation.CREATE, to, paths, "", task.context()), task.progress());
@@ -48,6 +51,21 @@ public final class ArchiveAction implements Action<Work.Archive> {
     @Override
     public List<String> preview(Work.Archive work) {
         return List.of("archive " + String.join(" ", work.paths()), "to " + work.to());
+    }
+
+    /** Replaces each {@code DIRECTORY/*} by the entries of that directory. */
+    public static List<String> entries(List<String> paths) throws IOException {
+        List<String> all = new ArrayList<>();
+        for (String path : paths) {
+            if (path.startsWith("/") && path.endsWith("/*")) {
+                try (Stream<Path> entries = Files.list(Path.of(path).resolveSibling(""))) {
+                    entries.map(Path::toString).sorted().forEach(all::add);
+                }
+            } else {
+                all.add(path);
+            }
+        }
+        return all;
     }
 
     /** A parameter may name what another one names too. */

@@ -176,9 +176,10 @@ public final class ConditionEvaluator {
             return new Answer(true, "no backup is planned");
         }
         Path backups = context.places().backups();
-        ArchiveAction.checkPaths(c.paths(), backups);
+        List<String> paths = ArchiveAction.entries(c.paths());
+        ArchiveAction.checkPaths(paths, backups);
         long needed = 0;
-        for (String text : ArchiveAction.distinct(c.paths())) {
+        for (String text : ArchiveAction.distinct(paths)) {
             needed += FileTrees.size(Path.of(text).toRealPath());
         }
         long free = DiskSpace.free(backups);

@@ -36,6 +36,9 @@ public final class InstalledReleases {
 
     /** The digest of the installed artifact; empty if Rota did not install it, or the package database no longer matches it. */
     public String artifact() throws IOException, InterruptedException {
+        if (context.isComposeService()) {
+            return new ComposeReleases(context).artifact();
+        }
         Optional<String> name = packageName();
         if (name.isEmpty()) {
             return UnpackAction.marker(
@@ -108,13 +111,17 @@ public final class InstalledReleases {
         }
     }
 
-    /** The releases that can be installed without an artifact, lowest first: intact package sets, or directories to link to. */
-    public List<String> rollbackVersions() throws IOException {
+    /** The releases that can be installed without an artifact, lowest first: intact package sets, images, or directories to link to. */
+    public List<String> rollbackVersions() throws IOException, InterruptedException {
+        return available().stream().sorted().map(Version::text).toList();
+    }
+
+    private Set<Version> available() throws IOException, InterruptedException {
+        if (context.isComposeService()) {
+            return new ComposeReleases(context).available();
+        }
         Optional<String> name = packageName();
-        return (name.isPresent()
-                        ? packageSets(name.get())
-                        : ReleaseLinks.of(context).available())
-                .stream().sorted().map(Version::text).toList();
+        return name.isPresent() ? packageSets(name.get()) : ReleaseLinks.of(context).available();
     }
 
     private Set<Version> packageSets(String name) throws IOException {
@@ -142,6 +149,9 @@ public final class InstalledReleases {
 
     /** The release on disk, according to the package database or the recipe's links; empty if that is not certain. */
     public Optional<Version> installedVersion() throws IOException, InterruptedException {
+        if (context.isComposeService()) {
+            return new ComposeReleases(context).installed();
+        }
         Optional<String> name = packageName();
         if (name.isEmpty()) {
             return ReleaseLinks.of(context).installed();

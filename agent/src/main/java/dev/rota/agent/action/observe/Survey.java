@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Compose;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -18,6 +19,9 @@ import java.util.TreeMap;
  * @param error why the recipe's query failed; empty when it succeeded
  */
 public record Survey(SortedMap<String, String> facts, List<String> warnings, String error) {
+    /** The fact whose value says why the recipe cannot manage this installation. */
+    public static final String UNSUPPORTED = "unsupported_installation";
+
     private static final Duration LIMIT = Duration.ofSeconds(9);
     private static final String WARNING = "warning";
     private static final int MAX_FACTS = 64;
@@ -54,10 +58,16 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
 
     private static List<Map.Entry<String, String>> query(StepContext context)
             throws ActionFailure, InterruptedException {
+        Deadline deadline = Deadline.in(LIMIT, context.clock());
+        ProductQueries product = new ProductQueries(context);
+        List<Map.Entry<String, String>> pairs = new ArrayList<>();
+        if (context.isComposeService()) {
+            pairs.addAll(product.pairs(Compose.query("survey"), deadline, "the Compose project"));
+        }
         Optional<Recipe.Query> query = context.recipe().installation().survey();
-        return query.isEmpty()
-                ? List.of()
-                : new ProductQueries(context)
-                        .pairs(query.get(), Deadline.in(LIMIT, context.clock()), "the installation");
+        if (query.isPresent() && pairs.stream().noneMatch(pair -> pair.getKey().equals(UNSUPPORTED))) {
+            pairs.addAll(product.pairs(query.get(), deadline, "the installation"));
+        }
+        return pairs;
     }
 }

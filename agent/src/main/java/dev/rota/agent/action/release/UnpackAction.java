@@ -1,5 +1,6 @@
 package dev.rota.agent.action.release;
 
+import dev.rota.contract.Compose;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -73,6 +74,11 @@ public final class UnpackAction implements Action<Work.Unpack> {
                 context.artifact().filter(a -> context.places().artifact(a).equals(from));
         if (artifact.isPresent()) {
             FetchedArtifact fetched = new FetchedArtifact(artifact.get(), context);
+            if (artifact.get().fileName().endsWith(Compose.IMAGE_SUFFIX)) {
+                throw new ActionFailure(
+                        StepCode.BAD_ARCHIVE,
+                        "this node installs the product from an archive, but the release is a container image");
+            }
             if (fetched.holdsPackages() || fetched.isExecutable()) {
                 throw new ActionFailure(
                         StepCode.BAD_ARCHIVE,

@@ -180,6 +180,10 @@ public final class RehearsalRun {
     private void rehearse(
             String recipe, Scratch scratch, LimitWatch.Budget budget, Supervisor supervisor, StageSequence stages)
             throws RehearsalFailure, IOException, InterruptedException {
+        if (contexts.observation().isComposeService()) {
+            throw RehearsalFailure.refused(
+                    StepCode.BAD_REQUEST.name(), "a Compose service cannot be rehearsed, so its hops stay unproven");
+        }
         requireSandbox(scratch, supervisor);
         contexts.discover(false).ifPresent(why -> LOG.warn("rehearsing with the stored parameters: {}", why));
         HopPreparation preparation = new HopPreparation(scratch, contexts);

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "add",
         customSynopsis = {
             "rota releases add PRODUCT VERSION (--file [ARCH=]FILE... |",
-            "           --package NAME=VERSION... | --url URL --sha256 HEX)",
+            "           --package NAME=VERSION... | --image NAME:TAG |",
+            "           --url URL --sha256 HEX)",
             "           [(--soft | --full-stop) --reason TEXT] [--follows VERSION]",
             "           [--date YYYY-MM-DD] [--notes FILE]... [OPTIONS]",
         },

@@ -1,5 +1,11 @@
 package dev.rota.cli.command.catalogue;
 
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import dev.rota.contract.Compose;
+import dev.rota.cli.client.ImageRegistry;
 import dev.rota.cli.client.Download;
 import dev.rota.cli.command.base.TransferProgress;
 import dev.rota.cli.exit.CommandFailure;
@@ -22,7 +28,7 @@ public final class ArtifactOptions {
             names = "--file",
             paramLabel = "[ARCH=]FILE",
             description =
-                    "An archive, installer, binary, .deb or .rpm file. Repeat it for several packages or architectures.")
+                    "An archive, installer, binary, .deb or .rpm file, or an image from docker save. Repeat it for several packages or architectures.")
     List<String> files = new ArrayList<>();
 
     @Option(
@@ -37,6 +43,12 @@ public final class ArtifactOptions {
             description = "The artifact's http or https URL. It is downloaded and verified on this host. Needs"
                     + " --sha256.")
     @Nullable String url;
+
+    @Option(
+            names = "--image",
+            paramLabel = "NAME:TAG",
+            description = "A container image. The tag is resolved to its digest now, and each node pulls that digest.")
+    @Nullable String image;
 
     private @Nullable ReleaseBundle bundle;
 
@@ -56,6 +68,9 @@ public final class ArtifactOptions {
                 throw CommandFailure.of(ExitCode.USAGE, "--url: " + e.getMessage());
             }
         }
+        if (image != null) {
+            ImageRegistry.check(image);
+        }
         List<ReleaseBundle.Input> inputs =
                 files.stream().map(ReleaseBundle.Input::parse).toList();
         for (ReleaseBundle.Input input : inputs) {
@@ -74,7 +89,7 @@ public final class ArtifactOptions {
 
     /** Whether the artifact is packed here rather than sent as it is; known after {@link #check}. */
     boolean isBundle() {
-        return bundle != null;
+        return bundle != null || image != null;
     }
 
     /** What is wrong with a local file, as the end of a sentence; empty if nothing is. */
@@ -95,23 +110,41 @@ public final class ArtifactOptions {
     }
 
     /** Has the artifact as a local file for as long as it is used; what was fetched is removed afterwards. */
-    <T> T with(String release, ProxySettings proxies, TransferProgress progress, Use<T> use)
+    <T> T with(String release, Map<String, String> environment, TransferProgress progress, Use<T> use)
             throws IOException, InterruptedException {
-        if (url == null && bundle == null) {
+        if (url == null && !isBundle()) {
             Path local = UserPaths.of(files.get(0));
             return use.of(local, ReleaseBundle.plain(ModuleArchive.name(local)));
         }
         Path temporary = Files.createTempFile("rota-", ".part");
         try {
+            if (image != null) {
+                writeImage(new ImageRegistry(environment).pin(image), temporary);
+                return use.of(temporary, ReleaseBundle.plain(release) + Compose.IMAGE_SUFFIX);
+            }
             if (bundle != null) {
                 bundle.write(temporary);
                 return use.of(temporary, ReleaseBundle.fileName(release));
             }
             URI from = Download.url(Objects.requireNonNull(url));
-            Download.fetch(from, temporary, proxies, size -> progress.of("fetching", size));
+            Download.fetch(from, temporary, new ProxySettings(environment), size -> progress.of("fetching", size));
             return use.of(temporary, ReleaseBundle.plain(Download.fileName(from)));
         } finally {
             Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** A tar, because nodes can read that without further programs. The same reference gives the same bytes. */
+    private static void writeImage(String pinned, Path to) throws IOException {
+        byte[] text = (pinned + "\n").getBytes(StandardCharsets.UTF_8);
+        TarArchiveEntry entry = new TarArchiveEntry(Compose.IMAGE_ENTRY);
+        entry.setModTime(0);
+        entry.setUserName("");
+        entry.setSize(text.length);
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(to))) {
+            tar.putArchiveEntry(entry);
+            tar.write(text);
+            tar.closeArchiveEntry();
         }
     }
 }

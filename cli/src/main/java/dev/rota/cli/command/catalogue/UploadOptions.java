@@ -86,10 +86,10 @@ public final class UploadOptions {
             }
         } catch (CommandFailure e) {
             if (RefusalCode.NO_RELEASE.matches(e.rotaCode())) {
-                throw e.hint("to add it with this command, give --file, --package or --url");
+                throw e.hint("to add it with this command, give --file, --package, --image or --url");
             }
             if (RefusalCode.RELEASE_EXISTS.matches(e.rotaCode())) {
-                throw e.hint("to use the artifact in the catalogue, omit --file, --package, --url and --sha256")
+                throw e.hint("to use the artifact in the catalogue, omit --file, --package, --image, --url and --sha256")
                         .hint("to replace it, first run: rota releases remove " + product + " " + version);
             }
             throw e;
@@ -150,8 +150,7 @@ public final class UploadOptions {
         try (ProgressLine line = context.console().progressLine()) {
             TransferProgress progress =
                     new TransferProgress(line, context.session().pacer());
-            ProxySettings proxies = new ProxySettings(context.session().environment());
-            return source.with(header.getProduct() + "-" + header.getVersion(), proxies, progress, (file, name) -> {
+            return source.with(header.getProduct() + "-" + header.getVersion(), context.session().environment(), progress, (file, name) -> {
                 FileDigest artifact = digest(file, name, progress);
                 if (existing.isPresent() && existing.get().getSha256().equals(artifact.sha256())) {
                     return existing.get();

@@ -32,11 +32,11 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {
             "rota upgrade [OPTIONS] CLUSTER --to VERSION [--yes]",
             "           [--file [ARCH=]FILE... | --package NAME=VERSION... |",
-            "            --url URL --sha256 HEX]",
+            "            --image NAME:TAG | --url URL --sha256 HEX]",
         },
         description = {
             "Add the release to the catalogue, show the plan, ask for confirmation, apply the plan and follow the"
-                    + " rollout. Without --file, --package or --url, the release must already be in the catalogue.",
+                    + " rollout. Without --file, --package, --image or --url, the release must already be in the catalogue.",
             "",
             "Only yes or y applies the plan. Any other answer exits with code 3 and keeps the release and the plan."
                     + " Once the plan is applied, the exit codes are those of 'rota apply --wait', and Ctrl-C does"

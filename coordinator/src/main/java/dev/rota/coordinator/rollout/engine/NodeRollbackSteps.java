@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.contract.Recipes;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
@@ -97,7 +98,7 @@ public final class NodeRollbackSteps {
         if (!state.plan().evidence().statements(state.batch()).isEmpty()) {
             return Optional.of("SQL statements are not undone by rolling back a node");
         }
-        if (hop.mode() != Mode.SOFT) {
+        if (hop.mode() != Mode.SOFT && !upgradesComposeService()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
         }
         if (state.plan().operation() instanceof Operation.Upgrade
@@ -141,6 +142,13 @@ public final class NodeRollbackSteps {
                 ? Optional.of("restoring the backup of " + node + " would lose the data written since its upgrade, and "
                         + hop.from() + " cannot run on its current data")
                 : Optional.empty();
+    }
+
+    /** The generic recipe has one node, whose backup is taken while it is stopped. Its plans say that a failure restores it. */
+    private boolean upgradesComposeService() {
+        return state.plan().product().equals(Recipes.COMPOSE)
+                && state.plan().members().size() == 1
+                && state.plan().operation() instanceof Operation.Upgrade;
     }
 
     /** The node has its own data, whose migration has not succeeded, and neither a revert nor a join would replace it. */

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.loop;
 
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -102,6 +104,14 @@ public final class ClusterConfig {
     /** What is configured for watching a cluster from outside. */
     public ClusterChecks checks(String cluster) {
         return settings.outside().of(cluster);
+    }
+
+    /** The default plan options of a cluster. A generic Compose service is rolled back unless they say otherwise. */
+    public PlanDefaults defaults(String cluster) {
+        PlanDefaults configured = checks(cluster).defaults();
+        return inventory().cluster(cluster).filter(c -> c.recipe().equals(Recipes.COMPOSE)).isPresent()
+                ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_NODE)
+                : configured;
     }
 
     /** Whether a second operator must approve the plans of a cluster. */

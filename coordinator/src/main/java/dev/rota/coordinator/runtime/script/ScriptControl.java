@@ -125,7 +125,7 @@ public final class ScriptControl {
                     planned.put(
                             number,
                             new DefaultsPlanner(
-                                            plans, config.checks(o.cluster()).defaults())
+                                            plans, config.defaults(o.cluster()))
                                     .plan("", o.request().dry(), by)
                                     .thenApply(plan -> Futures.unchecked(() -> withoutFailedRehearsal(plan))));
                 } else {

@@ -223,7 +223,7 @@ public final class ScriptRunner {
         } else {
             // The plan needs no request id: only applying it must not happen twice.
             var unused = new DefaultsPlanner(
-                            plans, config.checks(what.cluster()).defaults())
+                            plans, config.defaults(what.cluster()))
                     .plan("", what.request(), run.by())
                     .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
                     .whenComplete((rollout, failure) -> loop.execute(() -> {

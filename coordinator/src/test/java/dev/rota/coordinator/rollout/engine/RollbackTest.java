@@ -351,6 +351,20 @@ class RollbackTest {
         assertThat(d.control(Control.ROLLBACK).rejection()).isEqualTo("NO_WAY_BACK");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "STOP, stop start verify",
+        "BACKUP, start verify",
+        "INSTALL, install start verify",
+        "START, stop install restore start verify"
+    })
+    void aComposeServiceIsRolledBackInItsFullStop(Phase failing, String steps) {
+        Drive d = failedAt(with(Situation.of("compose", "1.0", "2.0", "n1"), 0, Then.ROLLBACK_NODE), "n1", failing);
+        assertThat(way(d, "n1")).isEqualTo(steps);
+        d.until(r -> r.status() instanceof RolledBack);
+        assertThat(d.rollout().facts().serving("n1")).isTrue();
+    }
+
     @Test
     void dataThatNothingPutsBackStandsInTheWay() {
         Drive d = failedAt(Drive.of(desk()), "n1", Phase.START);

@@ -1,0 +1,59 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.contract.Recipe;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.Compose;
+import dev.rota.contract.Version;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The images that Rota has recorded for a Compose service. */
+final class ComposeReleases {
+    private static final Duration LIMIT = Duration.ofSeconds(7);
+
+    private final StepContext context;
+
+    ComposeReleases(StepContext context) {
+        this.context = context;
+    }
+
+    /** The digest of the artifact from which the container's image came; empty if Rota did not install it. */
+    String artifact() throws IOException, InterruptedException {
+        return values("artifact", Compose.query("releases")).findFirst().orElse("");
+    }
+
+    /** The releases whose image is on this node, or can be pulled by its digest. */
+    Set<Version> available() throws IOException, InterruptedException {
+        return versions("available").collect(Collectors.toSet());
+    }
+
+    /** The release that the Compose files lead to. */
+    Optional<Version> installed() throws IOException, InterruptedException {
+        List<Version> found = versions("installed").toList();
+        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
+
+    private Stream<Version> versions(String name) throws IOException, InterruptedException {
+        return values(name, Compose.query("releases", "all")).flatMap(text -> Version.tryParse(text).stream());
+    }
+
+    private Stream<String> values(String name, Recipe.Query query)
+            throws IOException, InterruptedException {
+        try {
+            return new ProductQueries(context)
+                    .pairs(query, Deadline.in(LIMIT, context.clock()), "the service's images").stream()
+                            .filter(pair -> pair.getKey().equals(name))
+                            .map(Map.Entry::getValue);
+        } catch (ActionFailure e) {
+            throw new IOException(e.message(), e);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.nio.charset.StandardCharsets;
+import dev.rota.demo.Json;
+import dev.rota.demo.Ports;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Site;
+import dev.rota.demo.SystemdHosts;
+import dev.rota.demo.Unavailable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A test fixture: hosts with Docker, each with a project in {@code /srv/project}. The first has the registry and the coordinator. */
+final class ComposeSite implements AutoCloseable {
+    static final String FIRST = "n1";
+
+    private final SystemdHosts hosts;
+    private final String prelude;
+
+    /** Scripts have the functions of {@code compose/fixture.sh}, and of the product's file beside it. */
+    ComposeSite(Path directory, String image, String product, String... names) throws IOException, InterruptedException {
+        hosts = new SystemdHosts(
+                new Site(InstalledHost.REPOSITORY, directory, names.length, new Ports(), new Processes(directory)),
+                List.of(names));
+        String files = ". /opt/rota/deploy/src/test/resources/compose/";
+        prelude = files + "fixture.sh; " + (product.isEmpty() ? "" : files + product + ".sh; ")
+                + "mkdir -p /srv/project; cd /srv/project\n";
+        try {
+            hosts.up(image, false);
+        } catch (Unavailable e) {
+            abort(String.valueOf(e.getMessage()));
+        }
+        for (String name : names) {
+            on(name, "install_units");
+        }
+        sh("systemctl enable --now docker-registry; rota-coordinator init");
+    }
+
+    /** Makes the files of another host image available as {@code /shared/tree}. */
+    void shareImage(String image) throws IOException, InterruptedException {
+        onMachine("root=$(deploy/hosts/hosts.sh image \"$1\"); cp -al \"$root\" \"$0/tree\" || cp -aT \"$root\" \"$0/tree\"", image);
+    }
+
+    /** Copies a file or a directory to {@code /shared}. */
+    void share(Path path) throws IOException, InterruptedException {
+        onMachine("cp -RL \"$1\" \"$0/\"", path.toString());
+    }
+
+    private void onMachine(String script, String argument) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder("sh", "-ec", script, hosts.shared().toString(), argument)
+                .directory(InstalledHost.REPOSITORY.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    SystemdHosts hosts() {
+        return hosts;
+    }
+
+    /** Runs a script that must succeed on the first host. */
+    String sh(String script, String... arguments) throws IOException, InterruptedException {
+        return on(FIRST, script, arguments);
+    }
+
+    String on(String host, String script, String... arguments) throws IOException, InterruptedException {
+        return hosts.sh(host, prelude + script, arguments);
+    }
+
+    void awaitOn(String host, String script) {
+        await().atMost(Scene.LONG).until(() -> hosts.run(host, prelude + script).exit() == 0);
+    }
+
+    /** The command that joins a host to a cluster. */
+    String joinCommand(String cluster) throws IOException, InterruptedException {
+        return sh("rota tokens create --cluster " + cluster + " 2>/dev/null");
+    }
+
+    /** Runs a join command, waits for the node's first report, and returns the command's output. */
+    String join(String host, String command) throws IOException, InterruptedException {
+        String output = on(host, command);
+        awaitOn(FIRST, "rota nodes | grep -E ' " + host + " .* yes '");
+        return output;
+    }
+
+    /** The output of a script that must fail, as one line. */
+    String refused(String host, String script) throws IOException, InterruptedException {
+        Processes.Outcome outcome = hosts.run(host, prelude + script);
+        assertThat(outcome.exit()).as(outcome.output()).isNotZero();
+        return oneLine(outcome.output());
+    }
+
+    /** The output, as one line. */
+    String rota(String words, int exit) throws IOException, InterruptedException {
+        Processes.Outcome outcome = hosts.run(FIRST, prelude + "rota " + words);
+        assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
+        return oneLine(outcome.output());
+    }
+
+    /** Applies a plan, and returns the output of that. */
+    String apply(String options, int exit) throws IOException, InterruptedException {
+        String plan = Json.text(Json.parse(sh("rota plan --stable 0s --output json " + options)), "id");
+        return rota("apply --wait " + plan, exit);
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("\\s+(\\| )?", " ");
+    }
+
+    @Override
+    public void close() {
+        hosts.close();
+    }
+}

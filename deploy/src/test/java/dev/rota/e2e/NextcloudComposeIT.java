@@ -1,0 +1,71 @@
+package dev.rota.e2e;
+
+import static dev.rota.e2e.ComposeSite.FIRST;
+import static dev.rota.e2e.StandinScene.DONE;
+import static dev.rota.e2e.StandinScene.HELD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real Nextcloud with the vendor's entrypoint, which {@code ROTA_NEXTCLOUD_ARCHIVES} supplies in {@code docker}. */
+@Tag("web")
+class NextcloudComposeIT {
+    private static final String STATUS = "curl -fsS localhost:8080/status.php; dav; echo; policies";
+
+    @Test
+    void aFailedHookNeverLeadsToAnUnmigratedSite(@TempDir Path directory) throws IOException, InterruptedException {
+        NextcloudReleases releases = NextcloudReleases.find();
+        Path vendor = releases.directory().resolve("docker");
+        assumeTrue(Files.isDirectory(vendor), vendor + " is missing: copy a directory VERSION/fpm of nextcloud/docker there");
+        try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "nextcloud", FIRST)) {
+            site.shareImage("bookworm-nextcloud");
+            site.share(vendor);
+            for (String version : List.of(releases.installed(), releases.target())) {
+                site.share(releases.archive(version));
+                site.sh("nextcloud_image " + version);
+            }
+            site.sh("set_up " + releases.installed());
+            assertThat(site.join(FIRST, site.joinCommand("cloud")))
+                    .contains("Found nextcloud " + releases.installed() + " in the Compose service project/app");
+            String file = site.sh("cat compose.yaml");
+            String others = site.sh("containers db web");
+
+            site.sh("printf '#!/bin/sh\\nexit 3\\n' | install /dev/stdin hooks/fail.sh");
+            site.rota("releases add nextcloud %1$s --image http://n1:5000/nextcloud:%1$s-fpm".formatted(releases.target()), DONE);
+            site.rota("releases review nextcloud " + releases.target() + " --accept", DONE);
+            assertThat(site.apply("cloud --assume web_server=other --to " + releases.target(), HELD)).contains("fail.sh");
+            site.rota("rollouts retry cloud", DONE);
+            assertThat(site.rota("rollouts watch cloud", HELD)).contains("fail.sh");
+            site.hosts().reboot(FIRST);
+            site.awaitOn(FIRST, "rota nodes && docker compose exec db pg_isready");
+            assertThat(site.sh("docker compose ps --services")).isEqualTo("db");
+            assertThat(site.sh("cat $(html)/version.php")).contains(releases.installed());
+
+            site.sh("rm hooks/fail.sh");
+            site.rota("rollouts retry cloud", DONE);
+            site.rota("rollouts watch cloud", DONE);
+            assertServes(site, releases.target());
+            assertThat(site.sh("cat compose.yaml")).isEqualTo(file.replace(releases.installed(), releases.target()));
+
+            site.sh("dav -X PUT -d later; docker image prune --all --force");
+            site.apply("cloud --rollback-of cloud --accept-loss", DONE);
+            assertServes(site, releases.installed());
+            assertThat(site.sh("cat compose.yaml")).isEqualTo(file);
+            assertThat(site.sh("containers db web")).isEqualTo(others);
+        }
+    }
+
+    private static void assertServes(ComposeSite site, String version) throws IOException, InterruptedException {
+        assertThat(site.sh("stays; " + STATUS))
+                .contains("\"versionstring\":\"" + version + "\"", "\"maintenance\":false,\"needsDbUpgrade\":false")
+                .endsWith("before\nalways");
+        assertThat(site.sh("docker compose exec cron cat /usr/src/nextcloud/version.php")).contains(version);
+    }
+}

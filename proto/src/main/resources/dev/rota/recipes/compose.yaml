@@ -1,0 +1,83 @@
+# Any service of a Docker Compose project on one host. Its data is its volumes and those of the services that it depends on.
+format: 1
+recipe: compose
+about: Any service under Docker Compose; stopped, backed up and replaced by a new image.
+clustered: false
+version:
+  detect: {run: [sh, "${script.rota-compose}", version, "${installed_version}"], capture: '^version=(?<version>.+)$'}
+path: {rule: direct}
+procedure: full-stop
+parameters:
+  compose: {about: "The service, as PROJECT/SERVICE."}
+  with: {default: auto, about: "Other services that hold its data, separated by spaces; they are stopped and backed up with it. auto: those in its depends_on. Or none."}
+  skip: {default: "", about: "Paths in the containers whose mounts are not backed up or restored, separated by spaces."}
+  url: {default: "", about: "An address that answers with a status of 200 to 299 when the service works."}
+  installed_version: {default: "", about: "The version of the first image, if neither its tag nor its label is one."}
+compose: {with: "${with}", skip: "${skip}"}
+health:
+  - {compose: running}
+smoke:
+  - title: url
+    when: {url: .+}
+    http: {get: "${url}"}
+survey:
+  run: [sh, -c, '[ -n "$0" ] || echo "warning=the parameter url is not set, so only the state and the health check of the container are verified"', "${url}"]
+  each: '^(?<name>\w+)=(?<value>.*)$'
+installed: "${state.dir}"
+phases:
+  stage:
+    within: 1h
+    do:
+      - fetch: artifact
+      - compose: {do: stage}
+  check:
+    within: 1h
+    do:
+      - compose: {do: check}
+      - title: there is room for the backup
+        wait: true
+        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
+        within: 1s
+  backup:
+    stopped: true
+    within: 12h
+    do:
+      - compose: {do: volumes}
+      - archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.dir}/volumes.tar.zst"}
+  stop:
+    within: 30m
+    do:
+      - compose: {do: stop}
+        until: [{compose: stopped}]
+        every: 500ms
+  install:
+    within: 1h
+    do:
+      - compose: {do: install}
+  start:
+    within: 1h
+    do:
+      - compose: {do: start}
+        until: [{compose: running}]
+        alive: [{compose: alive}]
+        every: 500ms
+        within: 15m
+      - title: the address answers
+        when: {url: .+}
+        wait: true
+        until: [{http: {get: "${url}"}}]
+        alive: [{compose: alive}]
+        every: 500ms
+        within: 10m
+      - compose: {do: unfence}
+  cleanup:
+    do:
+      - compose: {do: clean}
+rollback:
+  restore:
+    within: 12h
+    do:
+      - remove: {paths: ["${backup.dir}/restored"]}
+      - restore: {from: "${backup.dir}/volumes.tar.zst", to: "${backup.dir}/restored"}
+      - compose: {do: restore, from: "${backup.dir}/restored"}
+      - remove: {paths: ["${backup.dir}/restored"]}

@@ -1,0 +1,125 @@
+# shellcheck shell=sh disable=SC2154 # project.sh comes first
+# The releases of a service. $state/releases/KEY has one line: VERSION IMAGE-ID REFERENCE DIGEST ARTIFACT, with - for what is unknown.
+
+# The same for 26.07 and 26.7.0.
+key() { printf %s "$1" | sed -E 's/(^|\.)0+([0-9])/\1\2/g; s/(\.0)+$//' | tr -c 'A-Za-z0-9.-' _; }
+repository() { printf '%s\n' "$1" | sed -E 's/@.*//; s,:[^:/]*$,,'; }
+image_id() { docker image inspect --format '{{.Id}}' "$1" 2>/dev/null; }
+records() { cat "$state"/releases/* 2>/dev/null || true; }
+
+# keep VERSION ID: a tag protects an image from `docker image prune`, and a container that never runs from `prune --all`.
+keep() {
+  docker tag "$2" "localhost/$prefix:$(key "$1")"
+  if [ "$(inspect '{{.Image}}' "$prefix-$(key "$1")" 2>/dev/null)" != "$2" ]; then
+    docker rm --volumes "$prefix-$(key "$1")" >/dev/null 2>&1 || true
+    docker create --name "$prefix-$(key "$1")" --network none --no-healthcheck --entrypoint /kept-by-rota "$2" >/dev/null
+  fi
+}
+
+# record VERSION ID REFERENCE DIGEST ARTIFACT
+record() {
+  printf '%s\n' "$3" | grep -qxE '[A-Za-z0-9][A-Za-z0-9._:/@-]*' || fail "'$3' is not the name of an image"
+  keep "$1" "$2"
+  echo "$*" | store "$state/releases/$(key "$1")"
+}
+
+# adopt VERSION: records the image of the service's container, unless it is known.
+adopt() {
+  id=$(container "$service" --all)
+  found=$(inspect '{{.Image}} {{.Config.Image}}' "$id")
+  if ! records | cut -d ' ' -f 2 | grep -qxF "${found% *}"; then
+    digest=$(docker image inspect --format '{{join .RepoDigests "\n"}}' "${found% *}" | grep -m 1 -F "$(repository "${found#* }")@") || digest=-
+    record "$1" "${found% *}" "${found#* }" "$digest" -
+  fi
+}
+
+pull() {
+  image_id "$1" >/dev/null || problem=$(docker pull --quiet "$1" 2>&1) ||
+    fail "cannot pull $1: $problem. The node needs access to that registry, and root's 'docker login' if it is private"
+}
+
+# obtain VERSION: sets $image, $reference and $digest. An image that was removed is pulled again.
+obtain() {
+  [ -f "$state/releases/$(key "$1")" ] || fail "this node has no image of release $1; add the release with --image"
+  read -r _ image reference digest _ <"$state/releases/$(key "$1")"
+  if ! image_id "$image" >/dev/null; then
+    [ "$digest" != - ] || fail "the image of release $1 ($reference) was removed from this node; load it again, or add the release with --image"
+    pull "$digest"
+  fi
+  keep "$1" "$image"
+}
+
+# load FILE: sets $reference and $image. Loading moves a tag, which must not upgrade the service before its turn.
+load() {
+  running=$(setting "$(configuration)" "$service" image)
+  before=$(image_id "$running") || before=''
+  loaded=$(docker load --quiet --input "$1" 2>&1) || fail "the release is not an image archive; add it with --image, or make it with 'docker save': $loaded"
+  names=$(printf '%s\n' "$loaded" | sed -n 's/^Loaded image: //p')
+  reference=$(printf '%s\n' "$names" | grep -E "(^|/)$(repository "$running" | sed 's,.*/,,'):[^:/]*\$") || reference=$names
+  image=$(image_id "$reference") || image=''
+  [ -z "$before" ] || [ -z "${running##*@*}" ] || docker tag "$before" "$running"
+  [ -n "$image" ] || fail "the archive must hold exactly one tagged image of the service; make it with 'docker save NAME:TAG'"
+}
+
+# stage VERSION PREVIOUS FILE SHA256: the file is an image archive, or a tar whose one entry holds NAME:TAG@DIGEST.
+stage() {
+  adopt "$2"
+  if [ -z "$3" ] || [ "$(cut -d ' ' -f 5 "$state/releases/$(key "$1")" 2>/dev/null)" = "$4" ] && (obtain "$1") 2>/dev/null; then return; fi
+  if [ -z "$3" ]; then
+    obtain "$1"
+  elif [ "$(head -c 10 "$3" | tr -d '\0')" = rota-image ]; then
+    pinned=$(tar -xOf "$3" rota-image)
+    digest=$(repository "$pinned")@${pinned#*@}
+    pull "$digest"
+    record "$1" "$(image_id "$digest")" "${pinned%@*}" "$digest" "$4"
+  else
+    load "$3"
+    record "$1" "$image" "$reference" - "$4"
+  fi
+}
+
+# releases [all]: for the agent, the artifact of the container's image, or the releases that are available and installed.
+releases() {
+  if [ $# = 0 ]; then
+    id=$(containers "$service" --all)
+    [ -z "$id" ] || records | awk -v used="$(inspect '{{.Image}}' "$(container "$service" --all)")" '$2 == used && $5 != "-" { print "artifact=" $5 }'
+    return
+  fi
+  locate
+  all=$(configuration)
+  named=$(image_id "$(setting "$all" "$service" image)") || true
+  records | while read -r version image _ digest _; do
+    if [ "$digest" != - ] || image_id "$image" >/dev/null; then echo "available=$version"; fi
+    if [ "$image" = "$named" ]; then echo "installed=$version"; fi
+  done
+}
+
+# The version of the running container for a service that cannot be asked: as recorded, or else from its tag or its label.
+version() {
+  id=$(container "$service")
+  found=$(inspect '{{.State.Status}} {{.Image}} {{.Config.Image}} {{index .Config.Labels "org.opencontainers.image.version"}}' "$id")
+  read -r status image reference labelled <<END
+$found
+END
+  [ "$status" = running ] || fail "the container of $project/$service is $status"
+  reference=${reference%@*}
+  { records | awk -v image="$image" '$2 == image { print $1 }' && printf '%s\n' "${1:-}" "${reference#"$(repository "$reference")":}" "$labelled"; } |
+    sed -nE 's/^v?([0-9]+(\.[0-9]+)*)([-+_].*)?$/version=\1/p' | grep -m 1 . ||
+    fail "neither the tag nor a label of $reference is a version; set the parameter installed_version"
+}
+
+# clean VERSION PREVIOUS: keeps those two, the newest three, and the newest that has no artifact in the catalogue.
+clean() {
+  count=0 adopted=''
+  # shellcheck disable=SC2045 # keys are words
+  for name in $(ls -t "$state/releases"); do
+    count=$((count + 1))
+    if [ -z "$adopted" ] && [ "$(cut -d ' ' -f 5 "$state/releases/$name")" = - ]; then
+      adopted=$name
+    elif [ "$count" -gt 3 ] && ! among "$name" "$(key "$1") $(key "$2")"; then
+      rm "$state/releases/$name"
+      docker rm --volumes "$prefix-$name" >/dev/null 2>&1 || true
+      docker image rm "localhost/$prefix:$name" >/dev/null 2>&1 || true
+    fi
+  done
+}

@@ -1,0 +1,45 @@
+# shellcheck shell=sh disable=SC2154 # project.sh comes first
+# sh compose COMMAND ARGUMENT...; see "Compose" in the manual's reference.
+command=$1
+shift
+[ "$command" != find ] || { find_services && exit; }
+case $ROTA_COMPOSE_SERVICE in
+  ?*/?*) mkdir -p "$state" ;;
+  *) fail "the parameter compose must be PROJECT/SERVICE, not '$ROTA_COMPOSE_SERVICE'" ;;
+esac
+case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes) locate ;; esac
+case $command in
+  survey | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
+  fence) fence "$service" ;;
+  stop) stop_service ;;
+  stopped) require_stopped ;;
+  install) install_release "$1" ;;
+  restore) restore_volumes "$1" ;;
+  start) start_service "$@" ;;
+  alive)
+    id=$(containers "$service")
+    [ -n "$id" ] || require_running "$service"
+    ;;
+  running) require_service_running ;;
+  volumes)
+    all=$(configuration)
+    link_volumes "$all"
+    ;;
+  path) host_paths "$@" ;;
+  id) container "${1:-$service}" ;;
+  logs) docker logs --tail 50 "$(container "$service" --all)" 2>&1 ;;
+  named) service_named "$1" ;;
+  services) listed | cut -d ' ' -f 2 ;;
+  container | service)
+    [ "$command" = container ] || { service=$1 && shift; }
+    id=$(container "$service")
+    in_container "$id" "$@"
+    ;;
+  one-off) in_one_off "$@" ;;
+  staged) in_staged "$@" ;;
+  any)
+    id=$(containers "$service")
+    if [ -n "$id" ]; then in_container "$id" "$@"; else locate && in_one_off "$@"; fi
+    ;;
+  *) fail "unknown command $command" ;;
+esac

@@ -1,0 +1,115 @@
+# shellcheck shell=sh
+# The Compose project around one service. The files of this directory are joined into one script, with main.sh last.
+#   ROTA_COMPOSE_SERVICE   PROJECT/SERVICE
+#   ROTA_COMPOSE_STATE     a directory for records
+#   ROTA_COMPOSE_WITH      other services that hold the service's data, and are stopped and backed up with it
+set -eu
+umask 077
+# Compose would prefer it to the value in .env.
+unset TZ
+project=${ROTA_COMPOSE_SERVICE%%/*} service=${ROTA_COMPOSE_SERVICE#*/} state=$ROTA_COMPOSE_STATE
+label=com.docker.compose
+# The beginning of the names of Rota's own containers and tags.
+prefix=rota-$(printf %s "$project-$service" | tr '[:upper:]' '[:lower:]' | tr -cs 'a-z0-9' -)
+
+fail() {
+  printf 'error: %s\n' "$*" >&2
+  exit 1
+}
+
+# Replaces a file atomically and durably with standard input.
+store() { mkdir -p "${1%/*}" && cat >"$state/new.$$" && sync "$state/new.$$" && mv -f "$state/new.$$" "$1"; }
+
+# among WORD LIST
+among() { printf '%s\n' "$2" | tr ' ' '\n' | grep -qxF -- "$1"; }
+
+inspect() { docker container inspect --format "$@"; }
+
+# listed [OPTION]...: the project's containers, newest first, as ID SERVICE.
+listed() {
+  docker ps --filter "label=$label.project=$project" --filter "label=$label.oneoff=False" --format "{{.ID}} {{.Label \"$label.service\"}}" "$@" ||
+    fail "the container engine does not answer"
+}
+
+# containers SERVICES [OPTION]...: their ids.
+containers() (
+  wanted=$1
+  shift
+  all=$(listed "$@") || exit
+  printf '%s\n' "$all" | awk -v wanted="$wanted" 'BEGIN { split(wanted, names); for (i in names) is[names[i]] } $2 in is { print $1 }'
+)
+
+# container SERVICE [OPTION]...: the id of its newest container.
+container() (
+  ids=$(containers "$@") || exit
+  [ -n "$ids" ] || fail "the Compose service $project/$1 $(if [ $# = 1 ]; then echo is not running; else echo has no container; fi)"
+  printf '%s\n' "$ids" | head -n 1
+)
+
+# Sets $directory, $files (separated by commas) and $env_file. They are recorded, because `docker compose down` removes the labels.
+locate() {
+  id=$(containers "$service" --all) || exit
+  if [ -n "$id" ]; then
+    found=$(inspect "{{range \$key := split \"working_dir config_files environment_file\" \" \"}}{{index \$.Config.Labels (print \"$label.project.\" \$key)}}|{{end}}" \
+      "$(printf '%s\n' "$id" | head -n 1)") || exit
+    [ "$found" = "$(cat "$state/project" 2>/dev/null)" ] || printf '%s\n' "$found" | store "$state/project"
+  fi
+  [ -f "$state/project" ] || fail "the Compose service $project/$service has no container"
+  IFS='|' read -r directory files env_file _ <"$state/project"
+}
+
+# compose ARGUMENT...: with the files that the operator used. With $draft set, a file's draft takes its place.
+compose() (
+  IFS=,
+  set -f
+  options=''
+  for file in $files; do options=$options,--file,$(drafted "$file"); done
+  for file in ${env_file:-${draft:+$directory/.env}}; do
+    [ ! -e "$(drafted "$file")" ] || options=$options,--env-file,$(drafted "$file")
+  done
+  # shellcheck disable=SC2086 # split at commas
+  cd "$directory" && exec docker compose --project-name "$project" --project-directory "$directory" --ansi never ${options#,} \
+    ${override:+--file "$override"} "$@"
+)
+drafted() { if [ -n "${draft:-}" ] && [ -e "$1.rota-new" ]; then echo "$1.rota-new"; else echo "$1"; fi; }
+
+# The resolved configuration of all services, with the service's name before each line. It contains secrets.
+configuration() (
+  text=$(compose --profile '*' config 2>&1) || fail "docker compose cannot read the files of $project: $(printf '%s\n' "$text" | tail -n 1)"
+  printf '%s\n' "$text" | awk '/^[a-z]/ { inside = $1 == "services:"; next }
+    inside && /^  [^ ]/ { name = $1; gsub(/[":\047]/, "", name); next }
+    inside { print name $0 }'
+)
+
+# setting CONFIGURATION SERVICE KEY
+setting() { printf '%s\n' "$1" | sed -n "s/^$2    $3: *[\"']\\{0,1\\}\\([^\"']*\\).*/\\1/p"; }
+
+# sharing CONFIGURATION: the services that have the service's image, and change with it.
+sharing() {
+  printf '%s\n' "$1" | awk -v image="$(setting "$1" "$service" image)" '/^[^ ]+    image:/ { gsub(/["\047]/, ""); if ($3 == image) print $1 }'
+}
+
+# The services in ROTA_COMPOSE_WITH; for "auto", those that the service depends on.
+data_services() {
+  case ${ROTA_COMPOSE_WITH:-} in
+    none) ;;
+    auto) printf '%s\n' "$1" | awk -v name="$service" '/^[^ ]+    [^ ]/ { inside = $1 == name && $2 == "depends_on:" }
+      inside && /^[^ ]+      [^ ]/ { gsub(/[":\047]/, "", $2); print $2 }' ;;
+    *) printf '%s\n' "${ROTA_COMPOSE_WITH:-}" | tr -s ' ' '\n' | sed '/^$/d' ;;
+  esac
+}
+
+# recreated SERVICE...: the services whose containers `docker compose up` would replace, with the ones that these depend on.
+recreated() (
+  text=$(compose --dry-run up --no-start --no-build --pull never "$@" 2>&1) || exit
+  docker ps --all --filter "label=$label.project=$project" --format "{{.Names}} {{.Label \"$label.service\"}}" | while read -r name owner; do
+    if printf '%s\n' "$text" | grep -qE " $name +Recreate"; then echo "$owner"; fi
+  done
+)
+
+# service_named HOST: the running service that has this name on one of the project's networks, if any.
+service_named() {
+  listed | while read -r id owner; do
+    if [ "$owner" = "$1" ] || among "$1" "$(inspect '{{range .NetworkSettings.Networks}}{{join .Aliases " "}} {{end}}' "$id")"; then echo "$owner" && break; fi
+  done
+}
