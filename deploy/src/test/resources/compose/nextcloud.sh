@@ -9,12 +9,13 @@ html() { docker volume inspect -f '{{.Mountpoint}}' project_html; }
 nextcloud_image() {
     local tree=/var/tmp/image-$1
     skeleton "$tree"
-    tar -C "$tree/usr/src" -xf "/shared/nextcloud-$1.tar.bz2"
+    busybox bzcat "/shared/nextcloud-$1.tar.bz2" | tar -C "$tree/usr/src" -x
     rm -r "$tree/usr/src/nextcloud/updater"
     mkdir "$tree"/usr/src/nextcloud/{data,custom_apps}
     cp /shared/docker/config/{apps,upgrade-disable-web}.config.php "$tree/usr/src/nextcloud/config/"
     install /shared/docker/{entrypoint.sh,cron.sh,upgrade.exclude} "$tree"
     install -d -o www-data "$tree/var/www/html"
+    cp /bin/busybox "$tree/usr/local/bin/"
     install -d -m 1777 "$tree"/{var/lib/php/sessions,run/php,var/spool/cron/crontabs}
     printf '#!/bin/sh\nexec php-fpm8.2 --nodaemonize\n' | install /dev/stdin "$tree/usr/local/bin/php-fpm"
     sed -i 's/^listen = .*/listen = 9000/; s/^;clear_env/clear_env/' "$tree/etc/php/8.2/fpm/pool.d/www.conf"
@@ -59,7 +60,7 @@ services:
   cron:
     image: '$registry/nextcloud:$1-fpm'
     restart: always
-    init: true
+    stop_grace_period: 1s
     entrypoint: /cron.sh
     depends_on: [db]
     volumes: [$programs"html:/var/www/html"]

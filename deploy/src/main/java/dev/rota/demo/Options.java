@@ -140,7 +140,7 @@ record Options(
             oneOf("--mode", mode, List.of("soft", "full-stop"));
             oneOf("--coordinators", Optional.of(coordinators), List.of(1, 3));
             oneOf("--on-failure", Optional.of(onFailure), List.of("hold", "rollback-node", "rollback-all"));
-            oneOf("--install", Optional.of(install), List.of("archive", "package"));
+            oneOf("--install", Optional.of(install), List.of("archive", "package", "compose"));
             oneOf("--from", from, PackagedSetup.VERSIONS);
             oneOf("--storage", storage, List.of("mnesia", "postgresql"));
             oneOf("--balancer", balancer, List.of("haproxy", "none"));
@@ -150,11 +150,11 @@ record Options(
         }
 
         private Optional<PackagedSetup> setup() throws UsageException {
-            if (install.equals("package")) {
+            if (!install.equals("archive")) {
                 return Optional.of(new PackagedSetup(
                         from.orElse(PackagedSetup.VERSIONS.get(0)),
                         storage.orElse("mnesia").equals("postgresql"),
-                        balancer.orElse("haproxy").equals("haproxy")));
+                        balancer.orElse("haproxy").equals("haproxy"), install.equals("compose")));
             }
             if (from.isPresent() || storage.isPresent() || balancer.isPresent() || rollback) {
                 throw new UsageException("--from, --storage, --balancer and --rollback need --install package");
@@ -216,11 +216,15 @@ record Options(
     }
 
     private void checkPackaged(PackagedSetup setup) throws UsageException {
+        String install = "--install " + (setup.compose() ? "compose" : "package");
         if (!product.equals("ejabberd")) {
-            throw new UsageException("--install package needs --product ejabberd");
+            throw new UsageException(install + " needs --product ejabberd");
+        }
+        if (setup.compose() && (setup.postgresql() || !setup.upgradable() || operation == Operation.RELOAD)) {
+            throw new UsageException(install + " does not support --storage, --from or --operation reload");
         }
         if (operation == Operation.PATCH || failure.isPresent()) {
-            throw new UsageException("--install package does not support --operation patch or --fail");
+            throw new UsageException(install + " does not support --operation patch or --fail");
         }
         if (operation == Operation.UPGRADE && !setupOnly && !setup.upgradable()) {
             throw new UsageException(

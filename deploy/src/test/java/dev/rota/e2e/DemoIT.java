@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The variants of {@code deploy/demo.sh}. A row has the options, the exit code and fields of the report. */
 @Isolated("a cluster under load saturates two cores")
 class DemoIT {
+    private static final String COMPOSE = "--product ejabberd --install compose ";
     private static final String PACKAGED = "--product ejabberd --install package ";
     private static final String INTACT = "lostWrites=0 refusedLogins=0 ";
 
@@ -58,6 +59,8 @@ class DemoIT {
         PACKAGED + "--to 23.04, 0, " + INTACT + "mode=soft failedRequests=0",
         PACKAGED + "--to 24.12 --rollback, 0, " + INTACT + "mode=full-stop rollbackLostWrites=0",
         PACKAGED + "--to 23.04 --balancer none --rollback, 0, " + INTACT + "mode=soft rollbackLostWrites=0",
+        COMPOSE + "--to 24.12, 0, " + INTACT + "mode=full-stop",
+        COMPOSE + "--to 23.04 --rollback, 0, " + INTACT + "mode=soft failedRequests=0 rollbackLostWrites=0",
         PACKAGED + "--from 26.07 --operation restart, 0, " + INTACT + "failedRequests=0",
         PACKAGED + "--from 26.07 --operation reload, 0, " + INTACT + "failedRequests=0",
         "--product ejabberd --to 24.12, 0, mode=full-stop reason=PATH_SKIPS",

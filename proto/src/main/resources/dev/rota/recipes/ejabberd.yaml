@@ -55,7 +55,7 @@ evidence:
 full_stop: {strategy: shrink}
 parameters:
   # Discovered from the running node.
-  layout: {default: tree, about: "How ejabberd is installed: package, installer, tree, source or other."}
+  layout: {default: tree, about: "How ejabberd is installed: package, installer, tree, source, compose or other."}
   package: {default: ejabberd, about: The package that contains ejabberd.}
   unit: {default: "", about: ejabberd's systemd unit; empty if it has none.}
   user: {default: "", about: The system user that ejabberd runs as.}
@@ -66,10 +66,12 @@ parameters:
   config_file: {default: "${config}/ejabberd.yml", about: The main configuration file.}
   spool: {default: "${root}/database", about: Directory of the Mnesia database.}
   log: {default: "${root}/logs/ejabberd.log", about: "ejabberd's log, whose end is shown when it does not start or join."}
+  secrets_file: {default: "${config_file}", about: Where the agent reads that file for its secrets.}
   erlang_node: {default: "ejabberd@${node.name}", about: The node's Erlang name.}
   records: {default: "${root}", about: "Directory with the link current, which names the installed artifact."}
   reloads: {default: "${records}/reloads", about: "Where module files that a reload replaces are kept; ejabberd must be able to read it."}
   # Optional.
+  compose: {default: "", about: "The Compose service, as PROJECT/SERVICE; the paths are then those in its container."}
   root: {default: /opt/ejabberd, about: "Layout tree: directory of the releases; ${root}/current points to the running one."}
   api: {default: "", about: "Base address of mod_http_api, if it must answer before a node returns to service."}
   c2s: {default: "", about: "An address (host:port) that must accept connections for the node to be healthy."}
@@ -89,7 +91,8 @@ secrets:
   - {file: "${state.dir}/private/cookies"}
   - {file: "${state.dir}/private/sql-passwords"}
   - {file: "${state.dir}/private/environment", each: '^EJABBERD_MACRO_\w*(?:PASS|SECRET|TOKEN)\w*=(?<value>.+)$'}
-  - {file: "${config_file}", each: '^[ \t]*\w*(?:password|secret): *(["'']?)(?<value>.+?)\1(?: +#.*| *)$'}
+  - {file: "${secrets_file}", each: '^[ \t]*\w*(?:password|secret): *(["'']?)(?<value>.+?)\1(?: +#.*| *)$'}
+compose: {images: '(^|/)(ejabberd|ejabberd/ecs)$'}
 environment:
   ROTA_WORK: "${state.dir}"
   ROTA_STATE: "${state.dir}/private"
@@ -149,6 +152,7 @@ smoke:
     env: {ROTA_TEST_ACCOUNT: "${test_account}", ROTA_TEST_PASSWORD: "${test_password}"}
 doctor:
   - the running release, the members and the free space are as expected
+  - the spool has free space
   - the release can start on this installation
   - the node can be backed up
   - the HTTP API answers
@@ -160,8 +164,10 @@ phases:
     do:
       - when: {layout: package}
         package: {do: stage, name: "${package}", to: "${state.dir}/staged"}
-      - when: {layout: tree|installer|source}
+      - when: {layout: tree|installer|source|compose}
         fetch: artifact
+      - when: {layout: compose}
+        compose: {do: stage}
       - when: {layout: tree}
         unpack: {from: "${artifact.file}", to: "${root}/releases/${release.version}"}
       - when: {layout: source}
@@ -179,9 +185,15 @@ phases:
           - {version: "${release.previous}"}
           - {members: {has: "${node.member}"}}
           - {free: "${records}", at_least: 200MB}
-          - {free: "${spool}", at_least: 200MB}
         every: 500ms
         within: 20s
+      - title: the spool has free space
+        when: {compose: ""}
+        wait: true
+        until: [{free: "${spool}", at_least: 200MB}]
+        within: 1s
+      - when: {layout: compose}
+        compose: {do: check}
       # A rollback to a release outside the catalogue has no phase stage.
       - when: {layout: package, artifact.file: ""}
         package: {do: stage, name: "${package}", to: "${state.dir}/staged"}
@@ -266,6 +278,8 @@ phases:
     do:
       - when: {layout: package}
         package: {do: install, name: "${package}"}
+      - when: {layout: compose}
+        compose: {do: install}
       - title: replace the applications and ejabberdctl
         when: {layout: source}
         run: [sh, "${script.source}", install, "${release.version}"]
@@ -337,6 +351,8 @@ phases:
         remove: {paths: ["${records}/releases"], keep: 3}
       - when: {layout: package}
         package: {do: clean, name: "${package}", keep: 3}
+      - when: {layout: compose}
+        compose: {do: clean}
       - remove: {paths: ["${state.dir}/staged"]}
 rollback:
   leave:

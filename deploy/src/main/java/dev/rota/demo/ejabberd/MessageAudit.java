@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 
 /** Checks by id that every node can read the offline and archived messages that the cluster accepted. */
 final class MessageAudit {
-    private final SystemdHosts hosts;
+    private final NodeRuntime runtime;
     private final List<String> nodes;
     private final boolean sql;
 
     /** The ids of the messages that each store must hold for their recipients. */
     record Expected(Set<String> offline, Set<String> archived) {}
 
-    MessageAudit(SystemdHosts hosts, List<String> nodes, boolean sql) {
-        this.hosts = hosts;
+    MessageAudit(NodeRuntime runtime, List<String> nodes, boolean sql) {
+        this.runtime = runtime;
         this.nodes = nodes;
         this.sql = sql;
     }
@@ -46,7 +46,7 @@ final class MessageAudit {
                 : "[[U, term_to_binary(R)] || U <- [%s], R <- Call(mnesia, dirty_read, [%s, {U, <<\"localhost\">>}])]"
                         .formatted(users, table);
         Processes.Outcome stored =
-                hosts.run(node, "runuser -u ejabberd -- erl -sname audit -hidden -noinput -eval \"$1\"", """
+                runtime.erlang(node, """
                 Call = fun(Module, Function, Arguments) ->
                     case rpc:call(ejabberd@%s, Module, Function, Arguments, 60000) of
                         {Failure, _} = Error when Failure =:= badrpc; Failure =:= error -> io:format("~0P", [Error, 10]), halt(1);

@@ -33,6 +33,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
     private final boolean keep;
     private final List<String> names;
     private final SystemdHosts hosts;
+    private final NodeRuntime runtime;
     private final PackagedNodes nodes;
     private final PackagedServices services;
     private final PackagedLoad load;
@@ -56,12 +57,16 @@ public final class PackagedEjabberd implements Product, Reloadable {
         this.hosts = new SystemdHosts(
                 site,
                 Stream.concat(names.stream(), Stream.of(PackagedServices.HOST)).toList());
-        this.nodes = new PackagedNodes(hosts, names);
+        this.runtime = setup.compose() ? new NodeRuntime.Compose(hosts) : new NodeRuntime.Systemd(hosts);
+        this.nodes = new PackagedNodes(hosts, names, runtime);
         this.services = new PackagedServices(hosts, names);
-        this.load = new PackagedLoad(hosts, names, setup);
+        this.load = new PackagedLoad(hosts, names, setup, runtime);
         this.modules = new ErlangModules(site, hosts.command(PackagedServices.HOST, "erl"));
         if (setup.haproxy()) {
             parameters.putAll(services.balancerParameters());
+        }
+        if (setup.compose()) {
+            parameters.put("compose", NodeRuntime.Compose.SERVICE);
         }
         if (setup.postgresql()) {
             parameters.put("apply_sql", "yes");
@@ -76,7 +81,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
 
     /** Runs the ejabberdctl that a node's unit uses. */
     public Processes.Outcome control(String node, String... arguments) throws IOException, InterruptedException {
-        return nodes.control(node, arguments);
+        return runtime.control(node, arguments);
     }
 
     /** Starts PostgreSQL and configures the stopped nodes to keep their data in it. */
@@ -86,7 +91,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
 
     /** Starts the nodes with their current configuration and joins them. */
     public void startNodes() throws IOException, InterruptedException {
-        hosts.provision("ejabberd-cluster.sh", names);
+        runtime.start(names);
     }
 
     @Override
@@ -122,6 +127,9 @@ public final class PackagedEjabberd implements Product, Reloadable {
     @Override
     public void prepare() throws IOException, InterruptedException, Unavailable {
         hosts.up(setup.image(), keep);
+        if (setup.compose()) {
+            hosts.provision("ejabberd-images.sh", names);
+        }
     }
 
     /** The installed release is left out: an operator who installed it with apt has no file of it. */
@@ -137,6 +145,10 @@ public final class PackagedEjabberd implements Product, Reloadable {
     /** One release comes from the nodes' repositories and the other as files, so that both sources are exercised. */
     @Override
     public List<String> releaseSource(ReleaseFile release) throws IOException {
+        if (setup.compose()) {
+            String registry = hosts.address(PackagedServices.HOST, 0).getHostString() + ":5000";
+            return List.of("--image", "http://" + registry + "/ejabberd:" + release.version());
+        }
         if (release.version().equals(REPACKAGED)) {
             return List.of("--package", "ejabberd=" + REPACKAGED + "-1");
         }
@@ -252,7 +264,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
         List<String> lines = new ArrayList<>();
         for (String node : names) {
             try {
-                lines.add(node + ": " + nodes.unitState(node) + "; "
+                lines.add(node + ": " + runtime.state(node) + "; "
                         + control(node, "status").output().replace('\n', ' '));
             } catch (IOException e) {
                 lines.add(node + ": " + e.getMessage());
@@ -266,7 +278,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
         List<String> problems = new ArrayList<>(load.problems());
         for (String node : names) {
             try {
-                units.put(node, nodes.unitState(node));
+                units.put(node, runtime.state(node));
                 problems.addAll(nodes.problems(node, Objects.requireNonNull(versions.get(node))));
             } catch (IOException e) {
                 problems.add(node + ": " + e.getMessage());
@@ -278,7 +290,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
     @Override
     public Map<String, Object> reportExtras() {
         Map<String, Object> extras = new LinkedHashMap<>(load.figures());
-        extras.put("install", "package");
+        extras.put("install", setup.compose() ? "compose" : "package");
         extras.put("storage", setup.postgresql() ? "postgresql" : "mnesia");
         extras.put("balancer", setup.haproxy() ? "haproxy" : "none");
         extras.put("units", new LinkedHashMap<>(units));

@@ -31,7 +31,7 @@ final class PackagedLoad implements AutoCloseable {
     private final List<String> problems = new ArrayList<>();
     private MessageAudit.Expected beforeRollout = new MessageAudit.Expected(Set.of(), Set.of());
 
-    PackagedLoad(SystemdHosts hosts, List<String> nodes, PackagedSetup setup) {
+    PackagedLoad(SystemdHosts hosts, List<String> nodes, PackagedSetup setup, NodeRuntime runtime) {
         List<String> entries = setup.haproxy() ? List.of(PackagedServices.HOST) : nodes;
         this.clients = new Clients(
                 USERS,
@@ -40,7 +40,7 @@ final class PackagedLoad implements AutoCloseable {
                         hosts.addresses(entries, PackagedNodes.C2S_PORT).values())),
                 new Endpoints(List.copyOf(
                         hosts.addresses(entries, PackagedNodes.API_PORT).values())));
-        this.audit = new MessageAudit(hosts, nodes, setup.postgresql());
+        this.audit = new MessageAudit(runtime, nodes, setup.postgresql());
     }
 
     /** Returns when the cluster holds accounts, offline messages and archived messages. */

@@ -13,8 +13,10 @@ final class PackagedNodes {
 
     private final SystemdHosts hosts;
     private final List<String> names;
+    private final NodeRuntime runtime;
 
-    PackagedNodes(SystemdHosts hosts, List<String> names) {
+    PackagedNodes(SystemdHosts hosts, List<String> names, NodeRuntime runtime) {
+        this.runtime = runtime;
         this.hosts = hosts;
         this.names = names;
     }
@@ -36,38 +38,15 @@ final class PackagedNodes {
         }
     }
 
-    /** Runs ejabberdctl, which ProcessOne's installer does not put on the PATH. */
-    Processes.Outcome control(String node, String... arguments) throws IOException, InterruptedException {
-        return hosts.run(node, """
-                exec "$(systemctl show -P ExecStart ejabberd | grep -o '/[^ =]*/ejabberdctl' | head -n 1)" "$@"
-                """, arguments);
-    }
-
-    /** The unit's state as {@code systemctl status} prints it, such as {@code active (running)}. */
-    String unitState(String node) throws IOException, InterruptedException {
-        return hosts.sh(
-                node, "echo \"$(systemctl show -P ActiveState ejabberd) ($(systemctl show -P SubState ejabberd))\"");
-    }
-
-    /** Lists what keeps a node from being a full cluster member that runs this release in its unit. */
+    /** Lists what keeps a node from being a full cluster member that runs this release. */
     List<String> problems(String node, String version) throws IOException, InterruptedException {
-        List<String> problems = new ArrayList<>();
-        String state = unitState(node);
-        if (!state.equals("active (running)")) {
-            problems.add(node + ": ejabberd.service is " + state);
-        }
-        String cgroups = hosts.sh(node, """
-                for pid in $(pgrep -f '^[^ ]*/beam.smp .* -s ejabberd( |$)'); do sed -n 's/^0:://p' /proc/$pid/cgroup; done
-                """);
-        if (!cgroups.equals("/system.slice/ejabberd.service")) {
-            problems.add(node + ": expected one Erlang VM in ejabberd.service, found it in '" + cgroups + "'");
-        }
-        String status = control(node, "status").output();
+        List<String> problems = new ArrayList<>(runtime.problems(node));
+        String status = runtime.control(node, "status").output();
         // ProcessOne's builds report 23.01 as 23.1.0.
         if (!status.matches("(?s).*ejabberd " + version.replace(".0", ".0?") + "([-.]\\S+)? is running.*")) {
             problems.add(node + ": expected release " + version + ", found: " + status);
         }
-        List<String> members = control(node, "list_cluster")
+        List<String> members = runtime.control(node, "list_cluster")
                 .output()
                 .replace("'", "")
                 .lines()

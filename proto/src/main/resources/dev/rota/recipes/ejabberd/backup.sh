@@ -28,12 +28,40 @@ copy() {
   tar --extract --file "$directory/files.tar" --preserve-permissions --directory "$2"
 }
 
+copy_from_host() {
+  cd "$ROTA_CONFIG"
+  copy . "$directory/conf"
+  units=
+  [ -z "$ROTA_UNIT" ] || units=$(unit_property FragmentPath,DropInPaths)
+  cd /
+  {
+    printf '%s\n' "$files"
+    readlink -e "$ROTA_CONFIG/ejabberdctl.cfg" || true
+    printf '%s\n' "$units" | tr ' ' '\n' | sed '/\/rota-maintenance.conf$/d'
+  } | while IFS= read -r file; do
+    if [ -r "$file" ]; then
+      copy ".$(realpath "$(dirname "$file")")/$(basename "$file")" "$directory/node/files"
+    elif [ -n "$file" ]; then
+      echo "not in the backup, because the agent cannot read it: $file"
+    fi
+  done
+}
+
+copy_from_container() {
+  compose copy "$ROTA_CONFIG/." "$directory/conf"
+  printf '%s\n' "$files" | while IFS= read -r file; do
+    if [ -n "$file" ]; then mkdir -p "$directory/node/files${file%/*}" && compose copy "$file" "$directory/node/files${file%/*}/" || exit 1; fi
+  done
+}
+
+spool=$(on_host "$ROTA_SPOOL")
+host_dump=${ROTA_DUMP_DIRECTORY:-$spool}/rota.backup
 case $1 in
   check)
-    sizes=$(find "$ROTA_SPOOL/" -maxdepth 1 \( -name '*.DAT' -o -name '*.DC[DL]' \) -printf '%k\n')
+    sizes=$(find "$spool/" -maxdepth 1 \( -name '*.DAT' -o -name '*.DC[DL]' \) -printf '%k\n')
     size=$(echo "$sizes" | awk '{ sum += $1 } END { print sum + 0 }')
-    for place in "$ROTA_SPOOL" "$directory"; do
-      [ "$(free_kb "$place")" -gt $((2 * size)) ] || fail "the backup needs $((size / 512)) MB free at $place"
+    for path in "$spool" "$directory"; do
+      [ "$(free_kb "$path")" -gt $((2 * size)) ] || fail "the backup needs $((size / 512)) MB free at $path"
     done
     sh "$ROTA_DATABASE" check
     ;;
@@ -45,29 +73,14 @@ case $1 in
     rm -rf "$directory"
     mkdir -p "$directory/conf" "$directory/node/files"
     as_user rm -f "$dump"
-    { output=$(ctl --no-timeout backup "$dump" 2>&1) && [ -s "$dump" ]; } || fail "ejabberdctl backup failed: $(printf '%s\n' "$output" | head -n 3)"
+    { output=$(ctl --no-timeout backup "$dump" 2>&1) && [ -s "$host_dump" ]; } || fail "ejabberdctl backup failed: $(printf '%s\n' "$output" | head -n 3)"
     # Mnesia restores a truncated file without complaint. Only an intact one comes out unchanged when it is rewritten.
     evaluate "$ROTA_BACKUP_ERL" Command=read "File=$dump"
-    cmp "$dump" "$dump.read" || fail "the backup $dump is incomplete"
+    cmp "$host_dump" "$host_dump.read" || fail "the backup $dump is incomplete"
     as_user rm "$dump.read"
     as_user cat "$dump" >"$directory/rota.backup"
-    cd "$ROTA_CONFIG"
-    copy . "$directory/conf"
     files=$(evaluate "$ROTA_BACKUP_ERL" Command=files File=)
-    units=
-    [ -z "$ROTA_UNIT" ] || units=$(unit_property FragmentPath,DropInPaths)
-    cd /
-    {
-      printf '%s\n' "$files"
-      readlink -e "$ROTA_CONFIG/ejabberdctl.cfg" || true
-      printf '%s\n' "$units" | tr ' ' '\n' | sed '/\/rota-maintenance.conf$/d'
-    } | while IFS= read -r file; do
-      if [ -r "$file" ]; then
-        copy ".$(realpath "$(dirname "$file")")/$(basename "$file")" "$directory/node/files"
-      elif [ -n "$file" ]; then
-        echo "not in the backup, because the agent cannot read it: $file"
-      fi
-    done
+    if in_compose; then copy_from_container; else copy_from_host; fi
     status installation >"$directory/node/installation"
     sh "$ROTA_DATABASE" dump "$directory/node/sql" "$3"
     ;;
@@ -76,7 +89,7 @@ case $1 in
     as_user tee "$dump" <"$directory/rota.backup" >/dev/null
     evaluate_offline "$ROTA_BACKUP_ERL" Command=restore "File=$dump"
     as_user rm -f "$ROTA_SPOOL/rota.left"
-    sync -f "$ROTA_SPOOL"
+    sync -f "$spool"
     sh "$ROTA_DATABASE" restore "$directory/node/sql"
     ;;
   *) fail "unknown command $1" ;;

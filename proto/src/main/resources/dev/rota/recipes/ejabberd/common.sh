@@ -22,8 +22,8 @@ yes_or_no apply_sql "${ROTA_APPLY_SQL:-no}" && ROTA_APPLY_SQL=$choice
 yes_or_no sql_backup "${ROTA_SQL_BACKUP:-yes}" && ROTA_SQL_BACKUP=$choice
 yes_or_no validate "${ROTA_VALIDATE:-yes}" && ROTA_VALIDATE=$choice
 case ${ROTA_LAYOUT:-tree} in
-  package | installer | tree | source | other) ;;
-  *) fail "the parameter layout must be package, installer, tree, source or other, not $ROTA_LAYOUT" ;;
+  package | installer | tree | source | compose | other) ;;
+  *) fail "the parameter layout must be package, installer, tree, source, compose or other, not $ROTA_LAYOUT" ;;
 esac
 
 # Replaces a file atomically and durably with standard input.
@@ -37,9 +37,20 @@ same_release() {
     exit key[1] != key[2] }' "$1" "$2"
 }
 
+# Under Compose, the parameters are paths in the container.
+in_compose() { [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; }
+compose() { sh "$ROTA_COMPOSE" "$@"; }
+on_host() { if in_compose; then compose path "$1"; else printf '%s\n' "$1"; fi; }
+
 # Runs a command as ejabberd's user, with the variables that discovery has saved from the node. $launcher comes first, and
-# $capability is kept, if they are set.
+# $capability is kept, if they are set. Under Compose, $place is the container; by default a one-off one if the service is stopped.
 as_user() (
+  if in_compose; then
+    # The image's ejabberdctl runs the operator's commands, such as join_cluster, once a node has started.
+    # shellcheck disable=SC2086 # a place may be two words
+    exec sh "$ROTA_COMPOSE" ${place:-any} ${ROTA_USER:+--user "$ROTA_USER"} --env CTL_ON_CREATE= --env CTL_ON_START= \
+      ${ROTA_PROGRAM:+--env ROTA_PROGRAM --env ROTA_TARGET --env ERL_AFLAGS} -- "$@"
+  fi
   if [ -f "${environment:=$ROTA_STATE/environment}" ]; then
     while IFS= read -r variable; do
       # Macros may hold passwords, which do not belong in arguments. The others must not affect a program that still runs as root.
@@ -84,7 +95,7 @@ shell_quote() { printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"; }
 
 # Runs ejabberdctl for this node. With $ROTA_PROGRAM set, the Erlang VM evaluates that instead of the command.
 ctl() (
-  script=$(command -v "$(ctl_path)") || fail "ejabberdctl not found at $ROTA_CTL; set the parameter ctl"
+  script=$(if in_compose; then ctl_path; else command -v "$(ctl_path)"; fi) || fail "ejabberdctl not found at $ROTA_CTL; set the parameter ctl"
   set -- --config-dir "$ROTA_CONFIG" --config "$ROTA_CONFIG_FILE" --node "$ROTA_NODE" --spool "$ROTA_SPOOL" "$@"
   if [ "${ROTA_WRAPPER:-no}" = no ]; then
     as_user "$script" "$@"
@@ -113,11 +124,19 @@ trusted() {
   fi
 }
 
-# The process ids of all ejabberd VMs, except those in containers.
+# Whether a process is the product's: in its container, or else in none. The container's id is cached, because Docker is slow.
+is_ours() {
+  if ! in_compose; then
+    ! grep -qs '^NSpid:.*[0-9][[:space:]][0-9]' "/proc/$1/status" && trusted "$1"
+  elif ! grep -qsFf "$ROTA_STATE/container" "/proc/$1/cgroup"; then
+    container=$(compose id 2>/dev/null) && echo "$container" | store "$ROTA_STATE/container" && grep -qsF "$container" "/proc/$1/cgroup"
+  fi
+}
+
+# The process ids of all ejabberd VMs.
 all_vms() {
   grep -lsxzF -e -mnesia /proc/[0-9]*/cmdline | while IFS=/ read -r _ _ pid _; do
-    if grep -qs '^beam' "/proc/$pid/comm" && grep -qsxzF ejabberd "/proc/$pid/cmdline" &&
-      ! grep -qs '^NSpid:.*[0-9][[:space:]][0-9]' "/proc/$pid/status" && trusted "$pid"; then echo "$pid"; fi
+    if grep -qs '^beam' "/proc/$pid/comm" && grep -qsxzF ejabberd "/proc/$pid/cmdline" && is_ours "$pid"; then echo "$pid"; fi
   done
 }
 
@@ -184,7 +203,7 @@ with_cookie='IFS= read -r cookie && home=$(mktemp -d) || exit 1
 evaluate() (
   pid=$(vm_pid) || fail "ejabberd is not running as $ROTA_NODE"
   [ -n "$ROTA_USER" ] || undiscovered_user=$(vm_user "$pid")
-  text=$(program "$@")
+  text=$(program "$@") place=container
   call=$(vm_argument "$pid" -bindir)/erl_call
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" ;; *) set -- -sname "$ROTA_NODE" ;; esac
   port=$(vm_argument "$pid" -erl_epmd_port)

@@ -44,7 +44,7 @@ require_program() {
 run_client() {
   executable=$(command -v "$1")
   shift
-  as_user "$executable" "$@"
+  if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then "$executable" "$@"; else as_user "$executable" "$@"; fi
 }
 
 # query SQL: sets $rows, or fails with the client's message.
@@ -183,7 +183,10 @@ mysql_execute() {
 
 # SQLite
 
-sqlite_connect() { require_program sqlite3 "sqlite3 (RPM: sqlite)"; }
+sqlite_connect() {
+  [ -z "${ROTA_COMPOSE_SERVICE:-}" ] || fail "Rota cannot reach $label in a container. $opt_out"
+  require_program sqlite3 "sqlite3 (RPM: sqlite)"
+}
 
 sqlite_run() { run_client sqlite3 -init /dev/null -batch -bail -cmd ".timeout ${lock_seconds}000" "$@"; }
 

@@ -31,24 +31,33 @@ owning_package() {
 } 2>/dev/null
 
 vm=$(find_vm)
-ROTA_USER=$(vm_user "$vm")
+ROTA_USER=$(if in_compose; then awk '/^[UG]id:/ { printf "%s%s", separator, $2; separator = ":" }' "/proc/$vm/status"; else vm_user "$vm"; fi)
 # Only a program that the operator has configured may run as the agent.
-if [ -n "$ROTA_CTL" ] && ! grep -qs '^INSTALLUSER=' "$ROTA_CTL"; then : "${ROTA_WRAPPER:=yes}"; fi
+if ! in_compose && [ -n "$ROTA_CTL" ] && ! grep -qs '^INSTALLUSER=' "$ROTA_CTL"; then : "${ROTA_WRAPPER:=yes}"; fi
 variables=$(tr '\0' '\n' 2>/dev/null <"/proc/$vm/environ") || variables=HOME=$(vm_argument "$vm" -home)
 environment=$(mktemp "$ROTA_STATE/environment.XXXXXX")
 trap 'rm -f "$environment"' EXIT
 printf '%s\n' "$variables" | grep -E '^(HOME|LD_LIBRARY_PATH|ERL_EPMD_PORT|CONTRIB_MODULES_[A-Z_]*|EJABBERD_MACRO_[A-Za-z0-9_]*)=' >"$environment" || true
 
 # The agent redacts what this file holds.
-cookies=$(vm_argument "$vm" -setcookie && as_user cat "$(field HOME "$variables")/.erlang.cookie" 2>/dev/null) || true
+cookies=$(vm_argument "$vm" -setcookie && place=container as_user cat "$(field HOME "$variables")/.erlang.cookie" 2>/dev/null) || true
 [ "$cookies" = "$(cat "$ROTA_STATE/cookies" 2>/dev/null)" ] || (umask 077 && printf '%s\n' "$cookies" | store "$ROTA_STATE/cookies")
 
 : "${ROTA_NODE:=$(vm_argument "$vm" '-s?name')}"
-case $ROTA_NODE in *@*) ;; *) ROTA_NODE=$ROTA_NODE@$(uname -n | cut -d . -f 1) ;; esac
+case $ROTA_NODE in *@*) ;; *) ROTA_NODE=$ROTA_NODE@$({ if in_compose; then field HOSTNAME "$variables"; else uname -n; fi; } | cut -d . -f 1) ;; esac
 ROTA_SPOOL=$(vm_argument "$vm" dir)
 # ejabberdctl keeps inetrc in its configuration directory, wherever ejabberd.yml is.
 inetrc=$(field ERL_INETRC "$variables")
 : "${ROTA_CONFIG:=${inetrc%/*}}" "${ROTA_CONFIG:=$root/conf}" "${ROTA_CONFIG_FILE:=$ROTA_CONFIG/ejabberd.yml}"
+if in_compose; then
+  # shellcheck disable=SC2016 # expanded in the container
+  : "${ROTA_CTL:=$(place=container as_user sh -c 'command -v ejabberdctl || echo "$HOME/bin/ejabberdctl"')}"
+  node=$(status installation)
+  printf '%s\n' "$node" | grep -E '^(erlang_node|spool|config_file)='
+  printf '%s\n' layout=compose "ctl=$ROTA_CTL" "records=$ROTA_WORK" "user=$ROTA_USER" "config=$ROTA_CONFIG" log=/dev/null \
+    "secrets_file=/proc/$vm/root$(field config_file "$node")"
+  exit
+fi
 for candidate in "$(field SCRIPT_DIR "$variables")" "$root/current/bin" "$(vm_argument "$vm" -root)/bin" /usr/local/sbin /usr/sbin /usr/bin; do
   if [ -x "$candidate/ejabberdctl" ]; then : "${ROTA_CTL:=$candidate/ejabberdctl}"; fi
 done

@@ -9,6 +9,7 @@ set -eu
 . "$ROTA_COMMON"
 command=$1 kept=$2 names=$3 artifact=$4
 umask 022
+! in_compose || fail "modules are not reloaded under Compose; upgrade the image"
 
 # The artifact's beams in one directory, whatever directories it has.
 beams=

@@ -20,6 +20,7 @@ can_drain() {
 
 # Keeps a reboot, a restart policy or a package from starting a node whose database is no longer the cluster's.
 add_fence() {
+  if in_compose; then compose fence; fi
   [ -n "$ROTA_UNIT" ] || return 0
   if [ ! -f "$fence" ]; then
     (umask 022 && mkdir -p "${fence%/*}" && store "$fence") <<EOF
@@ -51,6 +52,15 @@ unit_problem() {
   fi
 }
 
+# Prints what a new container would lose.
+container_problem() {
+  if printf '%s\n' "${ROTA_NODE#*@}" | grep -qxE '[0-9a-f]{12}'; then
+    echo "unsupported_installation=the node name $ROTA_NODE comes from a generated host name, so a new container would open an empty database; set hostname in the Compose file to ${ROTA_NODE#*@}"
+  else
+    on_host "$ROTA_SPOOL" 2>&1 | sed -n 's/^error: /unsupported_installation=/p'
+  fi
+}
+
 stop() {
   add_fence
   # systemctl would only wait for its time-out on a unit that is stuck in "deactivating".
@@ -63,6 +73,7 @@ stop() {
     sleep 0.1
   done
   if [ -n "$ROTA_UNIT" ]; then systemctl stop -- "$ROTA_UNIT"; fi
+  if in_compose; then compose stop; fi
 }
 
 start() {
@@ -74,6 +85,9 @@ start() {
       stop
       fail "the unit $ROTA_UNIT failed to start"
     fi
+  elif in_compose; then
+    runs || compose start
+    until serves; do compose alive && sleep 0.2 || exit 1; done
   elif ! runs; then
     # shellcheck disable=SC3045 # every Linux shell has it
     [ -z "$ROTA_OPEN_FILES" ] || ulimit -S -n "$ROTA_OPEN_FILES" 2>/dev/null || ulimit -n "$ROTA_OPEN_FILES" || true
@@ -108,7 +122,7 @@ case $1 in
   sizes) tables sizes ;;
   check) status listening && status stream && tables check ;;
   survey)
-    unsupported=$(runs || sh "$ROTA_INSTALLATION" survey ejabberd "$ROTA_SPOOL" . '^-mnesia$')
+    unsupported=$(if in_compose; then container_problem; else runs || sh "$ROTA_INSTALLATION" survey ejabberd "$ROTA_SPOOL" . '^-mnesia$'; fi)
     if [ -n "$unsupported" ]; then echo "$unsupported" && exit; fi
     status warnings
     sh "$ROTA_PREFLIGHT" survey
@@ -127,6 +141,7 @@ case $1 in
   stop) stop ;;
   stopped)
     ! runs || fail "$ROTA_NODE is running"
+    if in_compose; then compose stopped; fi
     [ -z "$ROTA_UNIT" ] || [ -f "$fence" ] || fail "nothing keeps $ROTA_UNIT from starting"
     ;;
   start) start_member ;;
@@ -138,7 +153,7 @@ case $1 in
     if ! joined "$2" 2>/dev/null || [ -n "$(unit_problem)" ]; then
       stop
       evaluate_offline "$ROTA_CLUSTER_ERL" Command=join "Member=$2"
-      sync -f "$ROTA_SPOOL"
+      sync -f "$(on_host "$ROTA_SPOOL")"
       as_user rm -f "$ROTA_SPOOL/rota.left"
     fi
     start
@@ -147,7 +162,7 @@ case $1 in
   joined) joined "$2" ;;
   verify)
     # The host was rebooted after drain, and the turn was rolled back before anything else.
-    if [ -f "$fence" ] && ! runs; then start_member; fi
+    if { in_compose || [ -f "$fence" ]; } && ! runs; then start_member; fi
     joined "$ROTA_NODE"
     clients open
     status stream
@@ -158,6 +173,7 @@ case $1 in
     clients open
     status listening
     remove_fence
+    if in_compose; then compose unfence; fi
     ;;
   *) fail "unknown command $1" ;;
 esac

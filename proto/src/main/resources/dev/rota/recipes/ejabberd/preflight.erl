@@ -18,6 +18,7 @@ Callable = fun(Version) ->
 end,
 case Command of
     "version" -> application:load(ejabberd), Say("~ts", [element(2, application:get_key(ejabberd, vsn))]);
+    "cookie" -> Say("~b", [erlang:phash2(erlang:get_cookie())]);
     "code" -> Say("~ts", [code:which(ejabberd)]);
     %% Calls that work today, of contributed modules in use. One that is undefined already is guarded, or never reached.
     "calls" ->

@@ -101,6 +101,26 @@ validate() {
   answer "$(release_erlang "$staged" "$(vm_argument "$vm" -bindir)" "$(program "$ROTA_PREFLIGHT_ERL" Command=validate "Calls=$calls")" 2>&1)"
 }
 
+# The staged image runs with the service's own mounts and variables.
+check_image() {
+  place="staged $version"
+  found=$(evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=version Calls=)
+  same_release "$found" "$version" || fail "the image of release $version contains ejabberd $found"
+  [ "$(status members | wc -l)" = 1 ] ||
+    [ "$(evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=cookie Calls=)" = "$(evaluate "$ROTA_PREFLIGHT_ERL" Command=cookie Calls=)" ] ||
+    fail "a new container would have another Erlang cookie, and could not join the cluster; keep .erlang.cookie in a volume"
+  [ "$ROTA_VALIDATE" = no ] || evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate "Calls=$(evaluate "$ROTA_PREFLIGHT_ERL" Command=calls Calls=)"
+}
+
+if in_compose; then
+  [ "$1" != survey ] || exit 0
+  if ! same_release "$version" "$2"; then
+    check_image
+  elif [ "$ROTA_VALIDATE" != no ]; then
+    evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate Calls=
+  fi
+  exit
+fi
 node=$(status installation)
 vm=$(vm_pid)
 code=$(readlink -m "$(field code "$node")")

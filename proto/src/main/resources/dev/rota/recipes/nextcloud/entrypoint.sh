@@ -1,16 +1,20 @@
 # shellcheck shell=sh
 # Lets the image's entrypoint copy its code and upgrade the database, without serving: sh entrypoint RECORD
 # The entrypoint writes version.php first, and skips its hooks and the upgrade if that file is current. So until the database has been
-# upgraded, the old file is put back: for a retry, and for an operator's own `docker compose up`.
+# upgraded, the file gets a version below both images. Then each of them copies its code again, and Nextcloud does not serve before.
 record=$1
 
 database_version() { grep -E "^ *'version' *=>" "$ROTA_CONFIG/config.php"; }
-rewind() { [ "$(database_version)" != "$(cat "$record/database")" ] || cp -p "$record/version.php" "$ROTA_ROOT/version.php"; }
+rewind() {
+  [ "$(database_version)" != "$(cat "$record/database")" ] ||
+    sed -E 's/^([$]OC_Version *= *[^0-9]*[0-9]+)[0-9, ]*/\1,0,0,0/' "$record/version.php" >"$ROTA_ROOT/version.php"
+}
 
 if [ ! -s "$record/database" ]; then
-  mkdir -p "$record" && cp -p "$ROTA_ROOT/version.php" "$record/" && database_version >"$record/database" && sync -f "$record" || exit 1
+  mkdir -p "$record" && cp "$ROTA_ROOT/version.php" "$record/" && database_version >"$record/database" && sync -f "$record" || exit 1
+else
+  rewind || exit 1
 fi
-rewind || exit 1
 sh "$ROTA_COMPOSE" one-off --with-entrypoint --env NEXTCLOUD_UPDATE=1 -- true && exit 0
 rewind
 exit 1

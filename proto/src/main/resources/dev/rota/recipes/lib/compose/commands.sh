@@ -61,6 +61,11 @@ in_one_off() {
       *) set -- "$@" "$word" ;;
     esac
   done
+  # A new container would get empty ones.
+  id=$(containers "$service" --all | head -n 1)
+  for volume in ${id:+$(inspect '{{range .Mounts}}{{if eq .Type "volume"}}{{if eq (len .Name) 64}}{{.Name}}:{{.Destination}} {{end}}{{end}}{{end}}' "$id")}; do
+    set -- --volume "$volume" "$@"
+  done
   await_task
   # Without --force, so that a command that has just begun is never ended.
   docker rm --volumes "$task" >/dev/null 2>&1 || true

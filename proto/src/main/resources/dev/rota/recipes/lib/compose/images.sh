@@ -6,6 +6,8 @@ key() { printf %s "$1" | sed -E 's/(^|\.)0+([0-9])/\1\2/g; s/(\.0)+$//' | tr -c 
 repository() { printf '%s\n' "$1" | sed -E 's/@.*//; s,:[^:/]*$,,'; }
 image_id() { docker image inspect --format '{{.Id}}' "$1" 2>/dev/null; }
 records() { cat "$state"/releases/* 2>/dev/null || true; }
+# recorded ID: the version of that image.
+recorded() { records | awk -v image="$1" '$2 == image { print $1; exit }'; }
 
 # keep VERSION ID: a tag protects an image from `docker image prune`, and a container that never runs from `prune --all`.
 keep() {
@@ -27,10 +29,19 @@ record() {
 adopt() {
   id=$(container "$service" --all)
   found=$(inspect '{{.Image}} {{.Config.Image}}' "$id")
-  if ! records | cut -d ' ' -f 2 | grep -qxF "${found% *}"; then
+  known=$(recorded "${found% *}")
+  if [ -n "$known" ]; then
+    keep "$known" "${found% *}"
+  else
     digest=$(docker image inspect --format '{{join .RepoDigests "\n"}}' "${found% *}" | grep -m 1 -F "$(repository "${found#* }")@") || digest=-
     record "$1" "${found% *}" "${found#* }" "$digest" -
   fi
+}
+
+# `prune --all` leaves an image that is in use only one of its tags, which must be the operator's.
+untag_running() {
+  known=$(recorded "$(inspect '{{.Image}}' "$(container "$service" --all)")")
+  [ -z "$known" ] || docker image rm "localhost/$prefix:$(key "$known")" >/dev/null 2>&1 || true
 }
 
 pull() {
@@ -103,7 +114,7 @@ $found
 END
   [ "$status" = running ] || fail "the container of $project/$service is $status"
   reference=${reference%@*}
-  { records | awk -v image="$image" '$2 == image { print $1 }' && printf '%s\n' "${1:-}" "${reference#"$(repository "$reference")":}" "$labelled"; } |
+  { recorded "$image" && printf '%s\n' "${1:-}" "${reference#"$(repository "$reference")":}" "$labelled"; } |
     sed -nE 's/^v?([0-9]+(\.[0-9]+)*)([-+_].*)?$/version=\1/p' | grep -m 1 . ||
     fail "neither the tag nor a label of $reference is a version; set the parameter installed_version"
 }

@@ -27,6 +27,7 @@ case $command in
     ;;
   path) host_paths "$@" ;;
   id) container "${1:-$service}" ;;
+  copy) docker cp --archive --follow-link --quiet "$(container "$service" --all):$1" "$2" ;;
   logs) docker logs --tail 50 "$(container "$service" --all)" 2>&1 ;;
   named) service_named "$1" ;;
   services) listed | cut -d ' ' -f 2 ;;

@@ -63,13 +63,12 @@ compose() (
   IFS=,
   set -f
   options=''
-  for file in $files; do options=$options,--file,$(drafted "$file"); done
+  for file in $files${override:+,$override}; do options=$options,--file,$(drafted "$file"); done
   for file in ${env_file:-${draft:+$directory/.env}}; do
     [ ! -e "$(drafted "$file")" ] || options=$options,--env-file,$(drafted "$file")
   done
   # shellcheck disable=SC2086 # split at commas
-  cd "$directory" && exec docker compose --project-name "$project" --project-directory "$directory" --ansi never ${options#,} \
-    ${override:+--file "$override"} "$@"
+  cd "$directory" && exec docker compose --project-name "$project" --project-directory "$directory" --ansi never ${options#,} "$@"
 )
 drafted() { if [ -n "${draft:-}" ] && [ -e "$1.rota-new" ]; then echo "$1.rota-new"; else echo "$1"; fi; }
 

@@ -23,6 +23,7 @@ unfence() {
     [ -z "$ids" ] || docker update --restart "$(cat "$file")" $ids >/dev/null
     rm "$file"
   done
+  untag_running
 }
 
 stop_service() {
