@@ -18,7 +18,7 @@ on() { "$hosts" exec "$site" "$1" bash -ec "$2" "$1" "${@:3}"; }
 registry=$(on services 'getent ahostsv4 services | sed "s/ .*/:5000/; q"')
 cp -R "$debian"/srv/ejabberd-* "$site/shared/"
 cp -RL "$debian/etc/ejabberd" "$site/shared/conf"
-tar -C "$debian" -c --exclude={./srv,./usr/share/{doc,man,locale},./var/lib/apt/lists,./var/cache,./usr/lib/systemd,./usr/lib/*/{gconv,systemd}} . |
+tar -C "$debian" -c --exclude={./srv,./usr/share/{doc,man,locale},./var/lib/apt/lists,./var/cache/apt,./usr/lib/systemd,./usr/lib/*/{gconv,systemd}} . |
     on services '
         systemctl start docker docker-registry
         docker import -c "ENV PATH=/usr/sbin:/usr/bin LANG=C.UTF-8" - debian
@@ -36,7 +36,7 @@ cookie=$(tr -d - < /proc/sys/kernel/random/uuid)
 jobs=()
 for host in "$@"; do
     on "$host" '
-        install -D -m 644 -t /etc/ejabberd /shared/conf/*.*  /shared/conf/inetrc
+        cp -R /shared/conf /etc/ejabberd && chmod -R a+rX /etc/ejabberd
         printf "%s\n" "ERLANG_NODE=ejabberd@$HOSTNAME" ERL_DIST_PORT=5210 "ERL_OPTIONS=\"+sbwt none +sbwtdcpu none +sbwtdio none\"" \
             > /etc/ejabberd/ejabberdctl.cfg
         mkdir /srv/chat && cd /srv/chat

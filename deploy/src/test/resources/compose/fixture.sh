@@ -51,3 +51,27 @@ skeleton() {
     cp -a /shared/tree/{bin,sbin,lib,lib64,etc} "$1"
     ln -s /run "$1/var/run"
 }
+
+base_image() {
+    skeleton /var/tmp/base
+    install -d -m 1777 /var/tmp/base/{data,run/{postgresql,mysqld},var/lib/nginx,var/log/nginx}
+    push base:1 /var/tmp/base -c 'ENV PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin'
+}
+
+# Prints the service db, with the user and the database "cloud".
+postgresql_service() {
+    cat > db.sh <<'END'
+[ -d /data/main ] || { initdb -E UTF8 -D /data/main && echo 'host all all all scram-sha-256' >> /data/main/pg_hba.conf &&
+  printf '%s\n' "CREATE USER cloud PASSWORD 'secret-of-the-test'" 'CREATE DATABASE cloud OWNER cloud' | postgres --single -D /data/main; }
+exec postgres -D /data/main -h '*' -F
+END
+    cat <<END
+  db:
+    image: $registry/base:1
+    restart: always
+    user: postgres
+    command: [sh, /db.sh]
+    volumes: [$programs./db.sh:/db.sh:ro, "db:/data"]
+    healthcheck: {test: [CMD, pg_isready, -h, db], interval: 1s}
+END
+}

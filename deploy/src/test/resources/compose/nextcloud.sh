@@ -26,14 +26,7 @@ nextcloud_image() {
 
 # set_up VERSION
 set_up() {
-    skeleton /var/tmp/base
-    install -d -m 1777 /var/tmp/base/{data,run/postgresql,var/lib/nginx,var/log/nginx}
-    push base:1 /var/tmp/base -c 'ENV PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin'
-    cat > db.sh <<'END'
-[ -d /data/main ] || { initdb -E UTF8 -D /data/main && echo 'host all all all scram-sha-256' >> /data/main/pg_hba.conf &&
-  printf '%s\n' "CREATE USER cloud PASSWORD 'secret-of-the-test'" 'CREATE DATABASE cloud OWNER cloud' | postgres --single -D /data/main; }
-exec postgres -D /data/main -h '*' -F
-END
+    base_image
     cat > nginx.conf <<'END'
 events {}
 http { server {
@@ -43,13 +36,7 @@ http { server {
 END
     cat > compose.yaml <<END
 services:
-  db:
-    image: $registry/base:1
-    restart: always
-    user: postgres
-    command: [sh, /db.sh]
-    volumes: [$programs./db.sh:/db.sh:ro, "db:/data"]
-    healthcheck: {test: [CMD, pg_isready, -h, db], interval: 1s}
+$(postgresql_service)
   app:
     image: $registry/nextcloud:$1-fpm   # one major at a time
     restart: always

@@ -56,17 +56,17 @@ class ComposeIT {
 
             assertThat(site.rota(UPGRADE + "--to 2.0 --image http://n1:5000/shop:9", 4))
                     .contains("no such image or tag");
-            add(site, "1.5", "n1:5000/shop:1.5@sha256:" + "0".repeat(64));
+            site.add("compose", "1.5", "shop:1.5@sha256:" + "0".repeat(64));
             assertThat(site.rota(UPGRADE + "--to 1.5 --on-failure hold", HELD)).contains("cannot pull n1:5000/shop@sha256:000");
             site.sh("rota rollouts abort shop");
             assertThat(site.sh("containers")).isEqualTo(all);
 
-            add(site, "3.0", "http://n1:5000/shop:3.0");
+            site.add("compose", "3.0", "shop:3.0");
             assertThat(site.rota(UPGRADE + "--to 3.0", ENDED_BADLY))
                     .contains("rolled back");
             assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways");
 
-            add(site, "2.0", "http://n1:5000/shop:2.0");
+            site.add("compose", "2.0", "shop:2.0");
             assertThat(site.rota(UPGRADE + "--to 2.0", DONE)).contains("db:/data, web:/data");
             assertThat(site.sh(STATE)).isEqualTo("2.0\n2\nbefore\nalways");
             assertThat(site.sh("cat compose.yaml .env; stat -c %a .env; ls -A"))
@@ -96,10 +96,5 @@ class ComposeIT {
         site.sh("docker tag $registry/db:1.0 watchtower; docker run -d --name updater watchtower");
         assertThat(site.join(FIRST, join))
                 .contains("Found compose 1.0 in the Compose service project/web", "updater is another updater");
-    }
-
-    private static void add(ComposeSite site, String version, String image) throws IOException, InterruptedException {
-        site.rota("releases add compose " + version + " --image " + image, DONE);
-        site.rota("releases review compose " + version + " --accept", DONE);
     }
 }

@@ -19,14 +19,14 @@ import java.util.List;
 final class ComposeSite implements AutoCloseable {
     static final String FIRST = "n1";
 
+    private final Site site;
     private final SystemdHosts hosts;
     private final String prelude;
 
     /** Scripts have the functions of {@code compose/fixture.sh}, and of the product's file beside it. */
     ComposeSite(Path directory, String image, String product, String... names) throws IOException, InterruptedException {
-        hosts = new SystemdHosts(
-                new Site(InstalledHost.REPOSITORY, directory, names.length, new Ports(), new Processes(directory)),
-                List.of(names));
+        site = new Site(InstalledHost.REPOSITORY, directory, names.length, new Ports(), new Processes(directory));
+        hosts = new SystemdHosts(site, List.of(names));
         String files = ". /opt/rota/deploy/src/test/resources/compose/";
         prelude = files + "fixture.sh; " + (product.isEmpty() ? "" : files + product + ".sh; ")
                 + "mkdir -p /srv/project; cd /srv/project\n";
@@ -60,6 +60,10 @@ final class ComposeSite implements AutoCloseable {
         assertThat(process.waitFor()).as(output).isZero();
     }
 
+    Site site() {
+        return site;
+    }
+
     SystemdHosts hosts() {
         return hosts;
     }
@@ -79,6 +83,7 @@ final class ComposeSite implements AutoCloseable {
 
     /** The command that joins a host to a cluster. */
     String joinCommand(String cluster) throws IOException, InterruptedException {
+        awaitOn(FIRST, "rota status");
         return sh("rota tokens create --cluster " + cluster + " 2>/dev/null");
     }
 
@@ -101,6 +106,18 @@ final class ComposeSite implements AutoCloseable {
         Processes.Outcome outcome = hosts.run(FIRST, prelude + "rota " + words);
         assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
         return oneLine(outcome.output());
+    }
+
+    /** Adds an image of the site's registry as a reviewed release. */
+    void add(String product, String version, String image) throws IOException, InterruptedException {
+        rota("releases add %s %s --image http://n1:5000/%s".formatted(product, version, image), StandinScene.DONE);
+        rota("releases review %s %s --accept".formatted(product, version), StandinScene.DONE);
+    }
+
+    /** Retries the held step, and follows the rollout. */
+    String retry(String cluster, int exit) throws IOException, InterruptedException {
+        rota("rollouts retry " + cluster, StandinScene.DONE);
+        return rota("rollouts watch " + cluster, exit);
     }
 
     /** Applies a plan, and returns the output of that. */

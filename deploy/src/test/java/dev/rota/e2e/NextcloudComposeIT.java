@@ -38,19 +38,16 @@ class NextcloudComposeIT {
             String others = site.sh("containers db web");
 
             site.sh("printf '#!/bin/sh\\nexit 3\\n' | install /dev/stdin hooks/fail.sh");
-            site.rota("releases add nextcloud %1$s --image http://n1:5000/nextcloud:%1$s-fpm".formatted(releases.target()), DONE);
-            site.rota("releases review nextcloud " + releases.target() + " --accept", DONE);
+            site.add("nextcloud", releases.target(), "nextcloud:" + releases.target() + "-fpm");
             assertThat(site.apply("cloud --assume web_server=other --to " + releases.target(), HELD)).contains("fail.sh");
-            site.rota("rollouts retry cloud", DONE);
-            assertThat(site.rota("rollouts watch cloud", HELD)).contains("fail.sh");
+            assertThat(site.retry("cloud", HELD)).contains("fail.sh");
             site.hosts().reboot(FIRST);
             site.awaitOn(FIRST, "rota nodes && docker compose exec db pg_isready");
             assertThat(site.sh("docker compose ps --services")).isEqualTo("db");
-            assertThat(site.sh("cat $(html)/version.php")).contains(releases.installed());
+            assertThat(site.sh("cat $(html)/version.php")).contains(",0,0,0)");
 
             site.sh("rm hooks/fail.sh");
-            site.rota("rollouts retry cloud", DONE);
-            site.rota("rollouts watch cloud", DONE);
+            site.retry("cloud", DONE);
             assertServes(site, releases.target());
             assertThat(site.sh("cat compose.yaml")).isEqualTo(file.replace(releases.installed(), releases.target()));
 

@@ -51,7 +51,7 @@ final class SeafileArchives extends SeafileSetup {
         }
     }
 
-    private static String version(Path archive) {
+    static String version(Path archive) {
         return String.valueOf(archive.getFileName()).split("_", -1)[1];
     }
 

@@ -29,7 +29,7 @@ quorum: majority
 while_stopped: [check]
 parameters:
   # Discovered from the running member.
-  layout: {default: tree, about: "How etcd is installed: package, tree or binary."}
+  layout: {default: tree, about: "How etcd is installed: package, tree, binary or compose."}
   package: {default: etcd-server, about: The package that contains etcd.}
   bin: {default: "${root}/current", about: Directory of etcd and etcdctl.}
   unit: {default: "", about: etcd's systemd unit; empty if it has none.}
@@ -40,6 +40,7 @@ parameters:
   cert: {default: "", about: File of the client certificate.}
   key: {default: "", about: File of the client certificate's key.}
   # Optional.
+  compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
   credentials: {secret: false, default: "", about: "File with the line USER:PASSWORD, if etcd's authentication is enabled."}
   test_key: {default: "", about: "A prefix below which the smoke test may write one key for each node."}
   root: {default: /opt/etcd, about: "Layouts tree and binary: directory of the releases; ${root}/current points to the running one."}
@@ -48,6 +49,7 @@ parameters:
   log: {default: "", about: "Without a unit: the file for the output of the command."}
 secrets:
   - {file: "${credentials}", each: ':(?<value>.+)$'}
+compose: {images: '(^|/)etcd$'}
 environment:
   ROTA_LAYOUT: "${layout}"
   ROTA_BIN: "${bin}"
@@ -96,10 +98,20 @@ phases:
       - title: find the programs in the release
         when: {layout: tree|binary, artifact.file: .+}
         run: [sh, "${script.member}", flatten, "${root}/releases/${release.version}"]
+      - when: {layout: compose}
+        fetch: artifact
+      - when: {layout: compose}
+        compose: {do: stage}
   check:
-    within: 1m
+    within: 10m
     estimate: 300ms
     do:
+      - when: {layout: compose}
+        compose: {do: check}
+      - title: the release runs, and has the options and the API that the member uses
+        when: {layout: compose}
+        run: [sh, "${script.member}", preflight, staged, "${release.version}", "${release.previous}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the release runs, and has the options and the API that the member uses
         when: {layout: package, artifact.file: .+}
         run: [sh, "${script.member}", preflight, "${state.dir}/staged/usr/bin", "${release.version}", "${release.previous}"]
@@ -134,6 +146,8 @@ phases:
     within: 15m
     estimate: 1s
     do:
+      - when: {layout: compose}
+        compose: {do: install}
       - when: {layout: package}
         package: {do: install, name: "${package}"}
       - when: {layout: binary}
@@ -175,6 +189,8 @@ phases:
         remove: {paths: ["${root}/releases"], keep: 3}
       - when: {layout: package}
         package: {do: clean, name: "${package}", keep: 3}
+      - when: {layout: compose}
+        compose: {do: clean}
       - remove: {paths: ["${state.dir}/staged"]}
 scripts:
   server: {file: lib/server.sh}

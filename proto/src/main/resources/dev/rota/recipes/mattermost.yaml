@@ -64,7 +64,10 @@ parameters:
   # Discovered.
   package: {default: "", about: The package that contains Mattermost; empty for an archive installation.}
   log: {default: "${root}/logs/mattermost.log", about: "The server's log, whose end is shown when start or verify fails."}
+  database_service: {default: "", about: "Under Compose: the service whose client programs dump the database; empty for those of the host."}
   # Optional.
+  compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
+  skip: {default: "", about: "Under Compose: paths in the container whose mounts are not backed up or restored, separated by spaces."}
   root: {default: /opt/mattermost, about: The installation directory.}
   user: {default: mattermost, about: Owner of the installation.}
   unit: {default: mattermost, about: "The systemd unit; its TimeoutStartSec bounds how long migrations may take."}
@@ -92,7 +95,9 @@ secrets:
   - {file: "${root}/config/config.json", each: '"\w*(?:Password|Secret|SecretAccessKey|EncryptKey)": *"(?<value>(?:[^"\\]|\\.)++)"'}
 member: "${node.name}"
 members: none
+compose: {images: '(^|/)mattermost(-[a-z]+-edition)?$', skip: "${skip}"}
 environment:
+  ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_ROOT: "${root}"
   ROTA_UNIT: "${unit}"
   ROTA_PACKAGE: "${package}"
@@ -104,9 +109,10 @@ environment:
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
-discover: {run: [sh, "${script.layout}", discover], each: '^(?<name>\w+)=(?<value>.*)$'}
+discover: {run: [sh, "${script.layout}", discover, "${script.container}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
-  run: [sh, "${script.installation}", survey, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
+  run: [sh, -c, 'if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else exec sh "$@"; fi', "${script.container}",
+        "${script.installation}", survey, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
   each: '^(?<name>\w+)=(?<value>.*)$'
 health:
   - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
@@ -131,14 +137,27 @@ phases:
         package: {do: stage, name: "${package}", to: "${root}.rota/staged"}
       - when: {package: ""}
         fetch: artifact
-      - when: {package: ""}
+      - when: {package: "", compose: ""}
         unpack: {from: "${artifact.file}", to: "${releases}/${release.version}"}
+      - when: {compose: .+}
+        compose: {do: stage}
   check:
     within: 1h                          # to add up many files
     estimate: 30s
     do:
       - title: the installation is not a container or a snap
+        when: {compose: ""}
         run: [sh, "${script.installation}", check, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
+      - title: several nodes do not restore the same files
+        when: {compose: .+, backup.shared: "", skip: '(?!.*/mattermost/data).*'}
+        run: [sh, -c, 'echo "error: the nodes share their uploads: set the parameter skip to /mattermost/data on all of them"; exit 1']
+      - when: {compose: .+}
+        compose: {do: check}
+      - title: there is room for the volumes' backup
+        when: {compose: .+}
+        wait: true
+        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
+        within: 1s
       - title: the parameters are valid
         run: [sh, "${script.layout}", switches, "enterprise=${enterprise}", "cluster=${cluster}", "privileged_port=${privileged_port}", "check_database=${check_database}"]
       - title: the running release and the free space are as expected
@@ -148,6 +167,7 @@ phases:
           - {free: "${root}", at_least: 1GB}
         within: 30s
       - title: there is room for the backup
+        when: {compose: ""}
         wait: true
         until: [{backup_fits: ["${root}/config", "${root}/plugins", "${data}"]}]
         within: 1s
@@ -156,6 +176,7 @@ phases:
         package: {do: stage, name: "${package}", to: "${root}.rota/staged"}
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the release can replace this installation
+        when: {compose: ""}
         run: [sh, "${script.layout}", check, "${release.version}", "${extra}", "${user}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the release has the expected version and edition
@@ -163,14 +184,16 @@ phases:
         expect: ['^Version: ${release.version}(\.0)*$']
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the agent can grant access to a privileged port
-        when: {privileged_port: "(?i)yes|true|on"}
+        when: {compose: "", privileged_port: "(?i)yes|true|on"}
         run: [sh, -c, '[ "$(id -u)" = 0 ] || { echo "error: setcap needs an agent that runs as root"; exit 1; }']
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       # Releases up to 5.36 also have bin/platform.
       - title: the unit starts a program that the new release has
+        when: {compose: ""}
         run: [sh, "${script.layout}", unit, "${release.version}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: systemd gives migrations an hour (TimeoutStartSec)
+        when: {compose: ""}
         run: [systemctl, "--property=Type,TimeoutStartUSec", show, "${unit}"]
         reject: ['Type=notify\s(?s:.*)TimeoutStartUSec=\d+(ms|s|min)\b', 'TimeoutStartUSec=\d+(ms|s|min)\b(?s:.*)Type=notify']
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
@@ -207,7 +230,7 @@ phases:
           body: '{"text": "The chat is upgraded to ${release.version} now."}'
           headers: {Content-Type: application/json}
         # A stopped server cannot deliver the message.
-        unless: [{run: [sh, -c, '[ -z "$WEBHOOK" ] || ! curl -sS --max-time 10 -o /dev/null "$0"', "${url}"], env: {WEBHOOK: "${announce}"}}]
+        unless: [{run: [sh, -c, '[ -z "$WEBHOOK" ] || ! $${1:+sh $ROTA_COMPOSE} curl -sS --max-time 10 -o /dev/null "$0"', "${url}", "${compose}"], env: {WEBHOOK: "${announce}"}}]
   backup:
     stopped: true                       # in a full stop, so that the backup misses no write
     within: 12h
@@ -215,7 +238,13 @@ phases:
       - title: dump the database
         run: [sh, "${script.database}", dump, "${database}", "${database_name}", "${database_password}", "${root}.rota/dump"]
       - title: archive database, configuration, plugins and files
+        when: {compose: ""}
         archive: {paths: ["${root}.rota/dump", "${root}/config", "${root}/plugins", "${data}"], to: "${backup.dir}/mattermost.tar.zst"}
+      - when: {compose: .+}
+        compose: {do: volumes}
+      - title: archive database and volumes
+        when: {compose: .+}
+        archive: {paths: ["${root}.rota/dump", "${state.dir}/compose/volumes/*"], to: "${backup.dir}/mattermost.tar.zst"}
       - remove: {paths: ["${root}.rota/dump"]}
   drain:
     within: 5m
@@ -227,8 +256,13 @@ phases:
   stop:
     within: 5m
     do:
+      - when: {compose: .+}
+        compose: {do: stop}
+        until: [{compose: stopped}]
+        every: 500ms
       # By its full path, or started by hand from its directory; not another installation on the same host.
-      - service: {unit: "${unit}", do: stop}
+      - when: {compose: ""}
+        service: {unit: "${unit}", do: stop}
         until: [{process: {command: '^${root}/bin/(mattermost|platform)( |$)|^(\./)?bin/(mattermost|platform)( |$)', runs: false}}]
         every: 200ms
         within: 3m
@@ -245,13 +279,16 @@ phases:
         run: [sh, "${script.capability}", grant]
       # Keeps configuration, data, plugins and local additions.
       - title: replace the program files
-        when: {package: ""}
+        when: {compose: "", package: ""}
         run: [sh, "${script.install}", "${root}", "${releases}", "${release.previous}", "${release.version}", "${extra}", "${user}", "${privileged_port}"]
+      - when: {compose: .+}
+        compose: {do: install}
   start:
     within: 75m
     do:
       # The first node answers only after it has migrated the database.
       - title: start the server
+        when: {compose: ""}
         run: [sh, "${script.service}", start]
         log: "${log}"
         alive: [{run: [sh, "${script.service}", alive]}]
@@ -260,11 +297,21 @@ phases:
           - {version: "${release.version}"}
         every: 1s
         within: 70m
+      - when: {compose: .+}
+        compose: {do: start}
+        alive: [{compose: alive}]
+        until:
+          - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
+          - {version: "${release.version}"}
+        every: 1s
+        within: 70m
+      - when: {compose: .+}
+        compose: {do: unfence}
   verify:
     within: 5m
     do:
       - title: the new release answers, with its database and its files
-        run: [systemctl, is-active, --, "${unit}"]
+        run: [sh, "${script.service}", active]
         log: "${log}"
         until:
           - {version: "${release.version}"}
@@ -302,6 +349,8 @@ phases:
       - remove: {paths: ["${root}.rota/kept"], keep: 1}
       - when: {package: .+}
         package: {do: clean, name: "${package}", keep: 2}
+      - when: {compose: .+}
+        compose: {do: clean}
       - remove: {paths: ["${root}.rota/staged"]}
 rollback:
   # Only after a full stop, while no node runs.
@@ -312,7 +361,10 @@ rollback:
       - title: unpack the backup
         restore: {from: "${backup.dir}/mattermost.tar.zst", to: "${root}.rota/restored"}
       - title: restore configuration, plugins and files
+        when: {compose: ""}
         run: [sh, "${script.files}", "${root}.rota/restored", "${root}", "${data}", "${database_password}"]
+      - when: {compose: .+}
+        compose: {do: restore, from: "${root}.rota/restored"}
       - title: restore the database, once for all nodes
         run: [sh, "${script.database}", restore, "${database}", "${database_name}", "${database_password}", "${root}.rota/restored/dump", "${hop.id}", "${script.claim}"]
       - remove: {paths: ["${root}.rota/restored"]}
@@ -483,6 +535,7 @@ modules:
           env: {TOKEN: "${token}"}
 scripts:
   common: {file: mattermost/common.sh}
+  container: {file: mattermost/container.sh}
   layout: {file: mattermost/layout.sh}
   preflight: {file: mattermost/preflight.sh}
   settings: {file: mattermost/settings.sh}

@@ -27,7 +27,7 @@ quorum: majority
 while_stopped: [check]
 parameters:
   # Discovered from the running node.
-  layout: {default: tree, about: "How RabbitMQ is installed: package, tree or other."}
+  layout: {default: tree, about: "How RabbitMQ is installed: package, tree, compose or other."}
   package: {default: rabbitmq-server, about: The package that contains RabbitMQ.}
   sbin: {default: "${root}/current/sbin", about: Directory of rabbitmqctl and the other tools.}
   erl_call: {default: "", about: "Erlang's erl_call, for fast queries; empty to use rabbitmqctl."}
@@ -35,6 +35,7 @@ parameters:
   user: {default: "", about: The system user that RabbitMQ runs as.}
   erlang_node: {default: "rabbit@${node.name}", about: The node's Erlang name.}
   # Optional.
+  compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
   root: {default: /opt/rabbitmq, about: "Layout tree: directory of the releases; ${root}/current points to the running one."}
   command: {default: "", about: "Without a unit: a program that runs rabbitmq-server in the foreground."}
   pid: {default: "", about: "Without a unit: RabbitMQ's own pid file."}
@@ -43,6 +44,7 @@ secrets:
   - {file: "${state.dir}/cookie"}
   - {file: "${state.dir}/environment", each: '^RABBITMQ_\w*(?:COOKIE|PASS|PASSWORD)=(?<value>.+)$'}
   - {file: "${state.dir}/environment", each: '-setcookie +(?<value>\S+)'}
+compose: {images: '(^|/)rabbitmq$'}
 environment:
   ROTA_STATE: "${state.dir}"
   ROTA_LAYOUT: "${layout}"
@@ -87,10 +89,20 @@ phases:
       - title: find the programs in the release
         when: {layout: tree, artifact.file: .+}
         run: [sh, "${script.node}", flatten, "${root}/releases/${release.version}"]
+      - when: {layout: compose}
+        fetch: artifact
+      - when: {layout: compose}
+        compose: {do: stage}
   check:
-    within: 2m
+    within: 10m
     estimate: 2s
     do:
+      - when: {layout: compose}
+        compose: {do: check}
+      - title: the release has the plugins and features that are in use, and its required feature flags are enabled
+        when: {layout: compose}
+        run: [sh, "${script.node}", preflight, staged, "${release.version}", "${release.previous}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the release has the plugins and features that are in use, and its required feature flags are enabled
         when: {layout: package, artifact.file: .+}
         run: [sh, "${script.node}", preflight-package, "${state.dir}/staged", "${release.version}", "${release.previous}"]
@@ -126,6 +138,8 @@ phases:
     within: 15m
     estimate: 5s
     do:
+      - when: {layout: compose}
+        compose: {do: install}
       - when: {layout: package}
         package: {do: install, name: "${package}"}
       - when: {layout: tree}
@@ -167,6 +181,8 @@ phases:
         remove: {paths: ["${root}/releases"], keep: 3}
       - when: {layout: package}
         package: {do: clean, name: "${package}", keep: 3}
+      - when: {layout: compose}
+        compose: {do: clean}
       - remove: {paths: ["${state.dir}/staged"]}
 scripts:
   server: {file: lib/server.sh}

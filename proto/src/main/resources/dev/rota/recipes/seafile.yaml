@@ -11,9 +11,10 @@ version:
     run:
       - sh
       - -c
-      - 'if [ -n "$1" ]; then exec curl -fsS --max-time 10 "$1/api2/server-info/"; fi; pgrep -x "seaf-[s]erver" >/dev/null && readlink "$0"'
+      - 'if [ -n "$1" ]; then exec sh "$2" -fsS --max-time 10 "$1/api2/server-info/"; fi; pgrep -x "seaf-[s]erver" >/dev/null && readlink "$0"'
       - "${top}/seafile-server-latest"
       - "${url}"
+      - "${script.curl}"
     capture: '(?:"version": ?"|server-)(?<version>\d+(?:\.\d+)+)'
 newest: "13.0"
 path:
@@ -73,7 +74,7 @@ procedure: {update: soft, upgrade: full-stop}
 full_stop: {strategy: stop-all}
 manual:
   # Without them the web part does not start, on databases that have been migrated.
-  - {change: upgrade, what: "install the Python libraries that the notes of the new release list, on every node"}
+  - {change: upgrade, when: {runs_in: host}, what: "install the Python libraries that the notes of the new release list, on every node"}
   - {release: "5.0", due: end, what: "remove the parameter conf from the agents' configuration: 5.0 moved the files to the directory conf"}
   - {release: "7.1", when: {seafdav: "yes"}, what: "forward seafdav's path to http://127.0.0.1:8080 in the proxy: seafdav no longer supports FastCGI"}
   - {release: "13.0", what: "leave [database] in seafile.conf and DATABASES in seahub_settings.py until the rollout has ended, although the notes say to remove them: the old release and the upgrade still read them"}
@@ -98,6 +99,10 @@ parameters:
   client: {default: mysql, about: "mysql or mariadb, which reads the schema and restores dumps."}
   dump_options: {default: "${top}/conf/rota-dump.cnf", about: "Option file of both: a section [client] with user and password."}
   releases: {default: "/var/lib/rota-seafile/releases", about: Where releases are unpacked before they are installed.}
+  compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
+  database_service: {default: "", about: "Under Compose: the service whose client programs dump the databases; empty for those of the host."}
+  skip: {default: "", about: "Under Compose: paths in the container whose mounts are not backed up or restored, separated by spaces."}
+  work: {default: "${top}", about: "Where the directory rota is made, for dumps and unpacked backups."}
   test_token: {secret: true, default: "", about: "API token of an account whose libraries the smoke test lists."}
   balancer: {default: "", about: "URL of haproxy's statistics page with administration enabled, or its admin socket; empty: the node is not drained."}
   balancer_authorization: {secret: true, default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
@@ -108,14 +113,18 @@ secrets:
   - {file: "${conf}/seafile.conf", each: '(?i)^[ \t]*passw(?:or)?d[ \t]*=[ \t]*(["'']?)(?<value>.+?)\1[ \t]*$'}
   - {file: "${conf}/.env", each: '^(?:export +)?\w*(?:PASSWORD|PRIVATE_KEY|SECRET_KEY)=(["'']?)(?<value>.+?)\1[ \t]*$'}
   - {file: "${conf}/seahub_settings.py", each: '(?:PASSWORD|SECRET_KEY)["'']? *[:=] *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
-discover: {run: [sh, "${script.units}", "${top}", "${web}"], each: '^(?<name>\w+)=(?<value>.*)$'}
+discover: {run: [sh, "${script.units}", "${top}", "${web}", "${script.container}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
-  run: [sh, "${script.installation}", survey, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
+  run: [sh, -c, 'if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else echo runs_in=host; exec sh "$@"; fi', "${script.container}",
+        "${script.installation}", survey, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
   each: '^(?<name>\w+)=(?<value>.*)$'
 user: "${user}"
 member: "${node.name}"
 members: none
+compose: {images: '(^|/)seafile(-pro)?-mc$', skip: "${skip}"}
 environment:
+  ROTA_DATABASE_SERVICE: "${database_service}"
+  ROTA_RELEASES: "${releases}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -126,11 +135,11 @@ environment:
 health:
   - {process: {command: '(^|/)seaf-server( |$)'}}
   - {process: {command: 'gunicorn.*seahub|background_tasks'}}
-  - {run: [sh, -c, '[ -z "$0" ] || exec curl -fsS --max-time 10 -o /dev/null "$0/api2/ping/"', "${url}"]}
+  - {run: [sh, -c, '[ -z "$0" ] || exec sh "$1" -fsS --max-time 10 -o /dev/null "$0/api2/ping/"', "${url}", "${script.curl}"]}
 smoke:
   - title: login page
     when: {url: .+}
-    run: [curl, -fsS, --max-time, "9", -o, /dev/null, "${url}/accounts/login/"]
+    run: [sh, "${script.curl}", -fsS, --max-time, "9", -o, /dev/null, "${url}/accounts/login/"]
   - title: libraries of the test account
     when: {url: .+, test_token: .+}
     http: {get: "${url}/api2/repos/", headers: {Authorization: "Token ${test_token}"}, expect: ['^\[']}
@@ -144,15 +153,37 @@ phases:
     within: 30m
     do:
       - fetch: artifact
-      - unpack: {from: "${artifact.file}", to: "${releases}/${release.version}"}
+      - when: {compose: ""}
+        unpack: {from: "${artifact.file}", to: "${releases}/${release.version}"}
+      - when: {compose: .+}
+        compose: {do: stage}
   check:
     within: 1h                          # to add up many files
     estimate: 30s
     do:
       - title: the installation is not a container or a snap
+        when: {compose: ""}
         run: [sh, "${script.installation}", check, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
       - title: the scripts' prerequisites are met
+        when: {compose: ""}
         run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
+      - title: there is one node
+        when: {compose: .+, backup.shared: ""}
+        run: [sh, -c, 'echo "error: under Compose, Seafile can have only one node"; exit 1']
+      - when: {compose: .+}
+        compose: {do: check}
+      - title: there is room for the volumes' backup
+        when: {compose: .+}
+        wait: true
+        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
+        within: 1s
+      - title: the service has the variables that the release needs
+        when: {compose: .+}
+        run: [sh, "${script.container}", check, "${conf}", "${release.previous}", "${release.version}"]
+      - title: the image has the expected release
+        when: {compose: .+}
+        run: [sh, "${script.container}", extract, "${release.version}", "${package}", "${releases}/${release.version}/${package}-${release.version}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the running release is as expected, and there is room
         wait: true
         until:
@@ -160,12 +191,14 @@ phases:
           - {free: "${top}", at_least: 1GB}
         within: 30s
       - title: there is room for the backup
+        when: {compose: ""}
         wait: true
         until: [{backup_fits: ["${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]}]
         unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
         within: 1s
       - title: the backup can be restored
-        run: [sh, "${script.backups}", check, "", "", "", "${top}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
+        when: {compose: ""}
+        run: [sh, "${script.backups}", check, "", "", "", "${work}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
         unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = minor-upgrade.sh ]', "${hop.backup}", "${hop.migrations}"]}]
       - title: the new release has every upgrade script
         run:
@@ -202,20 +235,28 @@ phases:
     do:
       # The databases before the files: libraries may be newer than what the databases know of them, never older.
       - title: dump the databases
-        run: [sh, "${script.backups}", dump, "${dump}", "${dump_options}", "${databases}", "${top}"]
+        run: [sh, "${script.backups}", dump, "${dump}", "${dump_options}", "${databases}", "${work}"]
       - title: archive databases, configuration and libraries
-        archive: {paths: ["${top}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"], to: "${backup.dir}/seafile.tar.zst"}
+        when: {compose: ""}
+        archive: {paths: ["${work}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"], to: "${backup.dir}/seafile.tar.zst"}
         unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
       # A maintenance release does not touch the libraries, and the other nodes keep writing to them.
       - title: archive databases and configuration
-        archive: {paths: ["${top}/rota/dump", "${conf}"], to: "${backup.dir}/seafile.tar.zst"}
+        when: {compose: ""}
+        archive: {paths: ["${work}/rota/dump", "${conf}"], to: "${backup.dir}/seafile.tar.zst"}
         unless: [{run: [test, "${hop.migrations}", "!=", minor-upgrade.sh]}]
-      - remove: {paths: ["${top}/rota/dump"]}
+      - when: {compose: .+}
+        compose: {do: volumes}
+      - title: archive databases and volumes
+        when: {compose: .+}
+        archive: {paths: ["${work}/rota/dump", "${state.dir}/compose/volumes/*"], to: "${backup.dir}/seafile.tar.zst"}
+      - remove: {paths: ["${work}/rota/dump"]}
   drain:
     within: 5m
     do:
       # The manual steps come after check, and the release notes advise deleting settings too early.
       - title: the scripts' prerequisites are still met
+        when: {compose: ""}
         run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
         unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$0" = minor-upgrade.sh ]', "${hop.migrations}"]}]
       - title: the upgrade SQL still fits the databases
@@ -237,6 +278,10 @@ phases:
   stop:
     within: 5m
     do:
+      - when: {compose: .+}
+        compose: {do: stop}
+        until: [{compose: stopped}]
+        every: 500ms
       - title: stop the unit of the web part, so that nothing starts it again
         service: {unit: "${web_unit}", do: stop}
         unless: [{run: [test, -z, "${web_unit}"]}]
@@ -244,6 +289,7 @@ phases:
         service: {unit: "${unit}", do: stop}
         unless: [{run: [test, -z, "${unit}"]}]
       - title: stop the web part
+        when: {compose: ""}
         run: ["${top}/seafile-server-latest/${web}", stop]
         exit: any
         unless: [{process: {command: 'gunicorn.*seahub|background_tasks', runs: false}}]
@@ -252,6 +298,7 @@ phases:
         within: 2m
       # The script always exits with 0, does not wait, and stops every Seafile on the host.
       - title: stop the server
+        when: {compose: ""}
         run: ["${top}/seafile-server-latest/seafile.sh", stop]
         exit: any
         unless: [{process: {command: '(^|/)seaf-server( |$)|seafevents\.main|seafile-monitor\.sh', runs: false}}]
@@ -261,8 +308,12 @@ phases:
   install:
     within: 15m
     do:
-      - copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/${package}-${release.version}"}
+      - when: {compose: .+}
+        compose: {do: install}
+      - when: {compose: ""}
+        copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/${package}-${release.version}"}
       - title: record which artifact the package came from
+        when: {compose: ""}
         copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${top}/${package}-${release.version}/.rota-artifact"}
   migrate:
     once: true
@@ -288,6 +339,7 @@ phases:
     do:
       # The shared databases are migrated. The node that migrated them has recorded the scripts, and skips them here.
       - title: update this node's links and configuration
+        when: {compose: ""}
         run: [sh, "${script.migrations}", "${top}", "${package}-${release.version}", "${hop.migrations}", "migrations.${hop.id}", "${conf}"]
         env: {SEAFILE_SKIP_DB_UPGRADE: "1"}
         reject: ['\[ERROR\]']
@@ -295,6 +347,13 @@ phases:
   start:
     within: 10m
     do:
+      - when: {compose: .+}
+        compose: {do: start}
+        alive: [{compose: alive}]
+        until: [{version: "${release.version}"}]
+        every: 1s
+      - when: {compose: .+}
+        compose: {do: unfence}
       - title: start the unit of the server
         service: {unit: "${unit}", do: start}
         unless: [{run: [test, -z, "${unit}"]}]
@@ -308,6 +367,7 @@ phases:
         within: 5m
       # The script also exits with 0 if the server is already running.
       - title: start the server
+        when: {compose: ""}
         run: [sh, -c, '[ "$1" != seafile-background-tasks.sh ] || export CLUSTER_MODE=backend; exec "$0" start', "${top}/seafile-server-latest/seafile.sh", "${web}"]
         expect: [Seafile server started]
         reject: ['is running, pid']
@@ -315,6 +375,7 @@ phases:
         until: [{process: {command: '(^|/)seaf-server( |$)', runs: true}}]
         within: 3m
       - title: start the web part
+        when: {compose: ""}
         run: ["${top}/seafile-server-latest/${web}", start]
         exit: [0, 1]                    # 1 also if it is already running
         reject: ['failed to start', 'server not running']
@@ -327,15 +388,18 @@ phases:
     do:
       - title: the new release runs
         wait: true
-        until:
-          - {version: "${release.version}"}
-          - {link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}
+        until: [{version: "${release.version}"}]
         every: 500ms
         within: 2m
+      - title: the link points at the new release
+        when: {compose: ""}
+        wait: true
+        until: [{link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}]
+        within: 1s
       # The API's ping and version answer without rendering a page. A redirect, as to single sign-on, is accepted but not followed.
       - title: the login page answers
         when: {url: .+}
-        run: [curl, -fsS, --max-time, "20", --retry, "3", --retry-delay, "1", -o, /dev/null, "${url}/accounts/login/"]
+        run: [sh, "${script.curl}", -fsS, --max-time, "20", --retry, "3", --retry-delay, "1", -o, /dev/null, "${url}/accounts/login/"]
         log: "${top}/logs/seahub.log"
   undrain:
     within: 5m
@@ -348,18 +412,25 @@ phases:
     do:
       # Installed packages are kept for rollback.
       - remove: {paths: ["${releases}"], keep: 2}
+      - when: {compose: .+}
+        compose: {do: clean}
       - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${client}", "${dump_options}", "${databases}", "", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
 rollback:
   install:
     within: 15m
     do:
+      - when: {compose: .+}
+        compose: {do: install}
       - title: unpack the old package, if it is gone
+        when: {compose: ""}
         copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/${package}-${release.version}"}
         unless: [{file: "${top}/${package}-${release.version}/seafile.sh"}]
       - title: reinstall the old package, if its artifact is unknown
+        when: {compose: ""}
         run: [sh, "${script.reinstall}", "${releases}/${release.version}", "${top}", "${package}-${release.version}"]
       - title: point the links at the old release
+        when: {compose: ""}
         run: [sh, -c, 'cd "$0/upgrade" && yes "" | ./minor-upgrade.sh', "${top}/${package}-${release.version}"]
         unless: [{link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}]
         until: [{link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}]
@@ -369,9 +440,10 @@ rollback:
       # Restoring one node would replace data that the others use. hop.migrations is empty only when a whole rollout is rolled back.
       - title: the whole rollout is rolled back, because all nodes share the databases (rota plan --rollback-of)
         run: [test, -z, "${hop.migrations}"]
-      - remove: {paths: ["${top}/rota/restored"]} # left by an earlier attempt
-      - restore: {from: "${backup.dir}/seafile.tar.zst", to: "${top}/rota/restored"}
+      - remove: {paths: ["${work}/rota/restored"]} # left by an earlier attempt
+      - restore: {from: "${backup.dir}/seafile.tar.zst", to: "${work}/rota/restored"}
       - title: restore databases, configuration and libraries
+        when: {compose: ""}
         run:
           - sh
           - "${script.backups}"
@@ -379,16 +451,22 @@ rollback:
           - "${client}"
           - "${dump_options}"
           - "${databases}"
-          - "${top}/rota/restored"
+          - "${work}/rota/restored"
           - "${hop.id}"
           - "${node.name}"
           - "${conf}"
           - "${top}/seahub-data"
           - "${search_index}"
           - "${libraries}"
+      - title: restore the databases
+        when: {compose: .+}
+        run: [sh, "${script.backups}", restore, "${client}", "${dump_options}", "${databases}", "${work}/rota/restored", "${hop.id}", "${node.name}"]
+      - when: {compose: .+}
+        compose: {do: restore, from: "${work}/rota/restored"}
       - title: print how to check the libraries
+        when: {compose: ""}
         run: [echo, "the backup is restored. When the server runs, check the libraries with ${top}/seafile-server-latest/seaf-fsck.sh. Professional edition: rebuild the search index unless pro-data was in the backup (search_index)"]
-      - remove: {paths: ["${top}/rota/restored"]}
+      - remove: {paths: ["${work}/rota/restored"]}
 # The copy is at the installation's own paths and has its own process list, so Seafile's scripts see only the copy.
 rehearsal:
   left_out:
@@ -498,6 +576,10 @@ rehearsal:
         run: [sh, "${script.rehearsal}", mixed, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", "${package}-${release.version}"]
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
 scripts:
+  container: {file: seafile/container.sh}
+  curl: |
+    if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then exec sh "$ROTA_COMPOSE" curl "$@"; fi
+    exec curl "$@"
   units: {file: seafile/units.sh}
   needs: {file: seafile/needs.sh}
   migrations: {file: seafile/migrations.sh}

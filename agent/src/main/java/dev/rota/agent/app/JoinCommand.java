@@ -1,5 +1,8 @@
 package dev.rota.agent.app;
 
+import java.util.Set;
+import java.util.EnumSet;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.stream.Collectors;
 import java.util.ArrayList;
 import dev.rota.contract.Recipes;
@@ -140,6 +143,10 @@ final class JoinCommand implements Callable<Integer> {
                 .normalize();
         Files.createDirectories(directory);
         DurableFiles.directories(dataDirectory, DataLock.MODE);
+        // A recipe's user must reach its scripts, also in a directory that the operator has created.
+        Set<PosixFilePermission> mode = EnumSet.copyOf(DataLock.MODE);
+        mode.addAll(Files.getPosixFilePermissions(dataDirectory));
+        Files.setPosixFilePermissions(dataDirectory, mode);
         ConfigDraft draft = new ConfigDraft(
                 node.isEmpty() ? LocalHost.shortName() : node,
                 coordinators,

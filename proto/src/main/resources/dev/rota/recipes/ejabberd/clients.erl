@@ -13,7 +13,10 @@ end,
 case Command of
     "close" ->
         persistent_term:put(rota_drained, true),
-        [ok = supervisor:terminate_child(ejabberd_listener, Endpoint) || Endpoint <- Listeners];
+        %% With CTL_OVER_HTTP, ejabberdctl needs its socket.
+        Control = [Endpoint || {{Port, _, _} = Endpoint, ejabberd_http, Options} <- ejabberd_option:listen(), not is_integer(Port),
+            lists:keymember(ejabberd_ctl, 2, maps:get(request_handlers, Options, []))],
+        [ok = supervisor:terminate_child(ejabberd_listener, Endpoint) || Endpoint <- Listeners -- Control];
     %% A closed socket keeps the session, with its unacknowledged messages, for the client to resume on another node (XEP-0198).
     %% The other sessions are ended while the node is a member, so that their messages are delivered or stored.
     "move" ->

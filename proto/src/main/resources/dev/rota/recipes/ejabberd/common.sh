@@ -47,7 +47,7 @@ on_host() { if in_compose; then compose path "$1"; else printf '%s\n' "$1"; fi; 
 as_user() (
   if in_compose; then
     # The image's ejabberdctl runs the operator's commands, such as join_cluster, once a node has started.
-    # shellcheck disable=SC2086 # a place may be two words
+    # shellcheck disable=SC2086 # a place may be several words
     exec sh "$ROTA_COMPOSE" ${place:-any} ${ROTA_USER:+--user "$ROTA_USER"} --env CTL_ON_CREATE= --env CTL_ON_START= \
       ${ROTA_PROGRAM:+--env ROTA_PROGRAM --env ROTA_TARGET --env ERL_AFLAGS} -- "$@"
   fi
@@ -219,7 +219,8 @@ evaluate() (
 # The same in a VM with the stopped node's name, settings and database. It does not start ejabberd, so no client can reach it.
 evaluate_offline() (
   ! vm_pid >/dev/null || fail "$ROTA_NODE is still running"
-  launcher=own_scope
+  # The peers connect to this VM too.
+  launcher=own_scope place='one-off --service-ports --use-aliases'
   answer "$(through_ctl foreground "" "$(program "$@" "Spool=$ROTA_SPOOL")")"
 )
 

@@ -22,8 +22,14 @@ ctl_at() (
   case $endpoint in
     https:*) set -- ${ROTA_CACERT:+--cacert "$ROTA_CACERT"} ${ROTA_CERT:+--cert "$ROTA_CERT"} ${ROTA_KEY:+--key "$ROTA_KEY"} "$@" ;;
   esac
-  exec "$ROTA_BIN/etcdctl" --endpoints "$endpoint" --dial-timeout "$query_timeout" "$@"
+  etcdctl --endpoints "$endpoint" --dial-timeout "$query_timeout" "$@"
 )
+
+# Replaces the shell. On the host it runs as the agent, who may read the certificates.
+etcdctl() {
+  if in_compose; then passed='ETCDCTL_API ETCDCTL_USER ETCDCTL_USERNAME' && exec_as_user "$ROTA_BIN/etcdctl" "$@" </dev/null; fi
+  exec "$ROTA_BIN/etcdctl" "$@"
+}
 
 ctl() { ctl_at "$ROTA_URL" "$@"; }
 
@@ -99,4 +105,7 @@ absolute() { case $1 in /* | "") echo "$1" ;; *) echo "$(readlink "/proc/$server
 find_configuration() {
   file=
   file=$(absolute "$(setting config-file)")
+  if in_compose && [ -n "$file" ]; then file=/proc/$server/root$file; fi
 }
+
+data_directory() { data=$(setting data-dir) && absolute "${data:-$ROTA_MEMBER.etcd}"; }

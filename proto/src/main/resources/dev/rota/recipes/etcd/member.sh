@@ -6,7 +6,12 @@ set -eu
 
 survey() {
   survey_service
-  [ -x "$ROTA_BIN/etcdctl" ] || unsupported "$ROTA_BIN/etcdctl is missing. Install it (Debian: etcd-client), or set the parameter bin"
+  if in_compose && server=$(servers) && [ -n "$server" ]; then
+    find_configuration
+    wal=$(setting wal-dir)
+    require_lasting "$(data_directory)" ${wal:+"$(absolute "$wal")"}
+  fi
+  in_compose || [ -x "$ROTA_BIN/etcdctl" ] || unsupported "$ROTA_BIN/etcdctl is missing. Install it (Debian: etcd-client), or set the parameter bin"
   # A fact counts only if every member reports it, so one that is down must not withhold it.
   [ -n "$(candidates)" ] || printf '%s\n' alarm=no "authentication=$([ -n "$ROTA_CREDENTIALS" ] && echo yes || echo no)"
   own=$(answers 2>/dev/null) && list=$(voters 2>/dev/null) || return 0
@@ -33,13 +38,15 @@ survey_authentication() {
   fi
 }
 
-# preflight DIRECTORY VERSION PREVIOUS: with --version, etcd checks its flags and exits.
+# preflight DIRECTORY VERSION PREVIOUS: with --version, etcd checks its flags and exits. Under Compose, the staged image has the programs.
 preflight() {
+  staged=container
+  if in_compose; then staged="staged $2" && set -- "$ROTA_BIN" "$2" "$3"; fi
   for program in etcd etcdctl; do
-    [ -x "$1/$program" ] || [ "$ROTA_LAYOUT:$program" = package:etcdctl ] || fail "the release has no $program"
+    in_compose || [ -x "$1/$program" ] || [ "$ROTA_LAYOUT:$program" = package:etcdctl ] || fail "the release has no $program"
   done
   server=$(servers)
-  said=$(if [ -n "$server" ]; then tail -z -n +2 "/proc/$server/cmdline"; fi | (exec_as_user xargs -0 "$1/etcd" --version) 2>&1) ||
+  said=$(with_flags "$1/etcd" --version 2>&1) ||
     fail "etcd $2 does not run with this member's flags: $(echo "$said" | grep -m 1 .)"
   echo "$said" | grep -qxF "etcd Version: $2" || fail "expected etcd $2, found $(echo "$said" | head -n 1)"
   [ -n "$server" ] || return 0
@@ -52,8 +59,14 @@ preflight() {
   check_v2_data "$1" "$2" "${running:-$3}"
 }
 
-# lacks PROGRAM OPTION: the option comes last, so that it cannot take --version as its value.
-lacks() { (exec_as_user "$1" --version "--$2") 2>&1 | grep -q 'flag provided but not defined'; }
+# Runs a staged program with the flags of the running member.
+with_flags() (
+  if [ -n "$server" ]; then eval "set -- \"\$@\" $(tail -z -n +2 "/proc/$server/cmdline" | sed -z "s/'/'\\\\''/g; s/.*/'&' /" | tr -d '\0')"; fi
+  place=$staged exec_as_user "$@"
+)
+
+# lacks PLACE PROGRAM OPTION: the option comes last, so that it cannot take --version as its value.
+lacks() { (place=$1 && exec_as_user "$2" --version "--$3") 2>&1 </dev/null | grep -q 'flag provided but not defined'; }
 
 # check_options DIRECTORY VERSION: etcd ignores unknown options in its file and its environment.
 check_options() {
@@ -63,7 +76,7 @@ check_options() {
     options=$(words "$server" environ | sed -n 's/^ETCD_\([A-Z][A-Z0-9_]*\)=.*/\1/p' | tr A-Z_ a-z-)
   fi
   lost=$(for option in $options; do
-    if lacks "$1/etcd" "$option" && ! lacks "$ROTA_BIN/etcd" "$option"; then echo "$option"; fi
+    if lacks "$staged" "$1/etcd" "$option" && ! lacks container "$ROTA_BIN/etcd" "$option"; then echo "$option"; fi
   done | paste -sd ' ' -)
   [ -z "$lost" ] || fail "etcd $2 would ignore these options in ${file:-the environment}: $lost. Replace or remove them${restart}"
 }
@@ -80,9 +93,9 @@ check_v2_data() {
     3.5.*:3.6.*)
       tool=$1/etcdutl
       [ -x "$tool" ] || tool=$ROTA_BIN/etcdutl
-      [ -x "$tool" ] || fail "etcdutl is needed to look for v2 data, with which etcd $2 does not start. Put it into $ROTA_BIN"
-      data=$(setting data-dir) wal=$(setting wal-dir)
-      said=$( (exec_as_user "$tool" check v2store --data-dir "$(absolute "${data:-$ROTA_MEMBER.etcd}")" ${wal:+--wal-dir "$(absolute "$wal")"}) 2>&1) ||
+      in_compose || [ -x "$tool" ] || fail "etcdutl is needed to look for v2 data, with which etcd $2 does not start. Put it into $ROTA_BIN"
+      wal=$(setting wal-dir)
+      said=$( (place=$staged && exec_as_user "$tool" check v2store --data-dir "$(data_directory)" ${wal:+--wal-dir "$(absolute "$wal")"}) 2>&1) ||
         fail "etcd $2 does not start with v2 data, and 'etcdutl check v2store' says: $(echo "$said" | tail -n 1)"
       ;;
   esac
@@ -91,14 +104,23 @@ check_v2_data() {
 v2_keys() (
   [ -z "$ROTA_CREDENTIALS" ] || { ETCDCTL_USERNAME=$(cat "$ROTA_CREDENTIALS") && export ETCDCTL_USERNAME; }
   case $ROTA_URL in https:*) set -- ${ROTA_CACERT:+--ca-file "$ROTA_CACERT"} ${ROTA_CERT:+--cert-file "$ROTA_CERT"} ${ROTA_KEY:+--key-file "$ROTA_KEY"} ;; esac
-  ETCDCTL_API=2 exec "$ROTA_BIN/etcdctl" --endpoints "$ROTA_URL" --no-sync "$@" ls /
+  export ETCDCTL_API=2
+  etcdctl --endpoints "$ROTA_URL" --no-sync "$@" ls /
 )
 
 # snapshot FILE: a snapshot ends with the SHA-256 of the database before it.
 snapshot() {
   umask 077
   mkdir -p "${1%/*}"
-  ctl --command-timeout 1h snapshot save "$1"
+  if in_compose; then
+    find_server
+    find_configuration
+    saved=$(data_directory)/rota-snapshot.db
+    ctl --command-timeout 1h snapshot save "$saved"
+    mv "$(compose path "$saved")" "$1"
+  else
+    ctl --command-timeout 1h snapshot save "$1"
+  fi
   [ "$(head -c -32 "$1" | sha256sum | cut -d ' ' -f 1)" = "$(tail -c 32 "$1" | od -An -v -tx1 | tr -d ' \n')" ] ||
     fail "the snapshot does not match its checksum"
 }

@@ -24,7 +24,7 @@ refuse() {
   exit 1
 }
 refuse_snap() { refuse snap "$1" "Upgrade it with snap refresh"; }
-refuse_container() { refuse "${platform}container" "$1" "Upgrade it by replacing the image"; }
+refuse_container() { refuse "${platform}container" "$1" "Upgrade it by replacing the image, or under Docker Compose, set the parameter compose"; }
 
 # The /proc directories of server processes in application containers other than ours. Processes may exit during the search.
 container_processes() {

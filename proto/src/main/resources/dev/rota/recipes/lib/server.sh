@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Finds, starts and stops a server that runs in a systemd unit or from a foreground command. The sourcing script sets $product and
+# Finds, starts and stops a server that runs in a systemd unit, from a foreground command or under Compose. The sourcing script sets $product and
 # defines is_server PID and answers. The ROTA_* variables are the recipe's `environment`; in discovery, unconfigured ones are empty.
 : "${product:?}" "${ROTA_ROOT:=/opt/$product}"
 
@@ -21,9 +21,17 @@ process_user() { uid=$(awk '/^Uid:/ { print $2 }' "/proc/$1/status") && { id -un
 
 in_container() { grep -qs '^NSpid:.*[0-9][[:space:]][0-9]' "/proc/$1/status"; }
 
+in_compose() { [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; }
+compose() { sh "$ROTA_COMPOSE" "$@"; }
+
+# require_lasting PATH...: ends a survey if a new container would lose one of them.
+require_lasting() { problem=$(compose path "$@" 2>&1) || unsupported "${problem##*error: }"; }
+
 # The process ids that may be this node's server.
 candidates() {
-  if [ -n "$ROTA_PID" ]; then
+  if in_compose; then
+    if container=$(compose id 2>/dev/null); then grep -lsF "$container" /proc/[0-9]*/cgroup | cut -d / -f 3; fi
+  elif [ -n "$ROTA_PID" ]; then
     grep -soE -m 1 '^[0-9]+' "$ROTA_PID"
   elif [ -n "$ROTA_UNIT" ]; then
     grep -ls "/${ROTA_UNIT%.service}\.service\$" /proc/[0-9]*/cgroup | cut -d / -f 3
@@ -36,6 +44,7 @@ candidates() {
 
 # Any user can start a process that looks like the server, so only those of the expected users count.
 servers() {
+  if in_compose; then candidates && return; fi
   for pid in $(candidates); do
     case $(process_user "$pid") in
       "${ROTA_USER:-$product}" | "$(id -un)") in_container "$pid" || echo "$pid" ;;
@@ -51,7 +60,7 @@ find_server() {
     ?*) return ;;
   esac
   for pid in $(candidates); do
-    if in_container "$pid"; then fail "$product runs in a container, which this recipe does not support; replace the image instead"; fi
+    if in_container "$pid"; then fail "$product runs in a container; if Docker Compose runs it, set the parameter compose to PROJECT/SERVICE"; fi
     fail "$product runs as $(process_user "$pid"); set the parameter user"
   done
   fail "$product is not running"
@@ -75,6 +84,11 @@ owning_package() {
 # shellcheck disable=SC2034 # read by the caller
 discover_installation() {
   package=
+  if in_compose; then
+    layout=compose ROTA_USER=$(awk '/^[UG]id:/ { printf "%s%s", separator, $2; separator = ":" }' "/proc/$server/status")
+    echo "user=$ROTA_USER"
+    return
+  fi
   case $(readlink -m "$1") in
     "$(readlink -m "$ROTA_ROOT/releases")"/* | "$(readlink -m "$ROTA_ROOT/current")"/*) layout=tree ;;
     *)
@@ -88,6 +102,7 @@ discover_installation() {
 
 # Refuses an installation that could be stopped but not started again in the new release.
 survey_service() {
+  if in_compose; then return; fi
   if [ -n "$ROTA_UNIT" ]; then
     starts=$(systemctl show --property ExecStart -- "$ROTA_UNIT")
   elif [ -z "$ROTA_COMMAND" ]; then
@@ -118,8 +133,10 @@ flatten() {
   [ -e "$2" ] || fail "the release has no $2"
 }
 
-# Replaces the shell with a command that runs as the server's user.
+# Replaces the shell with a command that runs as the server's user. Under Compose, $place is where, and $passed lists variables for it.
 exec_as_user() {
+  # shellcheck disable=SC2046,SC2086 # lists of words
+  if in_compose; then exec sh "$ROTA_COMPOSE" ${place:-container} ${ROTA_USER:+--user "$ROTA_USER"} ${passed:+$(printf -- '--env %s ' $passed)} -- "$@"; fi
   if [ "$(id -u)" = 0 ] && [ "${ROTA_USER:-root}" != root ]; then
     set -- setpriv --reuid "$ROTA_USER" --regid "$(id -g "$ROTA_USER")" --init-groups -- \
       env "HOME=$(getent passwd "$ROTA_USER" | cut -d : -f 6)" "USER=$ROTA_USER" "LOGNAME=$ROTA_USER" "$@"
@@ -131,7 +148,9 @@ unit_state() { systemctl show --property SubState --value -- "$ROTA_UNIT"; }
 
 # The log and the pid file are opened as the server's user, who may control their directories.
 launch() {
-  if [ -n "$ROTA_UNIT" ]; then
+  if in_compose; then
+    compose start
+  elif [ -n "$ROTA_UNIT" ]; then
     systemctl reset-failed -- "$ROTA_UNIT" 2>/dev/null || true
     systemctl start --no-block -- "$ROTA_UNIT"
   else
@@ -143,7 +162,9 @@ launch() {
 }
 
 alive() {
-  if [ -n "$ROTA_UNIT" ]; then
+  if in_compose; then
+    compose alive
+  elif [ -n "$ROTA_UNIT" ]; then
     case $(unit_state) in
       dead | failed | auto-restart*) systemctl list-jobs --no-legend -- "${ROTA_UNIT%.service}.service" | grep -q ' start  *waiting' ;;
     esac
@@ -168,10 +189,13 @@ start_server() {
     fi
     sleep 0.2
   done
+  if in_compose; then compose unfence; fi
 }
 
 stop_server() {
-  if [ -n "$ROTA_UNIT" ]; then
+  if in_compose; then
+    compose stop 240
+  elif [ -n "$ROTA_UNIT" ]; then
     systemctl stop -- "$ROTA_UNIT"
   elif [ -n "$(candidates)" ]; then
     find_server
@@ -182,6 +206,7 @@ stop_server() {
 }
 
 server_stopped() {
+  if in_compose; then compose stopped || exit 1; fi
   if [ -n "$ROTA_UNIT" ]; then
     case $(unit_state) in dead | failed) ;; *) fail "$ROTA_UNIT is $(unit_state)" ;; esac
   fi

@@ -6,6 +6,9 @@ root=${ROTA_ROOT:-/opt/mattermost} unit=${ROTA_UNIT:-mattermost}
 
 fail() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
+in_compose() { [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; }
+compose() { sh "$ROTA_COMPOSE" "$@"; }
+
 # field NAME LINES: the last value of NAME=VALUE.
 field() { printf '%s\n' "$2" | sed -n "s/^$1=//p" | tail -n 1; }
 
@@ -52,6 +55,7 @@ runs_server() {
 
 # The unit's main process, unless that is a wrapper around the server. Empty if nothing runs.
 server_pid() {
+  if in_compose; then compose pid || exit 1; return; fi
   main=$(unit_property MainPID) || exit 1
   [ "$main" != 0 ] || return 0
   for pid in $main $(grep -lszE '(^|/)(mattermost|platform)$' /proc/[0-9]*/cmdline | cut -d / -f 3); do
@@ -61,6 +65,7 @@ server_pid() {
 }
 
 unit_environment() {
+  if in_compose; then compose environment || exit 1; return; fi
   assignments=$(unit_property Environment) && files=$(unit_property EnvironmentFiles) || exit 1
   printf %s "$assignments" | xargs printf '%s\n' || exit 1
   printf '%s\n' "$files" | while read -r file; do
@@ -77,6 +82,9 @@ inspect_server() {
   arguments=$(tr '\0' '\n' 2>/dev/null <"/proc/${pid:-0}/cmdline") || arguments=
   store=$(printf '%s\n' "$arguments" | sed -nE '/^(-c|--config)$/{n;p;d;}; s/^(--config=|-c=?)//p' | tail -n 1)
   : "${store:=$(field MM_CONFIG "$environment")}" "${store:=config.json}"
+  if in_compose; then
+    case $store in *://*) ;; /*) store=/proc/${pid:-0}/root$store ;; *) store=/proc/${pid:-0}/root/mattermost/config/$store ;; esac
+  fi
   case $store in /* | *://*) return ;; esac
   for directory in "/proc/${pid:-0}/cwd/config" "$root/config" "/proc/${pid:-0}/cwd" "$root"; do
     if [ -f "$directory/$store" ]; then store=$(readlink -f "$directory/$store") && return; fi
@@ -97,7 +105,7 @@ setting() {
 
 # The server's user chooses the paths and addresses in its settings, so they are not opened as root. Peer authentication needs this too.
 as_server() {
-  if [ "$(id -u)" = 0 ]; then
+  if [ "$(id -u)" = 0 ] && ! in_compose; then
     if [ -n "$pid" ]; then account=$(awk '$1 == "Uid:" { print $3 }' "/proc/$pid/status"); else account=$(unit_property User); fi || return
     set -- setpriv --reuid "$(id -u "${account:-0}")" --regid "$(id -g "${account:-0}")" --init-groups -- "$@"
   fi
@@ -117,6 +125,9 @@ EOF
   if [ "$1" = mysql ]; then
     as_server mysql --no-defaults --batch --raw --skip-column-names --local-infile=0 --connect-timeout=10 ${MYSQL_TLS:+--loose-ssl} \
       "--protocol=$MYSQL_PROTOCOL" "--user=$MYSQL_USER" "--database=$MYSQL_DATABASE"
+  elif [ -n "${ROTA_DATABASE_SERVICE:-}" ]; then
+    # shellcheck disable=SC2046 # variable names are words
+    compose service "$ROTA_DATABASE_SERVICE" $(env | sed -nE 's/^(PG[A-Z]*)=.*/--env \1/p') -- psql -X -w -q -A -t -v ON_ERROR_STOP=1
   else
     export PGAPPNAME=rota PGCONNECT_TIMEOUT=10
     as_server psql -X -w -q -A -t -v ON_ERROR_STOP=1

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# How Mattermost is installed: sh layout discover | switches NAME=VALUE... | check VERSION EXTRA USER | unit VERSION
+# How Mattermost is installed: sh layout discover CONTAINER-SCRIPT | switches NAME=VALUE... | check VERSION EXTRA USER | unit VERSION
 # shellcheck source=common.sh
 . "$ROTA_COMMON"
 
@@ -46,6 +46,7 @@ refuse_local_files() {
 
 case $1 in
   discover)
+    if in_compose; then exec sh "$2" discover; fi
     package=$(owning_package) || exit 1
     echo "package=$package"
     # The log is only evidence, so its default will do.

@@ -32,7 +32,7 @@ check_identity() {
   stored=$(echo "SELECT Value FROM $table WHERE Name = 'DiagnosticId';" | database_sql) || fail "$(first_line "$dumped") is not a Mattermost database"
   # The configuration may have been edited since the server started.
   command -v curl >/dev/null || return 0
-  answer=$(curl -sSf --insecure --max-time 30 "$url/api/v4/config/client?format=old") || fail "cannot query $url"
+  answer=$(if in_compose; then set -- compose curl; else set -- curl; fi && "$@" -sSf --insecure --max-time 30 "$url/api/v4/config/client?format=old") || fail "cannot query $url"
   running=$(printf '%s\n' "$answer" | sed -n 's/.*"DiagnosticId": *"\([^"]*\)".*/\1/p')
   [ "${running:-$stored}" = "$stored" ] ||
     fail "the server at $url runs on another database than its configuration names; correct the configuration or the parameter url"

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Starts and observes the unit: sh service start|alive|headless
+# Starts and observes the unit: sh service start|alive|active|headless
 # shellcheck source=common.sh
 . "$ROTA_COMMON"
 
@@ -22,6 +22,7 @@ case $1 in
     restarts=$(unit_property NRestarts) || exit 1
     { systemctl --quiet is-active -- "$unit" && [ "${restarts:-0}" = 0 ]; } || fail_with_journal "the server exited during startup"
     ;;
+  active) if in_compose; then compose alive; else systemctl is-active -- "$unit"; fi ;;
   headless)
     inspect_server
     [ "$(setting ServiceSettings WebserverMode)" = disabled ]

@@ -20,6 +20,7 @@ case $1 in
     fi
     ;;
   uploads)
+    ! in_compose || fail "plugins are not reloaded under Compose"
     if is PluginSettings EnableUploads 'false|f|0'; then
       fail "the server refuses plugin bundles; set PluginSettings.EnableUploads to true in its configuration"
     fi

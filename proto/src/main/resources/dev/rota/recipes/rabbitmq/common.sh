@@ -10,6 +10,7 @@ is_server() { grep -qs '^beam' "/proc/$1/comm" && grep -qsxzF rabbit "/proc/$1/c
 # Runs a program as RabbitMQ's user, with the variables that discovery has saved from the node. They may hold the cookie, and the node
 # controls them, so they are neither arguments nor set before the user has changed.
 as_node() (
+  if in_compose; then exec_as_user "$@"; fi
   saved=$environment
   [ -f "$saved" ] || saved=/dev/null
   cd /
@@ -21,7 +22,8 @@ as_node() (
 cli() {
   tool=$1
   shift
-  as_node "$ROTA_SBIN/$tool" ${ROTA_NODE:+--node "$ROTA_NODE"} --quiet "$@"
+  in_compose || tool=$ROTA_SBIN/$tool
+  as_node "$tool" ${ROTA_NODE:+--node "$ROTA_NODE"} --quiet "$@"
 }
 
 # ask EXPRESSION: evaluates a list of atoms or strings on the running node, and prints one per line. erl_call takes milliseconds, and
@@ -31,7 +33,12 @@ ask() {
     true -> lists:flatten([\"rota\" | [io_lib:format(\" ~s\", [Word]) || Word <- begin $1 end]]);
     false -> not_running
   end."
-  if [ -x "$ROTA_ERL_CALL" ]; then
+  if in_compose && [ -n "$ROTA_ERL_CALL" ]; then
+    # Its directory changes with the image.
+    pid=$(servers) && [ -n "$pid" ] || fail "RabbitMQ is not running"
+    ROTA_ERL_CALL=$(words "$pid" environ | sed -n 's/^BINDIR=//p')/erl_call
+  fi
+  if [ -x "$ROTA_ERL_CALL" ] || { in_compose && [ -n "$ROTA_ERL_CALL" ]; }; then
     case $ROTA_NODE in *@*.*) names=-name ;; *) names=-sname ;; esac
     answer=$(echo "$program" | as_node "$ROTA_ERL_CALL" -R "$names" "$ROTA_NODE" -e 2>&1)
   else

@@ -13,6 +13,7 @@ plugins=$(variable ERL_LIBS | cut -d : -f 1)
 discover_installation "${plugins%/*}/sbin/rabbitmq-server"
 case $layout in
   tree) : "${ROTA_SBIN:=$ROTA_ROOT/current/sbin}" ;;
+  compose) ROTA_SBIN='' ;;
   package) : "${ROTA_SBIN:=/usr/lib/rabbitmq/bin}" ;;
   *)
     [ -d "$plugins" ] || fail "the running release was removed from ${plugins%/*}; restart RabbitMQ"
@@ -25,7 +26,7 @@ trap 'rm -f "$fresh"' EXIT
 words "$server" environ | grep -E '^(HOME|PATH|LD_LIBRARY_PATH|CONF_ENV_FILE|ERL_(EPMD_[A-Z]*|INETRC)|RABBITMQ_[A-Z_]*)=' >"$fresh"
 cmp -s "$fresh" "$environment" || { sync "$fresh" && mv -f "$fresh" "$environment"; }
 # The agent redacts the cookie.
-ln -sfn "$(variable HOME)/.erlang.cookie" "$ROTA_STATE/cookie"
+ln -sfn "$(! in_compose || echo "/proc/$server/root")$(variable HOME)/.erlang.cookie" "$ROTA_STATE/cookie"
 
 : "${ROTA_NODE:=$(variable RABBITMQ_NODENAME | grep @)}"
 : "${ROTA_NODE:=$(ask '[node()]')}"

@@ -41,6 +41,12 @@ survey() {
   [ "$ROTA_LAYOUT" != other ] ||
     unsupported "RabbitMQ is neither a package nor in $ROTA_ROOT/releases. Move it there and start it through the link $ROTA_ROOT/current, or set the parameter root"
   (answers) >/dev/null 2>&1 || return 0
+  if in_compose; then
+    ! printf '%s\n' "${ROTA_NODE#*@}" | grep -qxE '[0-9a-f]{12}' ||
+      unsupported "the node name $ROTA_NODE comes from a generated host name, so a new container would open an empty database; set hostname in the Compose file to ${ROTA_NODE#*@}"
+    data=$(ask '[rabbit_mnesia:dir()]')
+    require_lasting "$data"
+  fi
   # By default a release tarball keeps these inside its own directory, where the next release would not find them.
   if [ "$ROTA_LAYOUT" = tree ]; then
     paths=$(ask '[Path || Path <- [rabbit_mnesia:dir(), rabbit_plugins:enabled_plugins_file() | rabbit_config:config_files()], filelib:is_file(Path)]')
@@ -54,11 +60,18 @@ survey() {
   [ -z "$disabled" ] || echo "warning=these feature flags are disabled: $disabled. An upgrade is held in check if the new release requires one, and enables the others at its end"
 }
 
-# preflight PLUGINS VERSION PREVIOUS: inspects the staged release with the installed Erlang.
+# preflight PLUGINS VERSION PREVIOUS: inspects the staged release with the installed Erlang, or in its image.
 preflight() {
-  [ -d "$1/rabbit-$2" ] || fail "the release does not contain RabbitMQ $2"
+  staged=container
+  if in_compose; then
+    staged="staged $2"
+    # shellcheck disable=SC2016 # expanded in the container
+    set -- "$(in_release sh -c 'server=$(readlink -f "$(command -v rabbitmq-server)") && echo "${server%/*/*}/plugins"')" "$2" "$3"
+  fi
+  shipped=$(in_release ls "$1") || shipped=''
+  echo "$shipped" | grep -qxF "rabbit-$2" || fail "the release does not contain RabbitMQ $2"
   # A package depends on the Erlang that it needs, and may bring it along.
-  [ "$ROTA_LAYOUT" = package ] || inspect "$1" erlang
+  [ "$ROTA_LAYOUT" != tree ] || inspect "$1" erlang
   [ -n "$(servers)" ] || return 0
   features=$(inspect "$1" features)
   required=$(echo "$features" | sed -n 's/^required //p')
@@ -69,20 +82,20 @@ preflight() {
   case $3:$2 in
     3.13.*:4.*) echo "$disabled" | grep -qx khepri_db || fail "RabbitMQ 3.13 with the flag khepri_db cannot be upgraded to $2" ;;
   esac
-  check_plugins "$1" "$2"
+  check_plugins "$2"
   check_deprecations "$2"
 }
 
-# check_plugins PLUGINS VERSION: a plugin that runs must come with the release, or be outside the old one and accept the new version.
+# check_plugins VERSION: a plugin that runs must come with the release, or be outside the old one and accept the new version.
 check_plugins() {
   needed=$(ask "Identity = fun(Path) -> {ok, Info} = file:read_file_info(Path), {element(10, Info), element(12, Info)} end,
     Own = Identity(filename:dirname(code:lib_dir(rabbit))), Enabled = rabbit_plugins:read_enabled(rabbit_plugins:enabled_plugins_file()),
     [Name || Plugin <- rabbit_plugins:list(rabbit_plugins:plugins_dir()), Name <- [element(2, Plugin)],
       lists:member(Name, Enabled), lists:keymember(Name, 1, application:which_applications()),
-      Identity(filename:dirname(element(7, Plugin))) =:= Own orelse not rabbit_plugins:is_version_supported(\"$2\", element(8, Plugin))]")
-  missing=$(for plugin in $needed; do ls -d "$1/$plugin"-[0-9]* >/dev/null 2>&1 || echo "$plugin"; done | paste -sd ' ' -)
-  [ -z "$missing" ] || fail "RabbitMQ $2 would start without these enabled plugins: $missing." \
-    "Disable them, or put a build for $2 into the release or into another directory of PLUGINS_DIR"
+      Identity(filename:dirname(element(7, Plugin))) =:= Own orelse not rabbit_plugins:is_version_supported(\"$1\", element(8, Plugin))]")
+  missing=$(for plugin in $needed; do echo "$shipped" | grep -q "^$plugin-[0-9]" || echo "$plugin"; done | paste -sd ' ' -)
+  [ -z "$missing" ] || fail "RabbitMQ $1 would start without these enabled plugins: $missing." \
+    "Disable them, or put a build for $1 into the release or into another directory of PLUGINS_DIR"
 }
 
 # check_deprecations VERSION: with a denied feature in use, a release does not boot, or it ignores the feature. 3.12 has no deprecations.
@@ -106,7 +119,9 @@ permits() {
   ask 'rabbit_config:config_files()' | as_node xargs -r grep -qsE "^[[:space:]]*deprecated_features\.permit\.$1[[:space:]]*=[[:space:]]*true"
 }
 
-inspect() { as_node env ERL_CRASH_DUMP_BYTES=0 erl -noshell -boot no_dot_erlang -eval "$(cat "$ROTA_RELEASE_ERL")" -extra "$@"; }
+in_release() (place=$staged && as_node "$@" </dev/null)
+
+inspect() { in_release env ERL_CRASH_DUMP_BYTES=0 erl -noshell -boot no_dot_erlang -eval "$(cat "$ROTA_RELEASE_ERL")" -extra "$@"; }
 
 # definitions FILE: they include password hashes.
 definitions() {

@@ -3,6 +3,9 @@
 # Runs the upgrade scripts that RECORD does not list yet, in order. Those in ACCEPTED run without their SQL, and so do all if
 # SEAFILE_SKIP_DB_UPGRADE is set.
 upgrade=$1/$2/upgrade to=${2##*server-} steps=$3 done=$1/rota/$4 conf=${5:?the parameter conf is empty}
+package=$2 top=$1
+# Under Compose, the scripts have been copied out of the image, so that their SQL can be corrected.
+[ -z "${ROTA_COMPOSE_SERVICE:-}" ] || upgrade=$ROTA_RELEASES/$to/$package/upgrade done=$ROTA_COMPOSE_STATE/rota/$4
 from=$6 client=$7 secret=$8 databases=$9 accepted=${10}
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
@@ -25,9 +28,16 @@ restore_configuration() { find "$conf/" -mindepth 1 -delete && cp -a "$done.conf
 # Renames first, so that a partly deleted copy is never restored.
 discard_copy() { rm -rf "${done:?}.part" && { [ ! -e "$done.conf" ] || mv "$done.conf" "$done.part"; } && rm -rf "${done:?}.part"; }
 
+# The image's first start-up script links the data into /opt/seafile.
+in_container() {
+  # shellcheck disable=SC2016 # expanded in the container
+  sh "$ROTA_COMPOSE" one-off --volume "$upgrade/sql:/opt/seafile/$package/upgrade/sql:ro" --env "SEAFILE_SKIP_DB_UPGRADE=$skip_sql" -- \
+    bash -c '/etc/my_init.d/01_create_data_links.sh && cd "$0" && yes "" | "./$1"' "/opt/seafile/$package/upgrade" "$name" </dev/null
+}
+
 # The scripts wait for the return key, and report success even after a failed statement.
 run_script() {
-  yes '' | SEAFILE_SKIP_DB_UPGRADE=$skip_sql "./$name" >"$done.out" 2>&1
+  if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then in_container; else yes '' | SEAFILE_SKIP_DB_UPGRADE=$skip_sql "./$name"; fi >"$done.out" 2>&1
   code=$?
   sed '/^Upgraded your seafile server successfully/d; /^-----*$/d' "$done.out" || return
   causes=$(grep -aE '\[ERROR\]|Failed to execute sql' "$done.out" | grep -aviE "$harmless" | sed "s/$(printf '\033')\[[0-9;]*m//g; s/^/error: $name: /")
@@ -36,7 +46,7 @@ run_script() {
   return 1
 }
 
-mkdir -p "$1/rota" && touch "$done" && cd "$upgrade" || exit 1
+mkdir -p "${done%/*}" && touch "$done" && cd "$upgrade" || exit 1
 if [ -d "$done.conf" ] && ! grep -qxF "$(cat "$done.step")" "$done"; then restore_configuration || exit 1; fi
 restore_sql
 if [ "${to%%.*}" -ge 12 ] && [ "${steps:-minor-upgrade.sh}" != minor-upgrade.sh ]; then export_database_variables; fi
@@ -62,4 +72,6 @@ for step in $steps; do
   fi
   echo "$step" >>"$done" && sync "$done" || exit 1
 done
+# Otherwise the container would run the scripts again when it starts, and go on after a failure.
+[ -z "${ROTA_COMPOSE_SERVICE:-}" ] || { echo "$to" >"$top/seafile-data/current_version" && sync "$top/seafile-data/current_version"; } || exit 1
 discard_copy && rm -f "$done.out" "$done.step"

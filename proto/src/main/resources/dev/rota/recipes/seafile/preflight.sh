@@ -10,6 +10,20 @@ upgrade=$1 scripts=$2 conf=$3 from=$4 to=$5 client=$6 secret=$7 databases=$8
 . "$ROTA_SCHEMA_LIB"
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
+variables=$conf/.env
+[ -z "${ROTA_COMPOSE_SERVICE:-}" ] || variables="the service's environment"
+
+# Runs standard input with the login that the new release will use.
+as_new_release() (
+  if [ -z "${ROTA_COMPOSE_SERVICE:-}" ]; then
+    MYSQL_PWD=$SEAFILE_MYSQL_DB_PASSWORD exec "$client" --no-defaults --protocol=tcp --host="$host" --port="$port" \
+      --user="$user" --connect-timeout=10 --default-character-set=utf8mb4 --batch --skip-column-names
+  fi
+  secret=$(mktemp) || exit 1
+  trap 'rm -f "$secret"' EXIT
+  # shellcheck disable=SC2119 # no options
+  option_file "$host" "$port" "$user" "$SEAFILE_MYSQL_DB_PASSWORD" >"$secret" && mysql_server_sql
+)
 
 # Exporting the right name would only move the failure: the new release reads .env when it starts.
 require_names() {
@@ -17,7 +31,7 @@ require_names() {
   [ "$SEAFILE_MYSQL_DB_CCNET_DB_NAME" = "$ccnet_db" ] || lines="$lines SEAFILE_MYSQL_DB_CCNET_DB_NAME=$ccnet_db"
   [ "$SEAFILE_MYSQL_DB_SEAFILE_DB_NAME" = "$seafile_db" ] || lines="$lines SEAFILE_MYSQL_DB_SEAFILE_DB_NAME=$seafile_db"
   [ "$SEAFILE_MYSQL_DB_SEAHUB_DB_NAME" = "$seahub_db" ] || lines="$lines SEAFILE_MYSQL_DB_SEAHUB_DB_NAME=$seahub_db"
-  [ -z "$lines" ] || fail "Seafile $to takes its database names from $conf/.env, which does not name those in use: set$lines"
+  [ -z "$lines" ] || fail "Seafile $to takes its database names from $variables, which does not name those in use: set$lines"
 }
 
 require_login() {
@@ -28,12 +42,11 @@ require_login() {
   case $port in '' | *[!0-9]*) missing="$missing SEAFILE_MYSQL_DB_PORT" ;; esac
   [ -n "$user" ] || missing="$missing SEAFILE_MYSQL_DB_USER"
   [ -n "${SEAFILE_MYSQL_DB_PASSWORD+set}" ] || missing="$missing SEAFILE_MYSQL_DB_PASSWORD"
-  [ -z "$missing" ] || fail "the scripts of Seafile $to take the database login only from $conf/.env: set$missing there, as in [database] of seafile.conf"
-  seen=$(schema_query | MYSQL_PWD=$SEAFILE_MYSQL_DB_PASSWORD "$client" --no-defaults --protocol=tcp --host="$host" --port="$port" \
-    --user="$user" --connect-timeout=10 --default-character-set=utf8mb4 --batch --skip-column-names) ||
-    fail "cannot log in as $user at $host:$port: correct SEAFILE_MYSQL_DB_HOST, _PORT, _USER and _PASSWORD in $conf/.env, and put a password with special characters in single quotes"
+  [ -z "$missing" ] || fail "the scripts of Seafile $to take the database login only from $variables: set$missing there, as in [database] of seafile.conf"
+  seen=$(schema_query | as_new_release) ||
+    fail "cannot log in as $user at $host:$port: correct SEAFILE_MYSQL_DB_HOST, _PORT, _USER and _PASSWORD in $variables, and put a password with special characters in single quotes"
   [ "$(printf '%s\n' "$seen" | sed 1d)" = "$(printf '%s\n' "$schema" | sed 1d)" ] ||
-    fail "$user at $host:$port does not see the tables that Rota backs up with $secret: correct SEAFILE_MYSQL_DB_* in $conf/.env, or that user's privileges"
+    fail "$user at $host:$port does not see the tables that Rota backs up with $secret: correct SEAFILE_MYSQL_DB_* in $variables, or that user's privileges"
 }
 
 [ "${to%%.*}" -ge 8 ] || exit 0

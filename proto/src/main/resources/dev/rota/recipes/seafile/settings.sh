@@ -23,17 +23,28 @@ seahub_database_value() {
     }' "$conf/seahub_settings.py"
 }
 
-# Exports SEAFILE_MYSQL_DB_* from .env, read by bash as in Seafile's own scripts. The database helper of 12.0 and later needs them for
+# option_file HOST PORT USER PASSWORD
+option_file() {
+  echo '[client]'
+  printf '%s\n' "host=$1" "port=${2:-3306}" "user=$3" "password=$4" | sed 's/["\\]/\\&/g; s/=\(.*\)/="\1"/'
+}
+
+# Exports SEAFILE_MYSQL_DB_* from the container, or from .env, read by bash as in Seafile's own scripts. The database helper of 12.0 and later needs them for
 # every script of a chain, but the scripts before upgrade_12.0_13.0.sh do not load the file.
 export_database_variables() {
-  [ -e "$conf/.env" ] || return 0
-  # The messages of bash would quote the line, which may contain a password.
-  assignments=$(bash -n "$conf/.env" 2>/dev/null && bash -s "$conf/.env" 2>/dev/null <<'END'
+  if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then
+    assignments=$(sh "$ROTA_COMPOSE" environment) || fail "cannot read the variables of the container"
+    assignments=$(printf '%s\n' "$assignments" | sed -nE "s/'/'\\\\''/g; s/^(SEAFILE_MYSQL_DB_[A-Z_]*)=(.*)/export \\1='\\2'/p")
+  else
+    [ -e "$conf/.env" ] || return 0
+    # The messages of bash would quote the line, which may contain a password.
+    assignments=$(bash -n "$conf/.env" 2>/dev/null && bash -s "$conf/.env" 2>/dev/null <<'END'
 . "$1" >/dev/null </dev/null
 quote="'\\''"
 for name in "${!SEAFILE_MYSQL_DB_@}"; do printf "export %s='%s'\n" "$name" "${!name//\'/"$quote"}"; done
 END
-  ) || fail "bash cannot read $conf/.env as $(id -un): check its permissions, and its syntax with bash -n"
+    ) || fail "bash cannot read $conf/.env as $(id -un): check its permissions, and its syntax with bash -n"
+  fi
   case $assignments in
     *"$(printf '\r')"*) fail "$conf/.env has Windows line ends, which become part of the values: convert it to LF" ;;
   esac

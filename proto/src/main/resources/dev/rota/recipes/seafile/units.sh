@@ -1,6 +1,7 @@
 # shellcheck shell=sh
-# Finds the systemd units that start this installation: sh units TOP WEB. An argument is empty unless it is configured.
+# Finds the systemd units that start this installation: sh units TOP WEB CONTAINER-SCRIPT. An argument is empty unless it is configured.
 set -eu
+[ -z "${ROTA_COMPOSE_SERVICE:-}" ] || exec sh "$3" discover
 top=${1:-/opt/seafile}
 
 unit_of() {

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.HttpClient;
@@ -211,7 +212,7 @@ public final class ProductQueries {
     private QueryResult http(Work.Http request, Duration limit) {
         String name = request.method() + " " + request.url() + " ";
         try {
-            HttpClient.Answer answer = HttpClient.send(request, limit);
+            HttpClient.Answer answer = HttpClient.send(ContainerAddress.resolve(request, context), limit);
             return new QueryResult(answer.body(), HttpClient.refusal(request, answer), answer.truncated());
         } catch (IOException e) {
             return QueryResult.failed("", name + "failed: " + e.getMessage());

@@ -11,7 +11,7 @@ case $command in stage | install | restore | fence | stop | start | one-off | st
 case $command in
   survey | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
   fence) fence "$service" ;;
-  stop) stop_service ;;
+  stop) stop_service "$@" ;;
   stopped) require_stopped ;;
   install) install_release "$1" ;;
   restore) restore_volumes "$1" ;;
@@ -28,7 +28,20 @@ case $command in
   path) host_paths "$@" ;;
   id) container "${1:-$service}" ;;
   copy) docker cp --archive --follow-link --quiet "$(container "$service" --all):$1" "$2" ;;
-  logs) docker logs --tail 50 "$(container "$service" --all)" 2>&1 ;;
+  extract) obtain "$1" && docker cp --quiet "$prefix-$(key "$1"):$2" "$3" ;;
+  address) address ;;
+  curl)
+    found=$(address)
+    exec curl --noproxy container --connect-to "container::$found:" "$@"
+    ;;
+  pid | image | environment)
+    id=$(container "$service" --all)
+    case $command in
+      pid) inspect '{{if .State.Pid}}{{.State.Pid}}{{end}}' "$id" ;;
+      image) inspect '{{.Config.Image}}' "$id" ;;
+      environment) inspect '{{join .Config.Env "\n"}}' "$id" ;;
+    esac
+    ;;
   named) service_named "$1" ;;
   services) listed | cut -d ' ' -f 2 ;;
   container | service)

@@ -112,3 +112,9 @@ service_named() {
     if [ "$owner" = "$1" ] || among "$1" "$(inspect '{{range .NetworkSettings.Networks}}{{join .Aliases " "}} {{end}}' "$id")"; then echo "$owner" && break; fi
   done
 }
+
+# The address at which the host reaches the running container.
+address() {
+  id=$(container "$service") && found=$(inspect '{{range .NetworkSettings.Networks}}{{with .IPAddress}}{{.}} {{end}}{{end}}127.0.0.1' "$id") || exit
+  echo "${found%% *}"
+}

@@ -26,6 +26,7 @@ unfence() {
   untag_running
 }
 
+# stop_service [SECONDS]: how long the service may take to end; by default, its stop_grace_period.
 stop_service() {
   all=$(configuration)
   services=$(companions "$all" | sort -u) data=$(data_services "$all")
@@ -34,6 +35,8 @@ stop_service() {
     sort -u | store "$state/stopped"
   fence "$(cat "$state/stopped") $(sharing "$all")"
   await_task or-end
+  ids=$(containers "$service")
+  [ -z "$ids" ] || [ $# = 0 ] || docker stop -t "$1" $ids >/dev/null
   ids=$(containers "$(printf '%s\n' "$services" | grep -vxF "${data:-/}")")
   [ -z "$ids" ] || docker stop $ids >/dev/null
   ids=$(containers "$data")

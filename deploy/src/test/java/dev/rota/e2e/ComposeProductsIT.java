@@ -1,0 +1,131 @@
+package dev.rota.e2e;
+
+import static dev.rota.e2e.ComposeSite.FIRST;
+import static dev.rota.e2e.StandinScene.DONE;
+import static dev.rota.e2e.StandinScene.HELD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.rota.demo.ReleaseFile;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.mattermost.MattermostReleases;
+import dev.rota.demo.standin.CondaEnvironment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The products' recipes on real Docker and Compose. Each node joins without parameters. */
+class ComposeProductsIT {
+    private static final String IMAGE = "trixie-docker";
+
+    @TempDir
+    private Path directory;
+
+    @Tag("web")
+    @Test
+    void mattermostIsUpgradedAndRolledBack() throws IOException, InterruptedException {
+        try (ComposeSite site = new ComposeSite(directory, IMAGE, "mattermost", FIRST)) {
+            site.shareImage("bookworm-mattermost");
+            for (ReleaseFile release : MattermostReleases.build(site.site()).subList(0, 2)) {
+                site.share(release.artifact());
+                site.sh("mattermost_image " + release.version());
+            }
+            site.sh("set_up 11.3.2; sql \"INSERT INTO posts (message) VALUES ('before')\"");
+            assertThat(site.join(FIRST, site.joinCommand("talk"))).contains("Found mattermost 11.3.2");
+            String state = "stays; policies; grep TAG .env; sql 'SELECT * FROM posts'";
+
+            site.add("mattermost", "11.4.2", "mattermost-enterprise-edition:11.4.2");
+            site.apply("talk --to 11.4.2", DONE);
+            assertThat(site.sh(state)).isEqualTo("always\nMATTERMOST_IMAGE_TAG=11.4.2\n1||before|");
+
+            site.sh("sql 'DELETE FROM posts'");
+            site.apply("talk --rollback-of talk --accept-loss", DONE);
+            assertThat(site.sh(state)).isEqualTo("always\nMATTERMOST_IMAGE_TAG=11.3.2\n1||before");
+        }
+    }
+
+    @Tag("web")
+    @Test
+    void seafilesRealScriptsTake12To13() throws IOException, InterruptedException {
+        List<Path> archives = List.of(SeafileArchives.find("seafile-server", 12), SeafileArchives.find("seafile-server", 13));
+        List<String> versions = archives.stream().map(SeafileArchives::version).toList();
+        try (ComposeSite site = new ComposeSite(directory, IMAGE, "seafile", FIRST)) {
+            site.shareImage("bookworm-nextcloud");
+            for (Path archive : archives) {
+                site.share(archive);
+                site.sh("seafile_image " + SeafileArchives.version(archive));
+            }
+            site.sh("set_up " + versions.get(0));
+            assertThat(site.join(FIRST, site.joinCommand("files"))).contains("Found seafile " + versions.get(0));
+            String schema = site.sh("schema");
+
+            site.add("seafile", versions.get(1), "seafile-mc:" + versions.get(1));
+            assertThat(site.apply("files --to " + versions.get(1), HELD)).contains("add CACHE_PROVIDER");
+            site.sh("add_variables CACHE_PROVIDER=redis REDIS_HOST=db SEAFILE_MYSQL_DB_PASSWORD=wrong");
+            assertThat(site.retry("files", HELD)).contains("cannot log in as seafile at db");
+            site.sh("sed -i /wrong/d compose.yaml; add_variables \"SEAFILE_MYSQL_DB_PASSWORD=it's secret\"");
+            assertThat(site.retry("files", HELD)).contains("rota rollouts confirm");
+            site.rota("rollouts confirm files m1", DONE);
+            site.rota("rollouts watch files", DONE);
+            assertThat(site.sh("stays; schema")).contains("EmailUser\tis_department_owner", "group_invite_link");
+
+            site.apply("files --rollback-of files --accept-loss", DONE);
+            assertThat(site.sh("stays; schema")).isEqualTo(schema);
+            assertThat(site.sh("cat .env; policies")).endsWith(versions.get(0) + "\nalways");
+        }
+    }
+
+    @Tag("quorum")
+    @Test
+    void etcdGetsOneImageAlthoughItsTagMoves() throws IOException, InterruptedException {
+        List<String> nodes = List.of("n1", "n2", "n3");
+        try (ComposeSite site = new ComposeSite(directory, IMAGE, "quorum", nodes.toArray(String[]::new))) {
+            CondaEnvironment old = new CondaEnvironment(site.site(), "etcd", "3.3.15");
+            try {
+                old.prepare();
+            } catch (Unavailable e) {
+                abort(String.valueOf(e.getMessage()));
+            }
+            site.share(old.prefix().resolve("bin"));
+            site.shareImage("bookworm-quorum");
+            site.sh("etcd_image 3.3.15 /shared/bin; etcd_image 3.4.23 /shared/tree/usr/bin");
+            for (String node : nodes) {
+                site.on(node, "start_etcd");
+            }
+            site.awaitOn(FIRST, "etcdctl put before upgrade");
+            for (String node : nodes) {
+                assertThat(site.join(node, site.joinCommand("kv"))).contains("Found etcd 3.3.15");
+            }
+
+            site.add("etcd", "3.4.23", "etcd:v3.4.23");
+            site.sh("etcd_image 3.4.23 /shared/bin");
+            assertThat(site.apply("kv --to 3.4.23 --mode soft", DONE)).contains("succeeded");
+            for (String node : nodes) {
+                assertThat(site.on(node, "stays; policies; etcdctl version; etcdctl get before"))
+                        .contains("always", "3.4.23", "upgrade");
+            }
+        }
+    }
+
+    @Tag("quorum")
+    @Test
+    void rabbitmqNeedsAHostNameAndKeepsItsData() throws IOException, InterruptedException {
+        try (ComposeSite site = new ComposeSite(directory, IMAGE, "quorum", FIRST)) {
+            site.shareImage("bookworm-quorum");
+            site.sh("rabbitmq_image 3.10.8; rabbitmq_image 3.10.9; start_rabbitmq");
+            String join = site.joinCommand("mq");
+            assertThat(site.refused(FIRST, join)).contains("comes from a generated host name");
+            site.sh("start_rabbitmq 'hostname: broker'; rabbitmqctl add_vhost kept");
+            assertThat(site.join(FIRST, join)).contains("Found rabbitmq 3.10.8");
+
+            site.add("rabbitmq", "3.10.9", "rabbitmq:3.10.9");
+            site.apply("mq --to 3.10.9 --mode full-stop", DONE);
+            assertThat(site.sh("stays; policies; rabbitmqctl version; rabbitmqctl list_vhosts"))
+                    .contains("always", "kept");
+            assertThat(site.rota("nodes", DONE)).contains("3.10.9");
+        }
+    }
+}
