@@ -8,7 +8,7 @@ mattermost_image() {
     local tree=/var/tmp/image-$1
     skeleton "$tree"
     tar -C "$tree" -xf "/shared/mattermost-$1-linux-amd64.tar.gz"
-    push "mattermost-enterprise-edition:$1" "$tree" -c 'ENV PATH=/mattermost/bin:/usr/bin' -c 'USER 2000' -c 'CMD ["mattermost"]'
+    push "mattermost-enterprise-edition:$1" "$tree" -c 'ENV PATH=/mattermost/bin:/usr/bin' -c 'USER 2000' -c 'WORKDIR /mattermost' -c 'CMD ["mattermost"]'
 }
 
 # set_up VERSION
@@ -32,5 +32,5 @@ $(postgresql_service)
 volumes: {db: {}}
 END
     docker compose --progress quiet up -d
-    until docker compose logs mattermost | grep -q listening; do sleep 0.5; done
+    until grep -qs listening volumes/logs/*; do sleep 0.5; done
 }

@@ -37,7 +37,7 @@ services:
   db:
     image: $registry/base:1
     restart: always
-    command: [sh, -c, "[ -d /data/mysql ] || mariadb-install-db --no-defaults --datadir=/data; exec mariadbd --no-defaults --user=root --datadir=/data --socket=/run/mysqld/mysqld.sock --innodb-flush-method=nosync"]
+    command: [sh, -c, "[ -d /data/mysql ] || mariadb-install-db --no-defaults --skip-test-db --datadir=/data; exec mariadbd --no-defaults --user=root --datadir=/data --socket=/run/mysqld/mysqld.sock --innodb-flush-method=nosync"]
     volumes: [$programs"db:/data"]
     healthcheck: {test: [CMD, mariadb, -e, DO 1], interval: 1s}
   seafile:

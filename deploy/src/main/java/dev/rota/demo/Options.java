@@ -154,7 +154,8 @@ record Options(
                 return Optional.of(new PackagedSetup(
                         from.orElse(PackagedSetup.VERSIONS.get(0)),
                         storage.orElse("mnesia").equals("postgresql"),
-                        balancer.orElse("haproxy").equals("haproxy"), install.equals("compose")));
+                        balancer.orElse("haproxy").equals("haproxy"),
+                        install.equals("compose")));
             }
             if (from.isPresent() || storage.isPresent() || balancer.isPresent() || rollback) {
                 throw new UsageException("--from, --storage, --balancer and --rollback need --install package");

@@ -71,7 +71,8 @@ class ComposeActionsIT {
 
             assertThat(site.apply("shop --to 2.0", HELD)).contains("timed out");
             site.awaitOn(FIRST, "! pgrep -f 'sleep 1234[5]'");
-            assertThat(site.sh("stays; docker compose exec web busybox cat /www/version")).isEqualTo("1.0");
+            assertThat(site.sh("stays; docker compose exec web busybox cat /www/version"))
+                    .isEqualTo("1.0");
 
             site.sh("touch data/quick");
             assertThat(site.retry("shop", HELD)).contains("migrate", "timed out");

@@ -42,8 +42,9 @@ class ComposeIT {
             """;
 
     private static final String UPGRADE = "upgrade shop --yes --stable 0s ";
-    private static final String STATE = "curl -s 127.0.0.1:8080/version; docker compose exec web busybox cat /data/schema;"
-            + " docker compose exec db busybox cat /data/row; policies";
+    private static final String STATE =
+            "curl -s 127.0.0.1:8080/version; docker compose exec web busybox cat /data/schema;"
+                    + " docker compose exec db busybox cat /data/row; policies";
 
     @Test
     void aServiceIsUpgradedAndRolledBack(@TempDir Path directory) throws IOException, InterruptedException {
@@ -57,13 +58,13 @@ class ComposeIT {
             assertThat(site.rota(UPGRADE + "--to 2.0 --image http://n1:5000/shop:9", 4))
                     .contains("no such image or tag");
             site.add("compose", "1.5", "shop:1.5@sha256:" + "0".repeat(64));
-            assertThat(site.rota(UPGRADE + "--to 1.5 --on-failure hold", HELD)).contains("cannot pull n1:5000/shop@sha256:000");
+            assertThat(site.rota(UPGRADE + "--to 1.5 --on-failure hold", HELD))
+                    .contains("cannot pull n1:5000/shop@sha256:000");
             site.sh("rota rollouts abort shop");
             assertThat(site.sh("containers")).isEqualTo(all);
 
             site.add("compose", "3.0", "shop:3.0");
-            assertThat(site.rota(UPGRADE + "--to 3.0", ENDED_BADLY))
-                    .contains("rolled back");
+            assertThat(site.rota(UPGRADE + "--to 3.0", ENDED_BADLY)).contains("rolled back");
             assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways");
 
             site.add("compose", "2.0", "shop:2.0");

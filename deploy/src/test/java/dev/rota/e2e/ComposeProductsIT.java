@@ -50,7 +50,8 @@ class ComposeProductsIT {
     @Tag("web")
     @Test
     void seafilesRealScriptsTake12To13() throws IOException, InterruptedException {
-        List<Path> archives = List.of(SeafileArchives.find("seafile-server", 12), SeafileArchives.find("seafile-server", 13));
+        List<Path> archives =
+                List.of(SeafileArchives.find("seafile-server", 12), SeafileArchives.find("seafile-server", 13));
         List<String> versions = archives.stream().map(SeafileArchives::version).toList();
         try (ComposeSite site = new ComposeSite(directory, IMAGE, "seafile", FIRST)) {
             site.shareImage("bookworm-nextcloud");

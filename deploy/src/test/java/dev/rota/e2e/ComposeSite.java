@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import java.nio.charset.StandardCharsets;
 import dev.rota.demo.Json;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
@@ -12,6 +11,7 @@ import dev.rota.demo.Site;
 import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -24,7 +24,8 @@ final class ComposeSite implements AutoCloseable {
     private final String prelude;
 
     /** Scripts have the functions of {@code compose/fixture.sh}, and of the product's file beside it. */
-    ComposeSite(Path directory, String image, String product, String... names) throws IOException, InterruptedException {
+    ComposeSite(Path directory, String image, String product, String... names)
+            throws IOException, InterruptedException {
         site = new Site(InstalledHost.REPOSITORY, directory, names.length, new Ports(), new Processes(directory));
         hosts = new SystemdHosts(site, List.of(names));
         String files = ". /opt/rota/deploy/src/test/resources/compose/";
@@ -43,7 +44,9 @@ final class ComposeSite implements AutoCloseable {
 
     /** Makes the files of another host image available as {@code /shared/tree}. */
     void shareImage(String image) throws IOException, InterruptedException {
-        onMachine("root=$(deploy/hosts/hosts.sh image \"$1\"); cp -al \"$root\" \"$0/tree\" || cp -aT \"$root\" \"$0/tree\"", image);
+        onMachine(
+                "root=$(deploy/hosts/hosts.sh image \"$1\"); cp -al \"$root\" \"$0/tree\" || cp -aT \"$root\" \"$0/tree\"",
+                image);
     }
 
     /** Copies a file or a directory to {@code /shared}. */

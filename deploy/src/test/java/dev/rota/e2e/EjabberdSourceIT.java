@@ -66,7 +66,9 @@ class EjabberdSourceIT {
             add(cluster, "right");
             operator.run("plan", "chat", "--to", "24.12").orThrow("the upgrade");
             assertRuns(cluster, "24.12");
-            assertThat(cluster.sh("n2", APPLICATIONS)).contains("own-1.0", "xmpp").doesNotContain("23.01", ".rota");
+            assertThat(cluster.sh("n2", APPLICATIONS))
+                    .contains("own-1.0", "xmpp")
+                    .doesNotContain("23.01", ".rota");
 
             operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--accept-loss")
                     .orThrow("the rollback");

@@ -23,7 +23,9 @@ class NextcloudComposeIT {
     void aFailedHookNeverLeadsToAnUnmigratedSite(@TempDir Path directory) throws IOException, InterruptedException {
         NextcloudReleases releases = NextcloudReleases.find();
         Path vendor = releases.directory().resolve("docker");
-        assumeTrue(Files.isDirectory(vendor), vendor + " is missing: copy a directory VERSION/fpm of nextcloud/docker there");
+        assumeTrue(
+                Files.isDirectory(vendor),
+                vendor + " is missing: copy a directory VERSION/fpm of nextcloud/docker there");
         try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "nextcloud", FIRST)) {
             site.shareImage("bookworm-nextcloud");
             site.share(vendor);
@@ -39,7 +41,8 @@ class NextcloudComposeIT {
 
             site.sh("printf '#!/bin/sh\\nexit 3\\n' | install /dev/stdin hooks/fail.sh");
             site.add("nextcloud", releases.target(), "nextcloud:" + releases.target() + "-fpm");
-            assertThat(site.apply("cloud --assume web_server=other --to " + releases.target(), HELD)).contains("fail.sh");
+            assertThat(site.apply("cloud --assume web_server=other --to " + releases.target(), HELD))
+                    .contains("fail.sh");
             assertThat(site.retry("cloud", HELD)).contains("fail.sh");
             site.hosts().reboot(FIRST);
             site.awaitOn(FIRST, "rota nodes && docker compose exec db pg_isready");
@@ -63,6 +66,7 @@ class NextcloudComposeIT {
         assertThat(site.sh("stays; " + STATUS))
                 .contains("\"versionstring\":\"" + version + "\"", "\"maintenance\":false,\"needsDbUpgrade\":false")
                 .endsWith("before\nalways");
-        assertThat(site.sh("docker compose exec cron cat /usr/src/nextcloud/version.php")).contains(version);
+        assertThat(site.sh("docker compose exec cron cat /usr/src/nextcloud/version.php"))
+                .contains(version);
     }
 }

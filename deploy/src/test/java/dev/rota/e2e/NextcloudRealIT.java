@@ -5,9 +5,7 @@ import static dev.rota.e2e.StandinScene.HELD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.rota.contract.Version;
 import dev.rota.demo.Json;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
@@ -15,13 +13,8 @@ import dev.rota.demo.Site;
 import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +54,9 @@ class NextcloudRealIT {
         join("nginx_with_postgresql");
         String layout = sh("layout");
         String plan = plan("--to " + target);
-        assertThat(rota("plan cloud --to " + target, DONE)).contains("configure nginx").doesNotContain("the login page");
+        assertThat(rota("plan cloud --to " + target, DONE))
+                .contains("configure nginx")
+                .doesNotContain("the login page");
         rota("rehearse " + plan, DONE);
 
         rota("apply --wait " + plan, HELD);
@@ -71,7 +66,8 @@ class NextcloudRealIT {
 
         rollBack();
         assertThat(sh("layout")).isEqualTo(layout);
-        assertThat(sh("grep -rlF \"$password\" /var/lib/rota /var/lib/rota-agent/log || :")).isEmpty();
+        assertThat(sh("grep -rlF \"$password\" /var/lib/rota /var/lib/rota-agent/log || :"))
+                .isEmpty();
     }
 
     @Test
@@ -117,8 +113,8 @@ class NextcloudRealIT {
 
         sh("echo 'parameters: {web: apache2}' >>/etc/rota/agent.yaml; systemctl restart rota-agent");
         await().atMost(Scene.LONG)
-                .untilAsserted(() -> assertThat(
-                                hosts.run(HOST, "rota plan cloud --to " + target).output())
+                .untilAsserted(() -> assertThat(hosts.run(HOST, "rota plan cloud --to " + target)
+                                .output())
                         .contains("UNSUPPORTED_INSTALLATION", "(php8.2-fpm)"));
     }
 

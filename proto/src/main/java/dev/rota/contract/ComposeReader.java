@@ -106,7 +106,9 @@ final class ComposeReader {
     static Optional<String> title(Work work) {
         if (!(work instanceof Work.Run run)
                 || run.command().size() < 3
-                || !run.command().subList(0, 2).equals(Compose.command(List.of()).command())) {
+                || !run.command()
+                        .subList(0, 2)
+                        .equals(Compose.command(List.of()).command())) {
             return Optional.empty();
         }
         List<String> words = run.command();
@@ -123,7 +125,8 @@ final class ComposeReader {
     }
 
     private static String part(String name) {
-        try (InputStream in = ComposeReader.class.getResourceAsStream("/dev/rota/recipes/lib/compose/" + name + ".sh")) {
+        try (InputStream in =
+                ComposeReader.class.getResourceAsStream("/dev/rota/recipes/lib/compose/" + name + ".sh")) {
             return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /** Reads the conditions of {@code health}, {@code smoke}, {@code unless} and {@code until}. */
 final class ConditionReader {
-    private static final List<String> KINDS =
-            List.of("run", "http", "tcp", "file", "members", "process", "link", "version", "free", "backup_fits", "compose");
+    private static final List<String> KINDS = List.of(
+            "run", "http", "tcp", "file", "members", "process", "link", "version", "free", "backup_fits", "compose");
     private static final List<String> OTHERS =
             RequestReader.concat(RequestReader.RUN_KEYS, List.of("open", "exists", "to", "at_least"));
     private static final int MAX_SMOKE_TESTS = 32;

@@ -384,6 +384,8 @@ final class PhaseReader {
 
     /** A command that could not be read has no main argument. */
     private static String title(Work work) {
-        return work instanceof Work.Run run && run.command().isEmpty() ? run.kind() : ComposeReader.title(work).orElseGet(work::describe);
+        return work instanceof Work.Run run && run.command().isEmpty()
+                ? run.kind()
+                : ComposeReader.title(work).orElseGet(work::describe);
     }
 }

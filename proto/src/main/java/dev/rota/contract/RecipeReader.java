@@ -175,7 +175,8 @@ final class RecipeReader {
     }
 
     private Map<String, String> environment() {
-        Map<String, String> own = root.get("environment").map(templates::variables).orElse(Map.of());
+        Map<String, String> own =
+                root.get("environment").map(templates::variables).orElse(Map.of());
         return root.get("compose")
                 .map(section -> new ComposeReader(templates).environment(section, own))
                 .orElse(own);

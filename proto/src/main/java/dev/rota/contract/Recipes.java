@@ -30,7 +30,17 @@ public final class Recipes {
     public static final String COMPOSE = "compose";
 
     private static final List<String> BUILT_IN = List.of(
-            "appcircle", COMPOSE, "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", ROTA, "sample", "seafile", SYSTEM);
+            "appcircle",
+            COMPOSE,
+            "ejabberd",
+            "etcd",
+            "mattermost",
+            "nextcloud",
+            "rabbitmq",
+            ROTA,
+            "sample",
+            "seafile",
+            SYSTEM);
 
     /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
     private static final List<String> RELEASED = List.of("released/2/", "released/1/");

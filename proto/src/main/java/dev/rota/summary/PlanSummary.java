@@ -1,8 +1,7 @@
 package dev.rota.summary;
 
-import java.util.Optional;
-import dev.rota.contract.Recipes;
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Recipes;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -13,6 +12,7 @@ import dev.rota.wire.operator.v1.Undo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.HttpClient;
 import dev.rota.agent.action.api.PreviewText;
 import dev.rota.contract.StepCode;
@@ -60,7 +60,9 @@ final class HttpAction implements Action<Work.Http> {
             throws ActionFailure, InterruptedException {
         for (int left = TRIES - 1; ; left--) {
             try {
-                return HttpClient.send(ContainerAddress.resolve(work, task.context()), task.deadline().remaining());
+                return HttpClient.send(
+                        ContainerAddress.resolve(work, task.context()),
+                        task.deadline().remaining());
             } catch (ConnectException e) {
                 if (left == 0 || task.deadline().passed()) {
                     throw new ActionFailure(StepCode.HTTP_STATUS, what + ": cannot connect: " + e.getMessage());

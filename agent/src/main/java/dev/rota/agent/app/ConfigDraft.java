@@ -2,7 +2,6 @@ package dev.rota.agent.app;
 
 import static dev.rota.enrollment.YamlText.quoted;
 
-import java.util.LinkedHashMap;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
@@ -12,6 +11,7 @@ import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.YamlText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,17 +1,12 @@
 package dev.rota.agent.app;
 
-import java.util.Set;
-import java.util.EnumSet;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import dev.rota.contract.Recipes;
 import dev.rota.agent.app.ProductDetector.Found;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Recipes;
 import dev.rota.enrollment.Enrollment;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.enrollment.IdentityFiles;
@@ -22,14 +17,18 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -204,7 +203,8 @@ final class JoinCommand implements Callable<Integer> {
         }
         if (found.size() > 1) {
             throw refused("found several products: "
-                    + found.stream().map(JoinCommand::choice).collect(Collectors.joining(", ")) + "; choose one with --recipe"
+                    + found.stream().map(JoinCommand::choice).collect(Collectors.joining(", "))
+                    + "; choose one with --recipe"
                     + (found.stream().allMatch(one -> one.service().isEmpty()) ? "" : " and --parameter"));
         }
         if (found.isEmpty() || (found.get(0).version().isEmpty() && !refusals.isEmpty())) {
@@ -213,8 +213,10 @@ final class JoinCommand implements Callable<Integer> {
         return announce(found.get(0));
     }
 
-    private static String nothingFound(ProductDetector detector, ConfigDraft draft) throws IOException, InterruptedException {
-        List<String> services = detector.containers(draft.withRecipe(Recipes.COMPOSE)).services();
+    private static String nothingFound(ProductDetector detector, ConfigDraft draft)
+            throws IOException, InterruptedException {
+        List<String> services =
+                detector.containers(draft.withRecipe(Recipes.COMPOSE)).services();
         return "found no running product; start it, or give --recipe NAME and any --parameter NAME=VALUE"
                 + " that it needs ('rota recipes list'; 'rota' is for a host with only a coordinator)"
                 + (services.isEmpty()
@@ -235,8 +237,8 @@ final class JoinCommand implements Callable<Integer> {
         }
         say(found.version()
                 .map(version -> "Found " + name + " " + version + place + ".")
-                .orElse("warning: " + name + place + " does not report a version; see why with 'rota-agent observe --config "
-                        + config + "'"));
+                .orElse("warning: " + name + place
+                        + " does not report a version; see why with 'rota-agent observe --config " + config + "'"));
         found.survey().ifPresent(survey -> survey.warnings().forEach(warning -> say("warning: " + warning)));
         return found.draft();
     }

@@ -59,7 +59,8 @@ final class ProductDetector {
         return draft.recipe().isEmpty()
                 ? recipes(draft).all().stream()
                         .map(Recipe::name)
-                        .filter(name -> !Set.of(Recipes.SYSTEM, Recipes.ROTA, Recipes.COMPOSE).contains(name))
+                        .filter(name -> !Set.of(Recipes.SYSTEM, Recipes.ROTA, Recipes.COMPOSE)
+                                .contains(name))
                         .toList()
                 : List.of(draft.recipe());
     }
@@ -98,7 +99,8 @@ final class ProductDetector {
             StepContext context = contexts.observation();
             new ProductQueries(context)
                     .pairs(Compose.query("find"), Deadline.in(LIMIT, context.clock()), "the containers")
-                    .forEach(pair -> (pair.getKey().equals("service") ? found.services() : found.refusals()).add(pair.getValue()));
+                    .forEach(pair -> (pair.getKey().equals("service") ? found.services() : found.refusals())
+                            .add(pair.getValue()));
         } catch (ActionFailure e) {
             found.refusals().add(e.message());
         } catch (EnrollmentException unfit) {
@@ -134,6 +136,12 @@ final class ProductDetector {
 
     private static ConfigDraft withoutParameters(ConfigDraft draft) {
         return new ConfigDraft(
-                draft.node(), draft.coordinators(), draft.data(), draft.tls(), draft.recipe(), draft.recipes(), Map.of());
+                draft.node(),
+                draft.coordinators(),
+                draft.data(),
+                draft.tls(),
+                draft.recipe(),
+                draft.recipes(),
+                Map.of());
     }
 }

@@ -1,7 +1,7 @@
 package dev.rota.agent.config;
 
-import dev.rota.contract.Compose;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
+import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;

@@ -1,6 +1,5 @@
 package dev.rota.cli.client;
 
-import java.util.Map;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.net.ProxySettings;
@@ -16,6 +15,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +78,8 @@ public final class Download {
             HttpURLConnection connection = request(url, Map.of(), proxies);
             if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
                 throw new IOException("the server returned " + connection.getResponseCode()
-                        + proxies.route(URI.create(connection.getURL().toString())).suffix());
+                        + proxies.route(URI.create(connection.getURL().toString()))
+                                .suffix());
             }
             long announced = connection.getContentLengthLong();
             long received = copy(connection, into, progress.apply(Math.max(0, announced)));

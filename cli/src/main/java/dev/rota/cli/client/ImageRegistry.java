@@ -70,18 +70,22 @@ public final class ImageRegistry {
             return tagged + parts.group("digest");
         }
         String registry = Objects.requireNonNullElse(parts.group("registry"), HUB);
-        String path = (registry.equals(HUB) && !parts.group("path").contains("/") ? "library/" : "") + parts.group("path");
+        String path =
+                (registry.equals(HUB) && !parts.group("path").contains("/") ? "library/" : "") + parts.group("path");
         boolean plain = parts.group("http") != null || registry.matches("(localhost|127\\.[\\d.]+)(:\\d+)?");
         String manifest = "://" + (registry.equals(HUB) ? "registry-1.docker.io" : registry) + "/v2/" + path
                 + "/manifests/" + parts.group("tag");
         try {
-            return tagged + "@sha256:" + Digest.sha256(manifest(URI.create((plain ? "http" : "https") + manifest), registry));
+            return tagged + "@sha256:"
+                    + Digest.sha256(manifest(URI.create((plain ? "http" : "https") + manifest), registry));
         } catch (IOException | IllegalArgumentException | JsonParseException e) {
-            CommandFailure failure = CommandFailure.of(ExitCode.NOT_FOUND, "cannot resolve " + tagged + ": " + e.getMessage());
+            CommandFailure failure =
+                    CommandFailure.of(ExitCode.NOT_FOUND, "cannot resolve " + tagged + ": " + e.getMessage());
             if (!plain && !registry.equals(HUB)) {
                 failure = failure.hint("for a registry without TLS, write --image http://" + tagged);
             }
-            throw failure.hint("if only the nodes reach the registry, give the digest: --image " + tagged + "@sha256:DIGEST");
+            throw failure.hint(
+                    "if only the nodes reach the registry, give the digest: --image " + tagged + "@sha256:DIGEST");
         }
     }
 
@@ -93,7 +97,8 @@ public final class ImageRegistry {
             Optional<String> login = login(registry);
             String authorization = challenge.toLowerCase(Locale.ROOT).startsWith("bearer ")
                     ? "Bearer " + token(url, challenge, login)
-                    : login.orElseThrow(() -> new IOException("the registry needs a login; run docker login " + registry));
+                    : login.orElseThrow(
+                            () -> new IOException("the registry needs a login; run docker login " + registry));
             answer = Download.request(url, Map.of("Accept", MANIFESTS, "Authorization", authorization), proxies);
         }
         byte[] manifest = body(answer);
@@ -118,7 +123,8 @@ public final class ImageRegistry {
                         .append(URLEncoder.encode(fields.get(key), StandardCharsets.UTF_8));
             }
         }
-        Map<String, String> headers = login.map(value -> Map.of("Authorization", value)).orElse(Map.of());
+        Map<String, String> headers =
+                login.map(value -> Map.of("Authorization", value)).orElse(Map.of());
         JsonObject answer = object(body(Download.request(URI.create(url.toString()), headers, proxies)));
         return text(answer, "token")
                 .or(() -> text(answer, "access_token"))
@@ -127,7 +133,9 @@ public final class ImageRegistry {
 
     /** Credential helpers are not asked. */
     private Optional<String> login(String registry) throws IOException {
-        Path file = Path.of(environment.getOrDefault("DOCKER_CONFIG", environment.getOrDefault("HOME", "") + "/.docker"), "config.json");
+        Path file = Path.of(
+                environment.getOrDefault("DOCKER_CONFIG", environment.getOrDefault("HOME", "") + "/.docker"),
+                "config.json");
         if (!Files.isReadable(file)) {
             return Optional.empty();
         }
@@ -142,12 +150,15 @@ public final class ImageRegistry {
         int status = answer.getResponseCode();
         if (status != HttpURLConnection.HTTP_OK) {
             answer.disconnect();
-            throw new IOException(switch (status) {
-                case 401, 403 -> "the image does not exist, or the login of this host does not permit it (status " + status + ")";
-                case 404 -> "the registry has no such image or tag";
-                case 429 -> "the registry's rate limit is reached; try again later";
-                default -> "the registry returned " + status;
-            });
+            throw new IOException(
+                    switch (status) {
+                        case 401, 403 ->
+                            "the image does not exist, or the login of this host does not permit it (status " + status
+                                    + ")";
+                        case 404 -> "the registry has no such image or tag";
+                        case 429 -> "the registry's rate limit is reached; try again later";
+                        default -> "the registry returned " + status;
+                    });
         }
         try (InputStream in = answer.getInputStream()) {
             return in.readNBytes(MAX_BYTES);
@@ -160,10 +171,14 @@ public final class ImageRegistry {
     }
 
     private static Optional<JsonObject> member(JsonObject object, String key) {
-        return Optional.ofNullable(object.get(key)).filter(JsonElement::isJsonObject).map(JsonElement::getAsJsonObject);
+        return Optional.ofNullable(object.get(key))
+                .filter(JsonElement::isJsonObject)
+                .map(JsonElement::getAsJsonObject);
     }
 
     private static Optional<String> text(JsonObject object, String key) {
-        return Optional.ofNullable(object.get(key)).filter(JsonElement::isJsonPrimitive).map(JsonElement::getAsString);
+        return Optional.ofNullable(object.get(key))
+                .filter(JsonElement::isJsonPrimitive)
+                .map(JsonElement::getAsString);
     }
 }

@@ -94,8 +94,7 @@ public final class PlanService {
                 RequestGate.authorize(caller, Role.ADMIN);
             }
             PlanRequest given = PlanRequests.read(q);
-            PlanDefaults inherited =
-                    InheritedDefaults.of(q, config.defaults(q.getCluster()));
+            PlanDefaults inherited = InheritedDefaults.of(q, config.defaults(q.getCluster()));
             PlanRequest request = given.with(inherited.applyTo(given.options()));
             gate.requireFeatureLevel(request.options());
             return gate.respond(

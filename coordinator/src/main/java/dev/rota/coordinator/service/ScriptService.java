@@ -100,8 +100,7 @@ public final class ScriptService {
                 throw usage("the --once value must be at most " + MAX_ONCE + " characters, such as a date");
             }
             ScriptRequests written = ScriptRequests.read(q.getScript());
-            ScriptRequests read =
-                    written.withDefaults(cluster -> config.defaults(cluster));
+            ScriptRequests read = written.withDefaults(cluster -> config.defaults(cluster));
             for (Script.Step step : read.steps().values()) {
                 if (step.task() instanceof Task.Operation o) {
                     gate.requireFeatureLevel(o.request().options());

@@ -1,7 +1,6 @@
 package dev.rota.demo.ejabberd;
 
 import dev.rota.demo.Processes;
-import dev.rota.demo.SystemdHosts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +44,7 @@ final class MessageAudit {
                         .formatted(table)
                 : "[[U, term_to_binary(R)] || U <- [%s], R <- Call(mnesia, dirty_read, [%s, {U, <<\"localhost\">>}])]"
                         .formatted(users, table);
-        Processes.Outcome stored =
-                runtime.erlang(node, """
+        Processes.Outcome stored = runtime.erlang(node, """
                 Call = fun(Module, Function, Arguments) ->
                     case rpc:call(ejabberd@%s, Module, Function, Arguments, 60000) of
                         {Failure, _} = Error when Failure =:= badrpc; Failure =:= error -> io:format("~0P", [Error, 10]), halt(1);
@@ -56,8 +54,7 @@ final class MessageAudit {
                 io:put_chars([[Owner, " ", Id, "\\n"] || [Owner, Text] <- %s,
                     {match, [Id]} <- [re:run(Text, "(?:u[0-9]+|away)-[0-9]+(?= hello)", [{capture, first, binary}])]]),
                 halt(0).
-                """.formatted(
-                                node, rows));
+                """.formatted(node, rows));
         Set<String> ids = stored.output().lines().collect(Collectors.toSet());
         String cause = stored.exit() == 0 ? "" : ": " + stored.output();
         return expected.stream()

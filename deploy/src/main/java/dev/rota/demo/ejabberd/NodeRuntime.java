@@ -39,13 +39,15 @@ interface NodeRuntime {
 
         @Override
         public Processes.Outcome erlang(String node, String expressions) throws IOException, InterruptedException {
-            return hosts.run(node, "runuser -u ejabberd -- erl -sname audit -hidden -noinput -eval \"$1\"", expressions);
+            return hosts.run(
+                    node, "runuser -u ejabberd -- erl -sname audit -hidden -noinput -eval \"$1\"", expressions);
         }
 
         @Override
         public String state(String node) throws IOException, InterruptedException {
             return hosts.sh(
-                    node, "echo \"$(systemctl show -P ActiveState ejabberd) ($(systemctl show -P SubState ejabberd))\"");
+                    node,
+                    "echo \"$(systemctl show -P ActiveState ejabberd) ($(systemctl show -P SubState ejabberd))\"");
         }
 
         @Override
@@ -93,14 +95,16 @@ interface NodeRuntime {
         public Processes.Outcome erlang(String node, String expressions) throws IOException, InterruptedException {
             return hosts.run(
                     node,
-                    EXEC + "erl -sname audit -hidden -noinput -erl_epmd_port 5210 -start_epmd false -dist_listen false -eval \"$1\"",
+                    EXEC
+                            + "erl -sname audit -hidden -noinput -erl_epmd_port 5210 -start_epmd false -dist_listen false -eval \"$1\"",
                     expressions);
         }
 
         @Override
         public String state(String node) throws IOException, InterruptedException {
             return hosts.sh(
-                    node, "docker inspect -f '{{.State.Status}}, restart {{.HostConfig.RestartPolicy.Name}}' chat-ejabberd-1");
+                    node,
+                    "docker inspect -f '{{.State.Status}}, restart {{.HostConfig.RestartPolicy.Name}}' chat-ejabberd-1");
         }
 
         @Override

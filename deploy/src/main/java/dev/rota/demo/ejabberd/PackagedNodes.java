@@ -1,6 +1,5 @@
 package dev.rota.demo.ejabberd;
 
-import dev.rota.demo.Processes;
 import dev.rota.demo.SystemdHosts;
 import java.io.IOException;
 import java.util.ArrayList;

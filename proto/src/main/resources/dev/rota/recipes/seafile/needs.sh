@@ -5,7 +5,7 @@ fail() { echo "error: $*"; exit 1; }
 major() { echo "${1%%.*}"; }
 
 if [ "$package" = seafile-server ] && [ "$(major "$from")" -lt 13 ] && [ "$(major "$to")" -ge 13 ]; then
-  fail "Seafile Community 13 and later have no binary release, only container images: stay on 12, or move to containers without Rota. For the Professional edition, set the parameter package to seafile-pro-server"
+  fail "Seafile Community 13 and later have no binary release, only container images: stay on 12, or move this installation to Docker Compose first. For the Professional edition, set the parameter package to seafile-pro-server"
 fi
 [ "$(stat -L -c %U "$top/seafile-data")" = "$(id -un)" ] || fail "$top/seafile-data is not owned by $(id -un): check the parameters top and user"
 installed=$(readlink "$top/seafile-server-latest")

@@ -28,7 +28,8 @@ public final class ContainerAddress {
             Work.Run query = Compose.command(List.of("address")).expand(context.values());
             CommandRunner.Result found = CommandRunner.run(context.commandLine(query), LIMIT);
             if (found.exit() != 0) {
-                throw new ConnectException(FailureLine.of(found.output()).orElse("the container engine does not answer"));
+                throw new ConnectException(
+                        FailureLine.of(found.output()).orElse("the container engine does not answer"));
             }
             return new Work.Http(
                     request.method(),

@@ -1,9 +1,9 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.Compose;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
+import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;

@@ -1,7 +1,5 @@
 package dev.rota.agent.action.archive;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -12,11 +10,13 @@ import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Backs up paths into a tar.zst or tar.gz, each under its file name, with a manifest inside and {@code <file>.sha256} beside it.

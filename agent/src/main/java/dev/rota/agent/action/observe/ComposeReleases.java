@@ -1,6 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Recipe;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -14,12 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The images that Rota has recorded for a Compose service. */
+/** The images that Rota has recorded for a Compose service, as they are at the first question. */
 final class ComposeReleases {
     private static final Duration LIMIT = Duration.ofSeconds(7);
 
     private final StepContext context;
+    private @Nullable List<Map.Entry<String, String>> records;
 
     ComposeReleases(StepContext context) {
         this.context = context;
@@ -27,7 +28,7 @@ final class ComposeReleases {
 
     /** The digest of the artifact from which the container's image came; empty if Rota did not install it. */
     String artifact() throws IOException, InterruptedException {
-        return values("artifact", Compose.query("releases")).findFirst().orElse("");
+        return values("artifact", ask("releases")).findFirst().orElse("");
     }
 
     /** The releases whose image is on this node, or can be pulled by its digest. */
@@ -42,16 +43,20 @@ final class ComposeReleases {
     }
 
     private Stream<Version> versions(String name) throws IOException, InterruptedException {
-        return values(name, Compose.query("releases", "all")).flatMap(text -> Version.tryParse(text).stream());
+        if (records == null) {
+            records = ask("releases", "all");
+        }
+        return values(name, records).flatMap(text -> Version.tryParse(text).stream());
     }
 
-    private Stream<String> values(String name, Recipe.Query query)
-            throws IOException, InterruptedException {
+    private static Stream<String> values(String name, List<Map.Entry<String, String>> pairs) {
+        return pairs.stream().filter(pair -> pair.getKey().equals(name)).map(Map.Entry::getValue);
+    }
+
+    private List<Map.Entry<String, String>> ask(String... words) throws IOException, InterruptedException {
         try {
             return new ProductQueries(context)
-                    .pairs(query, Deadline.in(LIMIT, context.clock()), "the service's images").stream()
-                            .filter(pair -> pair.getKey().equals(name))
-                            .map(Map.Entry::getValue);
+                    .pairs(Compose.query(words), Deadline.in(LIMIT, context.clock()), "the service's images");
         } catch (ActionFailure e) {
             throw new IOException(e.message(), e);
         }

@@ -28,16 +28,18 @@ public final class InstalledReleases {
     private static final Duration LIMIT = Duration.ofSeconds(7);
 
     private final StepContext context;
+    private final ComposeReleases images;
 
     /** Inspects the node with the values of an observation. */
     public InstalledReleases(StepContext context) {
         this.context = context;
+        this.images = new ComposeReleases(context);
     }
 
     /** The digest of the installed artifact; empty if Rota did not install it, or the package database no longer matches it. */
     public String artifact() throws IOException, InterruptedException {
         if (context.isComposeService()) {
-            return new ComposeReleases(context).artifact();
+            return images.artifact();
         }
         Optional<String> name = packageName();
         if (name.isEmpty()) {
@@ -118,10 +120,12 @@ public final class InstalledReleases {
 
     private Set<Version> available() throws IOException, InterruptedException {
         if (context.isComposeService()) {
-            return new ComposeReleases(context).available();
+            return images.available();
         }
         Optional<String> name = packageName();
-        return name.isPresent() ? packageSets(name.get()) : ReleaseLinks.of(context).available();
+        return name.isPresent()
+                ? packageSets(name.get())
+                : ReleaseLinks.of(context).available();
     }
 
     private Set<Version> packageSets(String name) throws IOException {
@@ -150,7 +154,7 @@ public final class InstalledReleases {
     /** The release on disk, according to the package database or the recipe's links; empty if that is not certain. */
     public Optional<Version> installedVersion() throws IOException, InterruptedException {
         if (context.isComposeService()) {
-            return new ComposeReleases(context).installed();
+            return images.installed();
         }
         Optional<String> name = packageName();
         if (name.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.HttpClient;
 import dev.rota.agent.action.api.OutputExpectations;

@@ -1,10 +1,11 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Compose;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.StepCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /**
  * Facts about this node's installation, reported for planning within the limits of {@code agent.proto}.
@@ -60,14 +63,25 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
             throws ActionFailure, InterruptedException {
         Deadline deadline = Deadline.in(LIMIT, context.clock());
         ProductQueries product = new ProductQueries(context);
-        List<Map.Entry<String, String>> pairs = new ArrayList<>();
-        if (context.isComposeService()) {
-            pairs.addAll(product.pairs(Compose.query("survey"), deadline, "the Compose project"));
-        }
         Optional<Recipe.Query> query = context.recipe().installation().survey();
-        if (query.isPresent() && pairs.stream().noneMatch(pair -> pair.getKey().equals(UNSUPPORTED))) {
-            pairs.addAll(product.pairs(query.get(), deadline, "the installation"));
+        if (!context.isComposeService()) {
+            return query.isEmpty() ? List.of() : product.pairs(query.get(), deadline, "the installation");
         }
-        return pairs;
+        // Both ask Docker many times, and one after the other they would not fit the limit on a busy host.
+        FutureTask<List<Map.Entry<String, String>>> own = new FutureTask<>(
+                () -> query.isEmpty() ? List.of() : product.pairs(query.get(), deadline, "the installation"));
+        new Thread(own, "survey").start();
+        try {
+            List<Map.Entry<String, String>> pairs =
+                    new ArrayList<>(product.pairs(Compose.query("survey"), deadline, "the Compose project"));
+            if (pairs.stream().noneMatch(pair -> pair.getKey().equals(UNSUPPORTED))) {
+                pairs.addAll(own.get());
+            }
+            return pairs;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ActionFailure failure
+                    ? failure
+                    : new ActionFailure(StepCode.NOT_PROVEN, "cannot survey the installation: " + e.getCause());
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.agent.action.release;
 
-import dev.rota.contract.Compose;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -15,6 +14,7 @@ import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ArtifactFormat;
+import dev.rota.contract.Compose;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;

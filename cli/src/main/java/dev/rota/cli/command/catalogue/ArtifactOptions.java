@@ -1,24 +1,24 @@
 package dev.rota.cli.command.catalogue;
 
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
-import dev.rota.contract.Compose;
-import dev.rota.cli.client.ImageRegistry;
 import dev.rota.cli.client.Download;
+import dev.rota.cli.client.ImageRegistry;
 import dev.rota.cli.command.base.TransferProgress;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.Compose;
 import dev.rota.input.UserPaths;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -8,7 +8,6 @@ import dev.rota.cli.command.console.ProgressLine;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.RefusalCode;
-import dev.rota.net.ProxySettings;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.Release;
@@ -89,7 +88,8 @@ public final class UploadOptions {
                 throw e.hint("to add it with this command, give --file, --package, --image or --url");
             }
             if (RefusalCode.RELEASE_EXISTS.matches(e.rotaCode())) {
-                throw e.hint("to use the artifact in the catalogue, omit --file, --package, --image, --url and --sha256")
+                throw e.hint(
+                                "to use the artifact in the catalogue, omit --file, --package, --image, --url and --sha256")
                         .hint("to replace it, first run: rota releases remove " + product + " " + version);
             }
             throw e;
@@ -150,19 +150,23 @@ public final class UploadOptions {
         try (ProgressLine line = context.console().progressLine()) {
             TransferProgress progress =
                     new TransferProgress(line, context.session().pacer());
-            return source.with(header.getProduct() + "-" + header.getVersion(), context.session().environment(), progress, (file, name) -> {
-                FileDigest artifact = digest(file, name, progress);
-                if (existing.isPresent() && existing.get().getSha256().equals(artifact.sha256())) {
-                    return existing.get();
-                }
-                ReleaseHeader complete = header.toBuilder()
-                        .setRequestId(context.requestId())
-                        .setFileName(name)
-                        .setSizeBytes(artifact.size())
-                        .setSha256(artifact.sha256())
-                        .build();
-                return client.addRelease(complete, file, progress.of("sending", artifact.size()));
-            });
+            return source.with(
+                    header.getProduct() + "-" + header.getVersion(),
+                    context.session().environment(),
+                    progress,
+                    (file, name) -> {
+                        FileDigest artifact = digest(file, name, progress);
+                        if (existing.isPresent() && existing.get().getSha256().equals(artifact.sha256())) {
+                            return existing.get();
+                        }
+                        ReleaseHeader complete = header.toBuilder()
+                                .setRequestId(context.requestId())
+                                .setFileName(name)
+                                .setSizeBytes(artifact.size())
+                                .setSha256(artifact.sha256())
+                                .build();
+                        return client.addRelease(complete, file, progress.of("sending", artifact.size()));
+                    });
         }
     }
 

@@ -35,7 +35,16 @@ public record PlanDefaults(
 
     /** The same with this failure policy, unless they have one. */
     public PlanDefaults orOnFailure(FailurePolicy.Then then) {
-        return new PlanDefaults(mode, maxUnavailable, minServing, canaries, gate, onFailure.or(() -> Optional.of(then)), retries, retryBackoff, deferFinalize);
+        return new PlanDefaults(
+                mode,
+                maxUnavailable,
+                minServing,
+                canaries,
+                gate,
+                onFailure.or(() -> Optional.of(then)),
+                retries,
+                retryBackoff,
+                deferFinalize);
     }
 
     /** The options with every value that is present here replaced. */

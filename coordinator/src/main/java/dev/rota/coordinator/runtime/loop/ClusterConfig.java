@@ -1,11 +1,11 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.coordinator.plan.defaults.PlanDefaults;
-import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.port.check.NamedCommand;
@@ -109,7 +109,10 @@ public final class ClusterConfig {
     /** The default plan options of a cluster. A generic Compose service is rolled back unless they say otherwise. */
     public PlanDefaults defaults(String cluster) {
         PlanDefaults configured = checks(cluster).defaults();
-        return inventory().cluster(cluster).filter(c -> c.recipe().equals(Recipes.COMPOSE)).isPresent()
+        return inventory()
+                        .cluster(cluster)
+                        .filter(c -> c.recipe().equals(Recipes.COMPOSE))
+                        .isPresent()
                 ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_NODE)
                 : configured;
     }

@@ -124,8 +124,7 @@ public final class ScriptControl {
                 if (changed.add(o.cluster())) {
                     planned.put(
                             number,
-                            new DefaultsPlanner(
-                                            plans, config.defaults(o.cluster()))
+                            new DefaultsPlanner(plans, config.defaults(o.cluster()))
                                     .plan("", o.request().dry(), by)
                                     .thenApply(plan -> Futures.unchecked(() -> withoutFailedRehearsal(plan))));
                 } else {

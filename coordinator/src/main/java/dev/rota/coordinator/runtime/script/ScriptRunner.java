@@ -222,8 +222,7 @@ public final class ScriptRunner {
                     run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + a.by()));
         } else {
             // The plan needs no request id: only applying it must not happen twice.
-            var unused = new DefaultsPlanner(
-                            plans, config.defaults(what.cluster()))
+            var unused = new DefaultsPlanner(plans, config.defaults(what.cluster()))
                     .plan("", what.request(), run.by())
                     .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
                     .whenComplete((rollout, failure) -> loop.execute(() -> {

@@ -91,9 +91,10 @@ stage() {
 
 # releases [all]: for the agent, the artifact of the container's image, or the releases that are available and installed.
 releases() {
+  [ -n "$(records)" ] || return 0
   if [ $# = 0 ]; then
     id=$(containers "$service" --all)
-    [ -z "$id" ] || records | awk -v used="$(inspect '{{.Image}}' "$(container "$service" --all)")" '$2 == used && $5 != "-" { print "artifact=" $5 }'
+    [ -z "$id" ] || records | awk -v used="$(inspect '{{.Image}}' "${id%%[!0-9a-f]*}")" '$2 == used && $5 != "-" { print "artifact=" $5 }'
     return
   fi
   locate
