@@ -38,6 +38,7 @@ END
 }
 
 # The ids of a project's containers, and whether the operator's own command would change them.
+# shellcheck disable=SC2120 # tests pass services
 containers() { docker compose ps --all --quiet "$@" | sort | xargs; }
 stays() { local before; before=$(containers) && docker compose --progress quiet up -d && [ "$before" = "$(containers)" ]; }
 policies() { containers | xargs docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' | sort -u | xargs; }

@@ -31,7 +31,7 @@ class PackagedAuditIT {
             product.prepare();
             product.startCluster();
             SystemdHosts hosts = product.systemdHosts().orElseThrow();
-            MessageAudit audit = new MessageAudit(hosts, product.nodes(), postgresql);
+            MessageAudit audit = new MessageAudit(new NodeRuntime.Systemd(hosts), product.nodes(), postgresql);
             MessageAudit.Expected expected = new MessageAudit.Expected(Set.of("away-1"), Set.of("away-1"));
             hosts.sh("n1", "ejabberdctl register away localhost secret");
             hosts.sh("n1", "ejabberdctl send_message chat u0@localhost away@localhost '' 'away-1 hello'");

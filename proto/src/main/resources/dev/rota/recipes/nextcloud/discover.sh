@@ -25,6 +25,7 @@ if [ -n "$ROTA_COMPOSE_SERVICE" ]; then
   cmp -s "$container_php" "$php" || { cp "$container_php" "$php.new" && chmod 700 "$php.new" && mv "$php.new" "$php"; } || exit 1
   paths=$(compose path /var/www/html /var/www/html/config) || exit 1
   root=$(printf '%s\n' "$paths" | sed 1q)
+  # shellcheck disable=SC2034 # read by occ
   ROTA_ROOT=$root ROTA_CONFIG=$(printf '%s\n' "$paths" | sed 1d)
   printf '%s\n' "php=$php" "config=$ROTA_CONFIG"
 elif [ -z "$root" ]; then

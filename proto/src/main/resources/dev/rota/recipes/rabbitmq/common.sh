@@ -35,7 +35,8 @@ ask() {
   end."
   if in_compose && [ -n "$ROTA_ERL_CALL" ]; then
     # Its directory changes with the image.
-    pid=$(servers) && [ -n "$pid" ] || fail "RabbitMQ is not running"
+    pid=$(servers) || pid=
+    [ -n "$pid" ] || fail "RabbitMQ is not running"
     ROTA_ERL_CALL=$(words "$pid" environ | sed -n 's/^BINDIR=//p')/erl_call
   fi
   if [ -x "$ROTA_ERL_CALL" ] || { in_compose && [ -n "$ROTA_ERL_CALL" ]; }; then

@@ -19,6 +19,7 @@ as_new_release() (
     MYSQL_PWD=$SEAFILE_MYSQL_DB_PASSWORD exec "$client" --no-defaults --protocol=tcp --host="$host" --port="$port" \
       --user="$user" --connect-timeout=10 --default-character-set=utf8mb4 --batch --skip-column-names
   fi
+  # shellcheck disable=SC2030 # only for this login
   secret=$(mktemp) || exit 1
   trap 'rm -f "$secret"' EXIT
   # shellcheck disable=SC2119 # no options
@@ -34,6 +35,7 @@ require_names() {
   [ -z "$lines" ] || fail "Seafile $to takes its database names from $variables, which does not name those in use: set$lines"
 }
 
+# shellcheck disable=SC2031 # as_new_release has its own file
 require_login() {
   host=${SEAFILE_MYSQL_DB_HOST:-} port=${SEAFILE_MYSQL_DB_PORT-3306} user=${SEAFILE_MYSQL_DB_USER-seafile} missing=
   # Seafile's default is the name of a container.

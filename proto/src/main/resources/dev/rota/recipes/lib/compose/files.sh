@@ -76,6 +76,7 @@ draft_files() {
   others="^($(printf %s "$services" | tr '\n' '|')) "
   changed=$({ printf '%s\n' "$before" | grep -vE "$others" | sort -u && printf '%s\n' "$after" | grep -vE "$others" | sort -u; } | sort | uniq -u | cut -d ' ' -f 1 | head -n 1)
   [ -z "$changed" ] || fail "the variable that names the image of $service also changes the service $changed; give each its own variable"
+  # shellcheck disable=SC2034 # read by project.sh
   draft=''
 }
 

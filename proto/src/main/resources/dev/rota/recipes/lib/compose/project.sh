@@ -10,6 +10,7 @@ unset TZ
 project=${ROTA_COMPOSE_SERVICE%%/*} service=${ROTA_COMPOSE_SERVICE#*/} state=$ROTA_COMPOSE_STATE
 label=com.docker.compose
 # The beginning of the names of Rota's own containers and tags.
+# shellcheck disable=SC2034 # read by the other files
 prefix=rota-$(printf %s "$project-$service" | tr '[:upper:]' '[:lower:]' | tr -cs 'a-z0-9' -)
 
 fail() {

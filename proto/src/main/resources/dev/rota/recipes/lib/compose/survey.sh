@@ -18,19 +18,20 @@ find_services() {
     return 0
   fi
   docker ps --quiet | xargs -r docker container inspect --format "{{.Config.Image}}|{{.Name}}|{{.Image}}|{{range \$key := split \"project service oneoff\" \" \"}}{{index \$.Config.Labels (print \"$label.\" \$key)}}|{{end}}{{index .Config.Labels \"com.docker.swarm.service.name\"}}|{{json .Config.Entrypoint}}{{json .Config.Cmd}}" |
-    while IFS='|' read -r reference name image owner each oneoff swarm start; do
-      case ${ROTA_COMPOSE_IMAGES:-}:$reference in
+    while IFS='|' read -r named name image owner each oneoff swarm start; do
+      case ${ROTA_COMPOSE_IMAGES:-}:$named in
         *nextcloud*:*nextcloud*/aio-nextcloud* | *nextcloud*:*nextcloud*/all-in-one*)
           echo "0|aio|unsupported=Nextcloud All-in-One manages its own containers; update it in its own interface" && continue ;;
       esac
-      repository "$reference" | grep -qE "${ROTA_COMPOSE_IMAGES:-.}" && [ "$oneoff" != True ] || continue
+      [ "$oneoff" != True ] || continue
+      repository "$named" | grep -qE "${ROTA_COMPOSE_IMAGES:-.}" || continue
       if [ -n "$swarm" ]; then
         echo "0|$swarm|unsupported=$swarm is a service of Docker Swarm, which is not supported"
       elif [ -z "$each" ]; then
         echo "0|$name|unsupported=the container ${name#/} was not started by Docker Compose"
       else
         own=$(docker image inspect --format '{{json .Config.Entrypoint}}{{json .Config.Cmd}}' "$image")
-        echo "$([ "$start" = "$own" ] && echo 1 || echo 2)|$owner $reference|service=$owner/$each"
+        echo "$([ "$start" = "$own" ] && echo 1 || echo 2)|$owner $named|service=$owner/$each"
       fi
     done | sort | awk -F '|' '!seen[$2]++ { print $3 }'
 }
@@ -41,8 +42,9 @@ require_supported() {
   locate
   each_file | sed '$d' | while IFS= read -r file; do [ -f "$file" ] || fail "the service was created from $file, which does not exist on this host"; done
   all=$(configuration)
-  [ -n "$(setting "$all" "$service" image)" ] && ! printf '%s\n' "$all" | grep -q "^$service    build:" ||
+  if [ -z "$(setting "$all" "$service" image)" ] || printf '%s\n' "$all" | grep -q "^$service    build:"; then
     fail "the service $service builds its image; push that image to a registry, and name it in the Compose file"
+  fi
   for each in $(data_services "$all"); do
     printf '%s\n' "$all" | grep -q "^$each " || fail "the project $project has no service $each"
   done

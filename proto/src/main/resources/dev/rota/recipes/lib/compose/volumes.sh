@@ -49,7 +49,8 @@ END
 
 # saved_mounts CONFIGURATION: the mounts that belong in a backup. One that is inside another is left out.
 saved_mounts() (
-  ids=$(containers "$(sharing "$1") $(data_services "$1")" --all) && [ -n "$ids" ] || fail "the Compose service $project/$service has no container"
+  ids=$(containers "$(sharing "$1") $(data_services "$1")" --all)
+  [ -n "$ids" ] || fail "the Compose service $project/$service has no container"
   # shellcheck disable=SC2086 # ids are words
   all=$(mounts $ids) || exit
   printf '%s\n' "$all" | while IFS='|' read -r owner path source writable kind; do
