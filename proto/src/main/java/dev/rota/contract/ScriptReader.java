@@ -87,7 +87,7 @@ final class ScriptReader {
      * layout must never change.
      */
     static String inline(String text, YamlMap root, Map<String, String> scripts) {
-        if (scripts.isEmpty() || !hasFiles(root.require(SECTION).map())) {
+        if (scripts.isEmpty() || !root.has(SECTION) || !hasFiles(root.require(SECTION).map())) {
             return text;
         }
         if (!root.at(SECTION).endsWith(":1")
@@ -106,8 +106,9 @@ final class ScriptReader {
         lines.subList(0, lineIndex(root, SECTION))
                 .forEach(line -> whole.append(line).append('\n'));
         whole.append(SECTION).append(":\n");
-        scripts.forEach(
-                (name, script) -> whole.append("  ").append(name).append(": ").append(block(script)));
+        for (String name : root.require(SECTION).map().keys()) {
+            whole.append("  ").append(name).append(": ").append(block(scripts.getOrDefault(name, "")));
+        }
         lines.subList(end, lines.size()).forEach(line -> whole.append(line).append('\n'));
         return whole.toString();
     }

@@ -35,6 +35,7 @@ final class RecipeRun {
                     Values.script(script.getKey()),
                     text("scripts/" + script.getKey(), script.getValue()).toString());
         }
+        values.put(Values.STATE_DIR, directory.resolve("state").toString());
         Files.createDirectories(directory.resolve("programs"));
     }
 

@@ -109,8 +109,8 @@ class RecipeSecretsTest {
                 "rabbitmq | cookie | pw-1",
                 "rabbitmq | environment | RABBITMQ_ERLANG_COOKIE=pw-1",
                 "rabbitmq | environment | RABBITMQ_CTL_ERL_ARGS=-setcookie pw-1 -hidden",
-                "ejabberd | ${config_file} | `  sql_password: \"pw-1\" # production`",
-                "ejabberd | ${config_file} | sql_password: pw-1",
+                "ejabberd | ${secrets_file} | `  sql_password: \"pw-1\" # production`",
+                "ejabberd | ${secrets_file} | sql_password: pw-1",
                 "ejabberd | environment | EJABBERD_MACRO_SQL_PASSWORD=pw-1"
             })
     void builtInRecipesFindTheProductsSecrets(String name, String file, String line) {

@@ -127,6 +127,7 @@ class RecipeTrapsTest {
     private static List<String> titles(String recipe, Phase phase) {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
         return Objects.requireNonNull(loaded.phases().get(phase)).actions().stream()
+                .filter(action -> !action.when().containsValue("compose"))
                 .map(Recipe.Action::title)
                 .toList();
     }
@@ -151,7 +152,7 @@ class RecipeTrapsTest {
     /** What is not in the backup is lost when a full stop is taken back. */
     @ParameterizedTest
     @CsvSource({
-        "seafile,    ${top}/rota/dump ${conf} ${top}/seahub-data ${libraries}",
+        "seafile,    ${work}/rota/dump ${conf} ${top}/seahub-data ${libraries}",
         "mattermost, ${root}.rota/dump ${root}/config ${root}/plugins ${data}",
         "nextcloud,  ${dump} ${root}/config ${root}/themes ${root}/apps ${data}",
         "appcircle,  ${root}/projects ${saved}/volumes"

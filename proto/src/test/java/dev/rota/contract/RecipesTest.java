@@ -22,6 +22,7 @@ class RecipesTest {
                 .extracting(Recipe::name)
                 .containsExactly(
                         "appcircle",
+                        "compose",
                         "ejabberd",
                         "etcd",
                         "mattermost",
@@ -78,7 +79,7 @@ class RecipesTest {
 
     @Test
     void aDirectoryThatDoesNotExistAddsNothing() {
-        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(10);
+        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(11);
     }
 
     @Test
@@ -90,6 +91,7 @@ class RecipesTest {
                 .extracting(Recipe::name)
                 .containsExactly(
                         "appcircle",
+                        "compose",
                         "ejabberd",
                         "etcd",
                         "mattermost",

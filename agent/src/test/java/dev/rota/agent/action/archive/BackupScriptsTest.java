@@ -26,6 +26,8 @@ class BackupScriptsTest {
             cat >common <<'END'
             fail() { echo "$*" >&2; exit 1; }
             as_user() { "$@"; }
+            on_host() { echo "$1"; }
+            in_compose() { false; }
             ctl() { echo tables | tee "$3" >"$3.read"; }
             evaluate() { :; }
             status() { :; }

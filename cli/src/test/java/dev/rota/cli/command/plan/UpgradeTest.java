@@ -216,7 +216,7 @@ class UpgradeTest {
         Result result = rota.line(UPGRADE + " --yes --notes " + notes());
 
         assertThat(result.exitCode()).isEqualTo(4);
-        assertThat(result.err()).contains("[NO_RELEASE]", "give --file, --package or --url");
+        assertThat(result.err()).contains("[NO_RELEASE]", "give --file, --package, --image or --url");
         assertThat(sent()).containsExactly(GetStatusRequest.class);
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.loop;
 
+import dev.rota.contract.Compose;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -112,6 +113,7 @@ public final class ClusterConfig {
         return inventory()
                         .cluster(cluster)
                         .filter(c -> c.recipe().equals(Recipes.COMPOSE))
+.flatMap(c -> recipes().find(c.recipe())).filter(Compose::supports)
                         .isPresent()
                 ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_NODE)
                 : configured;
