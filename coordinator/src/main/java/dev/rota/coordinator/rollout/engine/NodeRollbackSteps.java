@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.Mode;
@@ -98,7 +99,7 @@ public final class NodeRollbackSteps {
         if (!state.plan().evidence().statements(state.batch()).isEmpty()) {
             return Optional.of("SQL statements are not undone by rolling back a node");
         }
-        if (hop.mode() != Mode.SOFT && !upgradesComposeService()) {
+        if (hop.mode() != Mode.SOFT && !restoresComposeService()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
         }
         if (state.plan().operation() instanceof Operation.Upgrade
@@ -144,9 +145,10 @@ public final class NodeRollbackSteps {
                 : Optional.empty();
     }
 
-    /** The generic recipe has one node, whose backup is taken while it is stopped. Its plans say that a failure restores it. */
-    private boolean upgradesComposeService() {
+    /** Only the plan's failure policy accepts the loss of what the new release has written, which grows while a rollout is held. */
+    private boolean restoresComposeService() {
         return state.plan().product().equals(Recipes.COMPOSE)
+                && state.plan().options().failure().then() != FailurePolicy.Then.HOLD
                 && state.plan().members().size() == 1
                 && state.plan().operation() instanceof Operation.Upgrade;
     }

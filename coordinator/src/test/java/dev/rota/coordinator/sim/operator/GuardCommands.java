@@ -59,7 +59,7 @@ final class GuardCommands {
             case "releases import" -> importNotes();
             case "releases withdraw" -> {
                 var q = WithdrawReleaseRequest.newBuilder()
-                        .setProduct(ShopRecipe.NAME)
+                        .setProduct(world.product())
                         .setVersion(a.at(4))
                         .setReason("broken");
                 client.call(
@@ -71,7 +71,7 @@ final class GuardCommands {
             }
             case "releases remove" -> {
                 var q = RemoveReleaseRequest.newBuilder()
-                        .setProduct(ShopRecipe.NAME)
+                        .setProduct(world.product())
                         .setVersion(a.at(4));
                 client.call(
                         "RemoveRelease",
@@ -190,7 +190,7 @@ final class GuardCommands {
     private void addRelease(String version) throws Refusal {
         byte[] bytes = ShopNode.artifact(ShopSteps.release(version));
         ReleaseHeader.Builder header = ReleaseHeader.newBuilder()
-                .setProduct(ShopRecipe.NAME)
+                .setProduct(world.product())
                 .setVersion(version)
                 .setFileName("shop.bin")
                 .setSizeBytes(bytes.length)
@@ -225,7 +225,7 @@ final class GuardCommands {
         client.call("ImportNotes", (s, id) -> {
             var upload = s.api().releases().importNotes(ADMIN);
             upload.accept(ImportNotesRequest.newBuilder()
-                    .setHeader(NotesHeader.newBuilder().setRequestId(id).setProduct(ShopRecipe.NAME))
+                    .setHeader(NotesHeader.newBuilder().setRequestId(id).setProduct(world.product()))
                     .build());
             upload.accept(ImportNotesRequest.newBuilder().setNote(file).build());
             upload.accept(ImportNotesRequest.newBuilder().setData(text).build());
@@ -236,7 +236,7 @@ final class GuardCommands {
 
     private void review(String from, String to, boolean ban) throws Refusal {
         var q = RecordReviewRequest.newBuilder()
-                .setProduct(ShopRecipe.NAME)
+                .setProduct(world.product())
                 .setFrom(from)
                 .setVersion(to)
                 .setVerdict(ban ? "full-stop" : "accept")

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +33,12 @@ class OperatorSimulationTest {
 
     @Test
     void noSampledSequenceBreaksARule() {
-        check(Runs.seeds(SAMPLE));
+        check(Runs.seeds(SAMPLE), Session::generate);
+    }
+
+    @Test
+    void noSequenceOnAComposeServiceBreaksARule() {
+        check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generateCompose);
     }
 
     @Test
@@ -44,7 +50,7 @@ class OperatorSimulationTest {
                         ? Runs.seeds(SEQUENCES).stream()
                                 .map(seed -> seed + FIRST - 1)
                                 .toList()
-                        : Arrays.stream(only.split(",", -1)).map(Long::valueOf).toList());
+                        : Arrays.stream(only.split(",", -1)).map(Long::valueOf).toList(), Session::generate);
     }
 
     /** Replays a file, or the sequence of a seed, and prints its trace. */
@@ -60,8 +66,8 @@ class OperatorSimulationTest {
         assertThat(result.detail()).isEmpty();
     }
 
-    private static void check(List<Long> seeds) {
-        List<Session.Result> results = Runs.inParallel("operator", seeds, Session::generate);
+    private static void check(List<Long> seeds, Function<Long, Session.Result> generator) {
+        List<Session.Result> results = Runs.inParallel("operator", seeds, generator::apply);
         Map<String, List<Sequence>> failures = new TreeMap<>();
         results.stream()
                 .filter(r -> !r.rule().isEmpty())

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
@@ -58,11 +59,12 @@ final class OperatorWorld extends Site {
 
     OperatorWorld(long seed, Set<Trait> traits) {
         super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));
-        List<String> nodes = traits.contains(Trait.TWO_NODES) ? List.of("n1", "n2") : List.of("n1", "n2", "n3");
+        int size = traits.contains(Trait.TWO_NODES) ? 2 : 3;
+List<String> nodes = List.of("n1", "n2", "n3").subList(0, traits.contains(Trait.COMPOSE) ? 1 : size);
         this.traits = traits;
         this.inventory = new Inventory(List.of(new Inventory.Cluster(
                 ShopRecipe.NAME,
-                ShopRecipe.NAME,
+ product(),
                 nodes.stream().map(n -> new Inventory.Node(n, "")).toList())));
         this.shop = new Shop(traits, nodes);
         this.steps = new ShopSteps(
@@ -73,7 +75,7 @@ final class OperatorWorld extends Site {
                         .isPresent(),
                 id -> committed()
                         .rollout(id)
-                        .filter(r -> plansWithLoss.contains(r.plan().id()))
+                        .filter(r -> plansWithLoss.contains(r.plan().id()) || (traits.contains(Trait.COMPOSE) && r.hop().rollbackOf().isEmpty() && r.plan().options().failure().then() != FailurePolicy.Then.HOLD))
                         .isPresent());
         this.requirements = new Requirements(schedule);
         createCoordinators();
@@ -202,8 +204,8 @@ final class OperatorWorld extends Site {
     List<String> recipeDigests() {
         Recipes now = ShopRecipe.of(traits, revision);
         return Stream.of(
-                        now.find(ShopRecipe.NAME),
-                        ShopRecipe.of(traits, 0).find(ShopRecipe.NAME),
+                        now.find(product()),
+                        ShopRecipe.of(traits, 0).find(product()),
                         now.find(Recipes.SYSTEM))
                 .map(recipe -> recipe.orElseThrow().digest())
                 .distinct()
@@ -247,6 +249,10 @@ final class OperatorWorld extends Site {
     Services services(Coordinator coordinator) {
         return Objects.requireNonNull(services.get(coordinator));
     }
+
+    String product() {
+ return ShopRecipe.name(traits);
+ }
 
     Shop shop() {
         return shop;

@@ -4,6 +4,7 @@ import dev.rota.coordinator.sim.Breach;
 import dev.rota.coordinator.sim.LoopFailures;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -32,6 +33,13 @@ final class Session {
         // Consecutive seeds would begin with nearly the same numbers.
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         return run(seed, Trait.random(random), session -> new Generator(session, random).run(), false);
+    }
+
+    /** A sequence on a service under the generic Compose recipe. */
+    static Result generateCompose(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Set<Trait> traits = EnumSet.of(Trait.COMPOSE, Trait.FULL_STOP, Trait.STOPPED_BACKUP, Trait.RESTORE);
+        return run(seed, traits, session -> new Generator(session, random).run(), false);
     }
 
     static Result replay(Sequence sequence) {

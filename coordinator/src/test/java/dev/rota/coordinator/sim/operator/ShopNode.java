@@ -47,7 +47,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     public Hello.Builder hello() {
         List<String> revisions = world.recipeDigests();
         return Hello.newBuilder()
-                .setRecipe(ShopRecipe.NAME)
+                .setRecipe(world.product())
                 .setRecipeDigest(revisions.get(0))
                 .addAllRecipeRevisions(revisions);
     }

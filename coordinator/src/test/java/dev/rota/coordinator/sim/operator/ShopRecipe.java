@@ -13,13 +13,12 @@ import java.util.stream.Stream;
 /** Writes and loads the recipe that describes a product with given traits. The agents are models, so its commands never run. */
 final class ShopRecipe {
 
-    /** The name of the recipe, and of the cluster. */
+    /** The name of the cluster, and usually of its recipe. */
     static final String NAME = "shop";
 
     private static final Map<String, Recipes> LOADED = new ConcurrentHashMap<>();
     private static final String FIXED = """
             format: 1
-            recipe: shop
             version: {detect: {run: [/bin/version], capture: '(?<version>[0-9.]+)'}}
             members: {run: [/bin/members], each: '(?<member>\\S+)'}
             health: [{run: [/bin/ready]}]
@@ -49,10 +48,15 @@ final class ShopRecipe {
 
     /** Each {@code revision} has another digest. */
     static Recipes of(Set<Trait> traits, int revision) {
-        return LOADED.computeIfAbsent(new ShopRecipe(traits).write(revision), ShopRecipe::load);
+        return LOADED.computeIfAbsent(new ShopRecipe(traits).write(revision), text -> load(name(traits), text));
+    }
+
+    static String name(Set<Trait> traits) {
+        return traits.contains(Trait.COMPOSE) ? Recipes.COMPOSE : NAME;
     }
 
     private String write(int revision) {
+        text.append("recipe: ").append(name(traits)).append('\n');
         text.append("about: Revision ").append(revision).append(".\n");
         text.append("path: {rule: ")
                 .append(has(Trait.HOPS) ? "every-release" : "direct")
@@ -111,10 +115,10 @@ final class ShopRecipe {
         return traits.contains(trait);
     }
 
-    private static Recipes load(String text) {
+    private static Recipes load(String name, String text) {
         try {
             Path directory = Files.createTempDirectory("recipes");
-            Path file = Files.writeString(directory.resolve(NAME + ".yaml"), text);
+            Path file = Files.writeString(directory.resolve(name + ".yaml"), text);
             try {
                 return Recipes.load(directory);
             } finally {

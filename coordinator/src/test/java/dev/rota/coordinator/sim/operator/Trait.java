@@ -37,7 +37,9 @@ enum Trait {
     /** Release 2.0 has a manual step. */
     MANUAL,
     TWO_NODES,
-    THREE_COORDINATORS;
+    THREE_COORDINATORS,
+    /** One node, whose recipe has the name of the generic Compose recipe. Its full stop can be rolled back. */
+    COMPOSE;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -62,7 +64,7 @@ enum Trait {
 
     static Set<Trait> random(Random random) {
         Set<Trait> chosen = EnumSet.noneOf(Trait.class);
-        for (Trait trait : values()) {
+        for (Trait trait : EnumSet.complementOf(EnumSet.of(COMPOSE))) {
             if (random.nextInt(100) < trait.percent() && trait.fits(chosen)) {
                 chosen.add(trait);
             }
@@ -78,6 +80,7 @@ enum Trait {
             case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
+ case COMPOSE -> 0;
         };
     }
 }
