@@ -27,9 +27,10 @@ class ComposeIT {
               web:
                 <<: *common
                 ports: ["8080:8080"]
-                depends_on: [db]
+                depends_on: {db: {condition: service_started}, job: {condition: service_completed_successfully}}
                 healthcheck: {test: [CMD, busybox, wget, -qO-, "127.0.0.1:8080/version"], interval: 1s}
               worker: {<<: *common, init: true, command: [busybox, sleep, "1000000"]}
+              job: {image: "n1:5000/db:1.0", command: [busybox, "true"]}
               db: {image: "n1:5000/db:1.0", restart: always, volumes: [rows:/data]}
             volumes: {files: {}, rows: {}}
             END
@@ -63,13 +64,16 @@ class ComposeIT {
             site.sh("rota rollouts abort shop");
             assertThat(site.sh("containers")).isEqualTo(all);
 
+            site.add("compose", "1.7", "shop:3.0");
+            assertThat(site.rota(UPGRADE + "--to 1.7", ENDED_BADLY)).contains("whose tag is another version");
+
             site.add("compose", "3.0", "shop:3.0");
             assertThat(site.rota(UPGRADE + "--to 3.0", ENDED_BADLY)).contains("rolled back");
-            assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways");
+            assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways no");
 
             site.add("compose", "2.0", "shop:2.0");
             assertThat(site.rota(UPGRADE + "--to 2.0", DONE)).contains("db:/data, web:/data");
-            assertThat(site.sh(STATE)).isEqualTo("2.0\n2\nbefore\nalways");
+            assertThat(site.sh(STATE)).isEqualTo("2.0\n2\nbefore\nalways no");
             assertThat(site.sh("cat compose.yaml .env; stat -c %a .env; ls -A"))
                     .isEqualTo(files.replace("TAG=\"1.0\"", "TAG=\"2.0\""));
             assertThat(site.sh("stays; docker compose exec worker busybox cat /www/version; containers db"))
@@ -77,10 +81,19 @@ class ComposeIT {
 
             site.sh("docker compose exec db busybox ash -c 'echo later > /data/row'");
             site.sh("systemctl stop docker-registry; docker image prune --all --force");
-            site.apply("shop --rollback-of shop --accept-loss", DONE);
-            assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways");
+            site.sh("mkdir other; touch other/kept; sed -i.good s,rows:/data,./other:/data, compose.yaml; docker compose up -d db");
+            assertThat(site.apply("shop --rollback-of shop --accept-loss", HELD)).contains("which a restore would overwrite");
+            site.sh("mv compose.yaml.good compose.yaml; docker compose create; rm other/kept other/schema; rmdir other");
+            database = site.sh("containers db");
+            site.retry("shop", DONE);
+            assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways no");
             assertThat(site.sh("cat compose.yaml .env; stat -c %a .env; ls -A")).isEqualTo(files);
             assertThat(site.sh("containers db")).isEqualTo(database);
+
+            site.sh("docker compose stop db");
+            site.awaitOn(FIRST, "rota doctor | grep 'db is exited'");
+            site.rota("restart shop --mode full-stop --stable 0s --apply --wait", DONE);
+            assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways no");
 
             site.sh("sed -i s/8080:8080/8081:8080/ compose.yaml");
             assertThat(site.rota("plan shop --to 2.0 --again test", REFUSED)).contains("unapplied edits");

@@ -4,6 +4,9 @@
 # The same for 26.07 and 26.7.0.
 key() { printf %s "$1" | sed -E 's/(^|\.)0+([0-9])/\1\2/g; s/(\.0)+$//' | tr -c 'A-Za-z0-9.-' _; }
 repository() { printf '%s\n' "$1" | sed -E 's/@.*//; s,:[^:/]*$,,'; }
+tag() { printf '%s\n' "$1" | sed -nE 's/@.*//; s,.*:([^:/]*)$,\1,p'; }
+# The version that each line begins with, if any.
+versions() { sed -nE 's/^v?([0-9]+(\.[0-9]+)*)([-+_].*)?$/\1/p'; }
 image_id() { docker image inspect --format '{{.Id}}' "$1" 2>/dev/null; }
 records() { cat "$state"/releases/* 2>/dev/null || true; }
 # recorded ID: the version of that image.
@@ -114,9 +117,7 @@ version() {
 $found
 END
   [ "$status" = running ] || fail "the container of $project/$service is $status"
-  reference=${reference%@*}
-  { recorded "$image" && printf '%s\n' "${1:-}" "${reference#"$(repository "$reference")":}" "$labelled"; } |
-    sed -nE 's/^v?([0-9]+(\.[0-9]+)*)([-+_].*)?$/version=\1/p' | grep -m 1 . ||
+  { recorded "$image" && printf '%s\n' "${1:-}" "$(tag "$reference")" "$labelled"; } | versions | sed 's/^/version=/' | grep -m 1 . ||
     fail "neither the tag nor a label of $reference is a version; set the parameter installed_version"
 }
 

@@ -40,10 +40,13 @@ containers() (
   printf '%s\n' "$all" | awk -v wanted="$wanted" 'BEGIN { split(wanted, names); for (i in names) is[names[i]] } $2 in is { print $1 }'
 )
 
+no_container() { fail "the Compose service $project/$1 has no container; 'docker compose create' makes one without starting it"; }
+
 # container SERVICE [OPTION]...: the id of its newest container.
 container() (
   ids=$(containers "$@") || exit
-  [ -n "$ids" ] || fail "the Compose service $project/$1 $(if [ $# = 1 ]; then echo is not running; else echo has no container; fi)"
+  [ -n "$ids" ] || [ $# != 1 ] || fail "the Compose service $project/$1 is not running"
+  [ -n "$ids" ] || no_container "$1"
   printf '%s\n' "$ids" | head -n 1
 )
 
@@ -55,7 +58,7 @@ locate() {
       "$(printf '%s\n' "$id" | head -n 1)") || exit
     [ "$found" = "$(cat "$state/project" 2>/dev/null)" ] || printf '%s\n' "$found" | store "$state/project"
   fi
-  [ -f "$state/project" ] || fail "the Compose service $project/$service has no container"
+  [ -f "$state/project" ] || fail "no container belongs to a Compose service $project/$service"
   IFS='|' read -r directory files env_file _ <"$state/project"
 }
 
@@ -98,6 +101,13 @@ data_services() {
     *) printf '%s\n' "${ROTA_COMPOSE_WITH:-}" | tr -s ' ' '\n' | sed '/^$/d' ;;
   esac
 }
+
+# needed_services CONFIGURATION: the data services that must run with the service. Jobs and optional dependencies need not.
+needed_services() (
+  optional=$(printf '%s\n' "$1" | awk -v name="$service" '/^[^ ]+      [^ ]/ { other = $2; gsub(/[":\047]/, "", other) }
+    $1 == name && /^[^ ]+        (condition: service_completed_successfully|required: false)$/ { print other }')
+  for each in $(data_services "$1"); do among "$each" "$optional" || echo "$each"; done
+)
 
 # recreated SERVICE...: the services whose containers `docker compose up` would replace, with the ones that these depend on.
 recreated() (

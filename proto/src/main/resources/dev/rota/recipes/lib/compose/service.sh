@@ -70,7 +70,7 @@ require_running() {
 # start_service [VERSION]: the containers stay fenced, so that a release that crashes is not started again and again.
 start_service() {
   all=$(configuration)
-  wanted=$({ cat "$state/stopped" 2>/dev/null || true; echo "$service"; } | sort -u) renewed=$service
+  wanted=$({ cat "$state/stopped" 2>/dev/null || true; echo "$service"; needed_services "$all"; } | sort -u) renewed=$service
   for each in $(sharing "$all"); do [ -z "$(containers "$each" --all)" ] || renewed="$renewed $each"; done
   if [ -f "$state/releases/$(key "${1:-}")" ]; then
     obtain "$1"
@@ -90,7 +90,7 @@ start_service() {
       done
     fi
   done
-  for each in $service $wanted; do
+  for each in $service $(printf '%s\n' "$wanted" | grep -vxF "$service"); do
     id=$(container "$each" --all)
     docker start "$id" >/dev/null
   done
@@ -98,7 +98,12 @@ start_service() {
   rm -f "$state/stopped"
 }
 
-# The service, and until the fence is gone, the companions that were started with it.
+# The service and those that it needs, and until the fence is gone, the companions that were started with it.
 require_service_running() {
+  if [ -n "${ROTA_COMPOSE_WITH:-}" ]; then
+    locate
+    all=$(configuration)
+    require_running "$(needed_services "$all")"
+  fi
   if [ -n "$(ls "$state/fenced" 2>/dev/null)" ]; then require_running "$service $(cat "$state/started" 2>/dev/null || true)"; else require_running "$service"; fi
 }

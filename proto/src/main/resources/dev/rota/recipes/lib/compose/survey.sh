@@ -119,9 +119,18 @@ check() {
   link_volumes "$all"
   [ "$(key "$1")" != "$(key "$2")" ] || return 0
   obtain "$1"
-  # All services of this recipe share one catalogue.
-  if [ -z "${ROTA_COMPOSE_IMAGES:-}" ] && [ "$(repository "${reference##*/}")" != "$(repository "${own##*/}")" ]; then
-    fail "release $1 is the image $reference, but the service $service runs $own"
-  fi
+  [ -n "${ROTA_COMPOSE_IMAGES:-}" ] || require_own_release "$1"
   draft_files
+}
+
+# require_own_release VERSION: all services of the generic recipe share one catalogue, and it cannot ask a service for its version.
+require_own_release() {
+  [ "$(repository "${reference##*/}")" = "$(repository "${own##*/}")" ] ||
+    fail "release $1 is the image $reference, but the service $service runs $own"
+  tagged=$(key "$(tag "$reference" | versions)")
+  if [ -z "$tagged" ] || [ "$(cut -d ' ' -f 5 "$state/releases/$(key "$1")")" = - ]; then return; fi
+  # The tag 2.5 may be release 2.5.3.
+  case $(key "$1"). in "$tagged".*) return ;; esac
+  case $tagged in "$(key "$1")".*) return ;; esac
+  fail "release $1 is the image $reference, whose tag is another version; remove the release, and add it as $(tag "$reference" | versions)"
 }

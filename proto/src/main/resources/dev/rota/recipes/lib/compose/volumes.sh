@@ -50,7 +50,7 @@ END
 # saved_mounts CONFIGURATION: the mounts that belong in a backup. One that is inside another is left out.
 saved_mounts() (
   ids=$(containers "$(sharing "$1") $(data_services "$1")" --all)
-  [ -n "$ids" ] || fail "the Compose service $project/$service has no container"
+  [ -n "$ids" ] || no_container "$service"
   # shellcheck disable=SC2086 # ids are words
   all=$(mounts $ids) || exit
   printf '%s\n' "$all" | while IFS='|' read -r owner path source writable kind; do
@@ -92,6 +92,7 @@ link_volumes() {
 
 # restore_volumes DIRECTORY: replaces the content of each mount with that of an unpacked backup. The mounts themselves stay.
 restore_volumes() {
+  fence "$(cat "$state/stopped" 2>/dev/null || true)"
   require_stopped
   # A retry may find no container.
   [ -z "$(containers "$service" --all)" ] || link_volumes "$(configuration)"
@@ -99,6 +100,11 @@ restore_volumes() {
   for saved in "$1"/*+*; do
     [ ! -e "$saved" ] || [ -L "$state/volumes/${saved##*/}" ] || fail "the backup has the mount ${saved##*/}, but the service no longer does"
   done
+  while IFS='|' read -r owner path before _; do
+    now=$(awk -F '|' -v owner="$owner" -v path="$path" '$1 == owner && $2 == path { print $3 }' "$state/volumes/mounts.txt")
+    [ "$now" = "$before" ] || [ "$now" = "$(readlink -f "$before")" ] ||
+      fail "$path of the service $owner was backed up from $before, and is now $now, which a restore would overwrite. Undo that edit and run 'docker compose create'; or if the data has only moved, link the old path to the new"
+  done <"$1/mounts.txt"
   for link in "$state"/volumes/*+*; do
     saved=$1/${link##*/} source=$(readlink "$link") || continue
     if [ -d "$saved" ]; then
