@@ -81,9 +81,12 @@ class ComposeIT {
 
             site.sh("docker compose exec db busybox ash -c 'echo later > /data/row'");
             site.sh("systemctl stop docker-registry; docker image prune --all --force");
-            site.sh("mkdir other; touch other/kept; sed -i.good s,rows:/data,./other:/data, compose.yaml; docker compose up -d db");
-            assertThat(site.apply("shop --rollback-of shop --accept-loss", HELD)).contains("which a restore would overwrite");
-            site.sh("mv compose.yaml.good compose.yaml; docker compose create; rm other/kept other/schema; rmdir other");
+            site.sh(
+                    "mkdir other; touch other/kept; sed -i.good s,rows:/data,./other:/data, compose.yaml; docker compose up -d db");
+            assertThat(site.apply("shop --rollback-of shop --accept-loss", HELD))
+                    .contains("which a restore would overwrite");
+            site.sh(
+                    "mv compose.yaml.good compose.yaml; docker compose create; rm other/kept other/schema; rmdir other");
             database = site.sh("containers db");
             site.retry("shop", DONE);
             assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways no");

@@ -87,7 +87,9 @@ final class ScriptReader {
      * layout must never change.
      */
     static String inline(String text, YamlMap root, Map<String, String> scripts) {
-        if (scripts.isEmpty() || !root.has(SECTION) || !hasFiles(root.require(SECTION).map())) {
+        if (scripts.isEmpty()
+                || !root.has(SECTION)
+                || !hasFiles(root.require(SECTION).map())) {
             return text;
         }
         if (!root.at(SECTION).endsWith(":1")

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;

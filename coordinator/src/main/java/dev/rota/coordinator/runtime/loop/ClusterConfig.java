@@ -113,7 +113,8 @@ public final class ClusterConfig {
         return inventory()
                         .cluster(cluster)
                         .filter(c -> c.recipe().equals(Recipes.COMPOSE))
-.flatMap(c -> recipes().find(c.recipe())).filter(Compose::supports)
+                        .flatMap(c -> recipes().find(c.recipe()))
+                        .filter(Compose::supports)
                         .isPresent()
                 ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_NODE)
                 : configured;

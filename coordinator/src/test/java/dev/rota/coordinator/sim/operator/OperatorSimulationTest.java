@@ -50,7 +50,8 @@ class OperatorSimulationTest {
                         ? Runs.seeds(SEQUENCES).stream()
                                 .map(seed -> seed + FIRST - 1)
                                 .toList()
-                        : Arrays.stream(only.split(",", -1)).map(Long::valueOf).toList(), Session::generate);
+                        : Arrays.stream(only.split(",", -1)).map(Long::valueOf).toList(),
+                Session::generate);
     }
 
     /** Replays a file, or the sequence of a seed, and prints its trace. */

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
@@ -60,11 +60,11 @@ final class OperatorWorld extends Site {
     OperatorWorld(long seed, Set<Trait> traits) {
         super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));
         int size = traits.contains(Trait.TWO_NODES) ? 2 : 3;
-List<String> nodes = List.of("n1", "n2", "n3").subList(0, traits.contains(Trait.COMPOSE) ? 1 : size);
+        List<String> nodes = List.of("n1", "n2", "n3").subList(0, traits.contains(Trait.COMPOSE) ? 1 : size);
         this.traits = traits;
         this.inventory = new Inventory(List.of(new Inventory.Cluster(
                 ShopRecipe.NAME,
- product(),
+                product(),
                 nodes.stream().map(n -> new Inventory.Node(n, "")).toList())));
         this.shop = new Shop(traits, nodes);
         this.steps = new ShopSteps(
@@ -75,7 +75,10 @@ List<String> nodes = List.of("n1", "n2", "n3").subList(0, traits.contains(Trait.
                         .isPresent(),
                 id -> committed()
                         .rollout(id)
-                        .filter(r -> plansWithLoss.contains(r.plan().id()) || (traits.contains(Trait.COMPOSE) && r.hop().rollbackOf().isEmpty() && r.plan().options().failure().then() != FailurePolicy.Then.HOLD))
+                        .filter(r -> plansWithLoss.contains(r.plan().id())
+                                || (traits.contains(Trait.COMPOSE)
+                                        && r.hop().rollbackOf().isEmpty()
+                                        && r.plan().options().failure().then() != FailurePolicy.Then.HOLD))
                         .isPresent());
         this.requirements = new Requirements(schedule);
         createCoordinators();
@@ -203,10 +206,7 @@ List<String> nodes = List.of("n1", "n2", "n3").subList(0, traits.contains(Trait.
     /** What the agents can run: the current recipe, the earlier one, and that of the operating system. */
     List<String> recipeDigests() {
         Recipes now = ShopRecipe.of(traits, revision);
-        return Stream.of(
-                        now.find(product()),
-                        ShopRecipe.of(traits, 0).find(product()),
-                        now.find(Recipes.SYSTEM))
+        return Stream.of(now.find(product()), ShopRecipe.of(traits, 0).find(product()), now.find(Recipes.SYSTEM))
                 .map(recipe -> recipe.orElseThrow().digest())
                 .distinct()
                 .toList();
@@ -251,8 +251,8 @@ List<String> nodes = List.of("n1", "n2", "n3").subList(0, traits.contains(Trait.
     }
 
     String product() {
- return ShopRecipe.name(traits);
- }
+        return ShopRecipe.name(traits);
+    }
 
     Shop shop() {
         return shop;

@@ -80,7 +80,7 @@ enum Trait {
             case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
- case COMPOSE -> 0;
+            case COMPOSE -> 0;
         };
     }
 }
