@@ -2,16 +2,11 @@ package dev.rota.contract;
 
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +18,7 @@ final class ComposeReader {
 
     private static final String SCRIPT = Stream.of(
                     "project", "volumes", "images", "files", "commands", "service", "survey", "main")
-            .map(ComposeReader::part)
+            .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))
             .collect(Collectors.joining("\n"));
 
     private final TemplateCheck templates;
@@ -122,14 +117,5 @@ final class ComposeReader {
             node.problem("this needs the recipe's section 'compose'");
         }
         return Compose.command(words);
-    }
-
-    private static String part(String name) {
-        try (InputStream in =
-                ComposeReader.class.getResourceAsStream("/dev/rota/recipes/lib/compose/" + name + ".sh")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

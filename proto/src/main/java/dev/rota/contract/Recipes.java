@@ -163,7 +163,7 @@ public final class Recipes {
         return RecipeLoader.load(resource(file), BUILT_IN_SOURCE + file, path -> resource(directory + path));
     }
 
-    private static String resource(String name) {
+    static String resource(String name) {
         String resource = RESOURCES + name;
         try (InputStream in = Recipes.class.getResourceAsStream(resource)) {
             if (in == null) {

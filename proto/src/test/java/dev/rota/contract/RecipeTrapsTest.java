@@ -127,7 +127,7 @@ class RecipeTrapsTest {
     private static List<String> titles(String recipe, Phase phase) {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
         return Objects.requireNonNull(loaded.phases().get(phase)).actions().stream()
-                .filter(action -> !action.when().containsValue("compose"))
+                .filter(action -> !".+".equals(action.when().get("compose")))
                 .map(Recipe.Action::title)
                 .toList();
     }
