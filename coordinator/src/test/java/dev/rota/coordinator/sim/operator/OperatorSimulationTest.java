@@ -68,7 +68,7 @@ class OperatorSimulationTest {
     }
 
     private static void check(List<Long> seeds, Function<Long, Session.Result> generator) {
-        List<Session.Result> results = Runs.inParallel("operator", seeds, generator::apply);
+        List<Session.Result> results = Runs.inParallel("operator", seeds, generator);
         Map<String, List<Sequence>> failures = new TreeMap<>();
         results.stream()
                 .filter(r -> !r.rule().isEmpty())
