@@ -8,13 +8,10 @@ import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.RotaCertificates;
 import dev.rota.net.TlsCredentials;
 import java.io.IOException;
-import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,10 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("engine")
 class JoinIT {
     private static final String PRELUDE = """
-            set -ex
-            export ROTA_IDENTITY=$PWD/admin
-            exits() { expected=$1; shift; code=0; "$@" || code=$?; [ "$code" = "$expected" ]; }
-            eventually() ( set +x; for _ in $(seq 300); do ! "$@" || exit 0; sleep 0.2; done; exit 1; )
             trap 'rm -f version; for pid in $(jobs -p); do kill "$pid" || true; done; wait; tail -n 20 ./*.log' EXIT
             mkdir recipes
             cat >recipes/idle.yaml <<END
@@ -120,20 +113,6 @@ class JoinIT {
     }
 
     private String bash(String script) throws IOException, InterruptedException {
-        Files.writeString(dir.resolve("script"), PRELUDE + script);
-        Path output = dir.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder("timeout", "120", "bash", "script")
-                .directory(dir.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().keySet().retainAll(Set.of("JAVA_HOME"));
-        builder.environment()
-                .put("PATH", System.getProperty("rota.repository") + "/deploy/bin:" + System.getenv("PATH"));
-        try (ServerSocket free = new ServerSocket(0)) {
-            builder.environment().put("PORT", String.valueOf(free.getLocalPort()));
-        }
-        int exit = builder.start().waitFor();
-        assertThat(exit).as(Files.readString(output)).isZero();
-        return Files.readString(output);
+        return Bash.run(dir, Duration.ofMinutes(2), PRELUDE + script);
     }
 }

@@ -171,7 +171,18 @@ public record Recipe(
             Optional<Query> survey,
             Optional<PhaseSpec> sql,
             List<SecretFile> secrets,
-            Optional<Rehearsal> rehearsal) {
+            Optional<Rehearsal> rehearsal,
+            Publication releases) {
+        /** Without the section {@code releases}. */
+        public Installation(
+                Optional<Query> discover,
+                Optional<Query> survey,
+                Optional<PhaseSpec> sql,
+                List<SecretFile> secrets,
+                Optional<Rehearsal> rehearsal) {
+            this(discover, survey, sql, secrets, rehearsal, Publication.NONE);
+        }
+
         /** None of these. */
         public static final Installation NONE =
                 new Installation(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
@@ -687,7 +698,7 @@ public record Recipe(
         }
     }
 
-    private static boolean matches(Map<String, String> when, Map<String, String> values) {
+    static boolean matches(Map<String, String> when, Map<String, String> values) {
         return when.entrySet().stream()
                 .allMatch(e -> values.getOrDefault(e.getKey(), "").matches(e.getValue()));
     }

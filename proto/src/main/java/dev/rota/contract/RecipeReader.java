@@ -99,7 +99,8 @@ final class RecipeReader {
                 "sql",
                 "secrets",
                 "compose",
-                "rehearsal");
+                "rehearsal",
+                "releases");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
@@ -164,7 +165,10 @@ final class RecipeReader {
                         root.get("survey").map(n -> queries.each(n, "name", "value")),
                         root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql),
                         root.get("secrets").map(n -> n.list(this::secretFile)).orElse(List.of()),
-                        root.get("rehearsal").map(new PhaseReader(templates, membersKnown, false)::readRehearsal)),
+                        root.get("rehearsal").map(new PhaseReader(templates, membersKnown, false)::readRehearsal),
+                        root.get("releases")
+                                .map(n -> Publication.read(n.map(), templates))
+                                .orElse(Publication.NONE)),
                 AvailabilityReader.read(root, templates, clustered, membersKnown));
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {

@@ -93,6 +93,8 @@ public enum RefusalCode {
     OWN_PLAN,
     PATH_FORBIDDEN,
     PLAN_APPLIED,
+    POLICY_BLOCKED,
+    POLICY_WAITS,
     PLAN_BROKEN,
     QUERY_FAILED,
     QUORUM,

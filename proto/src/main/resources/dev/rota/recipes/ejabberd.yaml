@@ -53,6 +53,10 @@ evidence:
   - {tested: ["26.03", "26.04", "26.07"], when: {storage: postgresql}, for: [soft, rollback]}
 # One node alone takes Mnesia over a schema change in seconds; all of them together wait for each other for minutes, or for ever.
 full_stop: {strategy: shrink}
+releases:
+  sources:
+    - {when: {layout: installer}, github: processone/ejabberd, file: "ejabberd-{version}-1-linux-{arch}.run", signature: "{file}.asc"}
+  notes: ["https://raw.githubusercontent.com/processone/docs.ejabberd.im/HEAD/content/archive/{version}/upgrade.md"]
 parameters:
   # Discovered from the running node.
   layout: {default: tree, about: "How ejabberd is installed: package, installer, tree, source, compose or other."}

@@ -27,6 +27,10 @@ evidence:
   - {promised: "etcd's upgrade guides", for: [soft, rollback]}
 quorum: majority
 while_stopped: [check]
+releases:
+  sources:
+    - {github: etcd-io/etcd, file: "etcd-v{version}-linux-{arch}.tar.gz", checksum: SHA256SUMS}
+  notes: ["https://raw.githubusercontent.com/etcd-io/website/HEAD/content/en/docs/v{major}.{minor}/upgrades/upgrade_{major}_{minor}.md"]
 parameters:
   # Discovered from the running member.
   layout: {default: tree, about: "How etcd is installed: package, tree, binary or compose."}

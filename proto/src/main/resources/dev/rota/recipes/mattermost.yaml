@@ -60,6 +60,17 @@ procedure: soft
 notes: {schema_changes_need_permission: true, required: true, sql_run_by_product: true}
 full_stop: {strategy: stop-all}
 shared_data: true
+releases:
+  sources:
+    - when: {enterprise: "(?i)true|yes|on"}
+      github: mattermost/mattermost
+      file: "https://releases.mattermost.com/{version}/mattermost-{version}-linux-{arch}.tar.gz"
+      signature: "{file}.sig"
+    - when: {enterprise: "(?i)false|no|off"}
+      github: mattermost/mattermost
+      file: "https://releases.mattermost.com/{version}/mattermost-team-{version}-linux-{arch}.tar.gz"
+      signature: "{file}.sig"
+  notes: ["https://raw.githubusercontent.com/mattermost/docs/HEAD/source/administration-guide/upgrade/important-upgrade-notes.rst"]
 parameters:
   # Discovered.
   package: {default: "", about: The package that contains Mattermost; empty for an archive installation.}

@@ -26,6 +26,13 @@ manual:
   - {release: "30", when: {web_server: nginx}, what: "configure nginx to serve files that end in .webp as static files"}
   - {release: "32", when: {web_server: nginx}, what: "remove the header X-XSS-Protection from nginx's configuration"}
   - {release: "33", when: {app_servers: several}, what: "give every app server a unique serverid, 0 to 1023, in its config.php; if they share that file, set the variable NC_serverid for both the web server and occ"}
+releases:
+  sources:
+    - github: nextcloud-releases/server
+      file: "https://download.nextcloud.com/server/releases/nextcloud-{version}.tar.bz2"
+      checksum: "{file}.sha256"
+      signature: "{file}.asc"
+  notes: ["https://raw.githubusercontent.com/nextcloud/documentation/stable{major}/admin_manual/release_notes/upgrade_to_{major}.rst"]
 parameters:
   root: {default: /var/www/nextcloud, about: The installation; its archive contains a directory nextcloud.}
   user: {default: www-data, about: "Owner of config/config.php; occ must run as this user."}

@@ -25,6 +25,10 @@ manual:
 # Quorum queues, Khepri and pause_minority need a majority. After a full stop, nodes also wait for each other, so all must start together.
 quorum: majority
 while_stopped: [check]
+releases:
+  sources:
+    - {when: {layout: tree}, github: rabbitmq/rabbitmq-server, file: "rabbitmq-server-generic-unix-{version}.tar.xz", signature: "{file}.asc"}
+  notes: ["https://raw.githubusercontent.com/rabbitmq/rabbitmq-server/HEAD/release-notes/{version}.md"]
 parameters:
   # Discovered from the running node.
   layout: {default: tree, about: "How RabbitMQ is installed: package, tree, compose or other."}

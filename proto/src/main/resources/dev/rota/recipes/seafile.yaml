@@ -82,6 +82,8 @@ manual:
   - {release: "11.0", when: {ldap: "yes"}, what: "move the LDAP settings to seahub_settings.py, as the notes of 11.0 say"}
   - {release: "11.0", when: {ldap: "yes"}, due: end, what: "run seafile-server-latest/migrate_ldapusers.py with python3 on one node now: LDAP users are unknown until then"}
   - {change: upgrade, when: {edition: pro}, due: end, what: "rebuild the search index on the backend, if the notes ask for it"}
+releases:
+  notes: ["https://raw.githubusercontent.com/haiwen/seafile-admin-docs/HEAD/manual/upgrade/upgrade_notes_for_{major}.{minor}.x.md"]
 parameters:
   top: {default: /opt/seafile, about: "Directory of the packages, of conf, seafile-data and seahub-data."}
   user: {default: seafile, about: Owner of seafile-data; Seafile's scripts refuse any other user.}

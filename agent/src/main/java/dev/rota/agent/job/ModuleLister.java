@@ -7,6 +7,7 @@ import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ModuleQuery;
+import dev.rota.agent.action.observe.OriginQuery;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
@@ -64,7 +65,7 @@ public final class ModuleLister {
             return refused(request, StepCode.RECIPE_MISMATCH.name(), message);
         }
         Optional<Recipe.Modules> modules = contexts.recipe().modules();
-        if (modules.isEmpty()) {
+        if (modules.isEmpty() && !request.getOrigin()) {
             String message = "recipe " + contexts.recipe().name() + " has no modules that can be reloaded while the"
                     + " product runs";
             return refused(request, RefusalCode.NO_MODULES.name(), message);
@@ -76,7 +77,7 @@ public final class ModuleLister {
             if (waiting.incrementAndGet() > MAX_WAITING) {
                 return refused(request, StepCode.BUSY.name(), "a module query is already in progress");
             }
-            return ask(contexts, request, modules.get());
+            return request.getOrigin() ? origin(contexts, request) : ask(contexts, request, modules.orElseThrow());
         } catch (IllegalArgumentException e) {
             return refused(request, StepCode.BAD_REQUEST.name(), String.valueOf(e.getMessage()));
         } catch (ActionFailure e) {
@@ -127,6 +128,20 @@ public final class ModuleLister {
                 .map(p -> cut(p, MAX_PROBLEM))
                 .forEach(list::addProblems);
         return list.build();
+    }
+
+    /** Shares the queue, because a patch's query also refreshes the package lists. */
+    private synchronized ModuleList origin(ContextFactory contexts, ListModules request)
+            throws ActionFailure, IOException, InterruptedException {
+        Optional<String> undiscovered = contexts.discover(false);
+        if (undiscovered.isPresent() && contexts.parameters().discovered().isEmpty()) {
+            throw new ActionFailure(StepCode.NOT_PROVEN, undiscovered.get());
+        }
+        return ModuleList.newBuilder()
+                .setRequestId(request.getRequestId())
+                .setRecipe(request.getRecipe())
+                .setOrigin(OriginQuery.ask(contexts.observation()))
+                .build();
     }
 
     private void fetch(StepContext context) throws ActionFailure, IOException, InterruptedException {

@@ -8,6 +8,7 @@ import dev.rota.wire.agent.v1.Module;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.RehearsalResult;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.util.List;
@@ -160,9 +161,26 @@ public final class MessageRedactor {
                 .build();
     }
 
+    private ReleaseOrigin redact(ReleaseOrigin origin) {
+        ReleaseOrigin.Builder b = origin.toBuilder()
+                .setArchitecture(secrets.name(origin.getArchitecture()))
+                .clearPackageVersions();
+        origin.getPackageVersionsMap()
+                .forEach((release, version) -> b.putPackageVersions(secrets.name(release), secrets.name(version)));
+        if (origin.hasImage()) {
+            b.setImage(secrets.name(origin.getImage()));
+        } else if (origin.hasPackageName()) {
+            b.setPackageName(secrets.name(origin.getPackageName()));
+        }
+        return b.build();
+    }
+
     private ModuleList redact(ModuleList list) {
-        return list.toBuilder()
-                .clearModules()
+        ModuleList.Builder b = list.toBuilder();
+        if (list.hasOrigin()) {
+            b.setOrigin(redact(list.getOrigin()));
+        }
+        return b.clearModules()
                 .addAllModules(list.getModulesList().stream().map(this::redact).toList())
                 .clearProblems()
                 .addAllProblems(texts(list.getProblemsList()))

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Translates gRPC failures into operator messages and exit codes. */
-final class CallFailures {
+public final class CallFailures {
     /** Trailer that carries the coordinator's own code. */
     static final Metadata.Key<String> ROTA_CODE = Metadata.Key.of("rota-code", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -223,5 +223,10 @@ final class CallFailures {
     private static String oneLine(String text) {
         String line = text.strip().replaceAll("\\s*\\R\\s*", " ");
         return line.length() <= LONGEST_SENTENCE ? line : line.substring(0, LONGEST_SENTENCE) + "...";
+    }
+
+    /** Whether the coordinator does not know the method. */
+    public static boolean unimplemented(CommandFailure failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED;
     }
 }

@@ -103,7 +103,14 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-        return call(stub -> ClientCalls.blockingUnaryCall(stub.getChannel(), method, stub.getCallOptions(), request));
+        return call(method, request, Duration.ZERO);
+    }
+
+    @Override
+    public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration longer) {
+        return call(
+                timeout.plus(longer),
+                stub -> ClientCalls.blockingUnaryCall(stub.getChannel(), method, stub.getCallOptions(), request));
     }
 
     @Override

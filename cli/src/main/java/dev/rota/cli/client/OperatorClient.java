@@ -69,6 +69,7 @@ import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -78,6 +79,9 @@ import java.util.List;
 public interface OperatorClient extends AutoCloseable {
     /** Calls a unary method of any of the coordinator's services. */
     <Q, A> A call(MethodDescriptor<Q, A> method, Q request);
+
+    /** The same, with this much time beyond the usual limit. */
+    <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration longer);
 
     Status status();
 

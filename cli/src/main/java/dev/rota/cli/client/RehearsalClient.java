@@ -10,7 +10,6 @@ import dev.rota.wire.operator.v1.Rehearsal;
 import dev.rota.wire.operator.v1.RehearsalsGrpc;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 
 /** The calls of the service {@code Rehearsals}, which older coordinators lack. */
 public final class RehearsalClient {
@@ -60,7 +59,7 @@ public final class RehearsalClient {
         try {
             return client.call(method, request);
         } catch (CommandFailure failure) {
-            if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
+            if (CallFailures.unimplemented(failure)) {
                 throw CommandFailure.refused(
                                 ExitCode.REFUSED,
                                 "the coordinators are too old for rehearsals; nothing was started",

@@ -30,6 +30,7 @@ import dev.rota.cli.command.catalogue.ImportNotesCommand;
 import dev.rota.cli.command.catalogue.RecipesCommand;
 import dev.rota.cli.command.catalogue.ReleasesCommand;
 import dev.rota.cli.command.catalogue.ReviewCommand;
+import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.catalogue.WithdrawCommands;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Converters;
@@ -152,6 +153,8 @@ public final class Rota {
                         .addSubcommand(new AcceptCommand(context));
             case "releases" ->
                 new CommandLine(new ReleasesCommand())
+                        .addSubcommand(new SourceCommands.Check(context))
+                        .addSubcommand(new SourceCommands.Fetch(context))
                         .addSubcommand(new AddReleaseCommand(context))
                         .addSubcommand(new ReleasesCommand.List(context))
                         .addSubcommand(new ReleasesCommand.Show(context))

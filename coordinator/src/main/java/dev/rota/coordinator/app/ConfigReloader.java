@@ -59,7 +59,8 @@ final class ConfigReloader {
                 .apply(new ClusterConfig.Settings(
                         next.inventory(),
                         next.recipes(),
-                        new ExternalMonitoring(checks, next.checks(), next.commands(), next.review())))
+                        new ExternalMonitoring(checks, next.checks(), next.commands(), next.review()),
+                        next.releases()))
                 .join();
         if (!objections.isEmpty()) {
             String reasons = String.join(". Also, ", objections);

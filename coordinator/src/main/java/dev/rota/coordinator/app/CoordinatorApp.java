@@ -4,6 +4,7 @@ import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
+import dev.rota.coordinator.artifact.source.PublishedReleases;
 import dev.rota.coordinator.check.ExternalCheckRunner;
 import dev.rota.coordinator.check.ExternalNotificationTransport;
 import dev.rota.coordinator.config.CoordinatorConfig;
@@ -14,6 +15,7 @@ import dev.rota.coordinator.grpc.console.ConsoleEndpoint;
 import dev.rota.coordinator.grpc.operator.InventoryEndpoint;
 import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
 import dev.rota.coordinator.grpc.operator.RehearsalEndpoint;
+import dev.rota.coordinator.grpc.operator.ReleaseSourceEndpoint;
 import dev.rota.coordinator.grpc.operator.ReviewEndpoint;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
@@ -23,6 +25,7 @@ import dev.rota.coordinator.logs.ReplicatedStepLogs;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
@@ -116,6 +119,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 fatal,
                 new ExternalMonitoring(outside, config.checks(), config.commands(), config.review())));
         coordinator.clocks().limit(config.clockSkew());
+        coordinator.config().use(coordinator.config().settings().with(config.releases()));
         if (!config.notifications().isEmpty()) {
             DirectoryNotificationStore notices =
                     new DirectoryNotificationStore(DataLayout.notifications(config.data()));
@@ -147,6 +151,10 @@ public final class CoordinatorApp implements AutoCloseable {
         ConsoleServices shared = shared(coordinator, api, audit, peers, watchers);
         services.add(new ReviewEndpoint(shared.reviews()));
         services.add(new RehearsalEndpoint(shared.rehearsals()));
+        ReleaseSources sources =
+                new PublishedReleases(artifacts, DataLayout.downloads(config.data()), System.getenv(), clock);
+        services.add(new ReleaseSourceEndpoint(OperatorWiring.sources(
+                coordinator, coordinator.startReleases(sources, catalogue, operations, watchers), watchers)));
         services.addAll(audit.start(peers.clients()::channel, shared.audit(), shared.approvals(), resources)
                 .all());
         Optional<ConsoleServer> console = config.web().isEmpty()

@@ -45,7 +45,14 @@ import java.util.regex.Pattern;
  * @param identity the admin's identity directory
  */
 record FirstSetup(
-        Path config, Path data, String name, List<String> addresses, String listen, String admin, Path identity) {
+        Path config,
+        Path data,
+        String name,
+        List<String> addresses,
+        String listen,
+        String admin,
+        Path identity,
+        Optional<String> mirror) {
     static final Path SYSTEM_CONFIG = Path.of("/etc/rota/coordinator.yaml");
     static final Path SYSTEM_DATA = Path.of("/var/lib/rota");
     static final String UNIT = "rota-coordinator.service";
@@ -101,7 +108,9 @@ record FirstSetup(
                         : existing.resolve(existing.relativize(identity).getName(0)));
 
         Files.createDirectories(Objects.requireNonNull(config.getParent()));
-        IdentityFiles.replace(config, """
+        IdentityFiles.replace(
+                config,
+                """
                 # Nodes that join with a token need no entry here. Reload this file with SIGHUP.
                 name: %s
                 data: %s
@@ -111,7 +120,10 @@ record FirstSetup(
                 # The web console ('rota console' signs you in), and Prometheus metrics:
                 # web: {listen: "0.0.0.0:8443"}
                 # metrics: {listen: "127.0.0.1:9743"}
-                """.formatted(quoted(name), quoted(data), quoted(listen)), "rw-r-----");
+                """.formatted(quoted(name), quoted(data), quoted(listen))
+                        + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n")
+                                .orElse(""),
+                "rw-r-----");
         if (Ownership.isRoot()) {
             Files.getFileAttributeView(config, PosixFileAttributeView.class)
                     .setGroup(Files.readAttributes(data, PosixFileAttributes.class)

@@ -7,10 +7,13 @@ import dev.rota.coordinator.security.Authority;
 import dev.rota.enrollment.LocalHost;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,6 +73,12 @@ final class InitCommand implements Callable<Integer> {
             description = "Where to store the admin's identity. Default: ROTA_IDENTITY, else ~/.config/rota/identity.")
     private @Nullable Path identity;
 
+    @Option(
+            names = "--mirror",
+            paramLabel = "DIR|URL",
+            description = "Fetch releases and their notes from this mirror instead of the vendors' servers.")
+    private @Nullable String mirror;
+
     @Option(names = "--no-start", description = "Do not enable and start the unit.")
     private boolean noStart;
 
@@ -88,9 +97,10 @@ final class InitCommand implements Callable<Integer> {
             if (name == null || addresses == null) {
                 throw new ParameterException(spec.commandLine(), "with --data, give --config, or --name and --address");
             }
-            if (listen != null || admin != null || identity != null) {
+            if (listen != null || admin != null || identity != null || mirror != null) {
                 throw new ParameterException(
-                        spec.commandLine(), "with --data, the options --listen, --admin and --identity need --config");
+                        spec.commandLine(),
+                        "with --data, the options --listen, --admin, --identity and --mirror need --config");
             }
             var unused = createCertificates(directory, coordinator, hosts);
             describeManualSetup(directory, coordinator);
@@ -102,7 +112,8 @@ final class InitCommand implements Callable<Integer> {
                     hosts,
                     Objects.requireNonNullElse(listen, "0.0.0.0:7443"),
                     Objects.requireNonNullElse(admin, "admin"),
-                    absolute(identity == null ? FirstSetup.defaultIdentity() : identity)));
+                    absolute(identity == null ? FirstSetup.defaultIdentity() : identity),
+                    Optional.ofNullable(mirror).map(InitCommand::mirror)));
         }
         return ExitCode.OK.code();
     }
@@ -170,5 +181,16 @@ final class InitCommand implements Callable<Integer> {
 
     private static Path absolute(Path path) {
         return path.toAbsolutePath().normalize();
+    }
+
+    private static String mirror(String given) {
+        if (given.matches("https?://[^@?#\\s]+") && URI.create(given).getHost() != null) {
+            return given;
+        }
+        if (given.isEmpty() || !Files.isDirectory(Path.of(given))) {
+            throw new IllegalArgumentException(
+                    "--mirror: expected a directory, or an http or https URL without a password");
+        }
+        return absolute(Path.of(given)).toString();
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** An artifact's file, open for reading. */
-final class FileContent implements ArtifactStore.Content {
+public final class FileContent implements ArtifactStore.Content {
     private final FileChannel channel;
     private final long sizeBytes;
 
@@ -18,7 +18,7 @@ final class FileContent implements ArtifactStore.Content {
         this.sizeBytes = sizeBytes;
     }
 
-    static FileContent open(Path file) throws IOException {
+    public static FileContent open(Path file) throws IOException {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
         try {
             return new FileContent(channel, channel.size());

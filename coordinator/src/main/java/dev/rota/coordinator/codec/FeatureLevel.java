@@ -14,6 +14,9 @@ public final class FeatureLevel {
     /** The first level that stores smoke gates, and what rehearsals find out about the old release. */
     public static final int SMOKE_TESTS = 8;
 
+    /** The first level that stores checks of release sources. */
+    public static final int RELEASE_CHECKS = 8;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = DATA_RECORD;
 

@@ -1,7 +1,15 @@
 package dev.rota.coordinator.codec;
 
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.wire.journal.registry.v1.RegistryChangeRecord;
+import dev.rota.wire.journal.registry.v1.ReleaseWatchRecord;
+import java.time.Instant;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Encodes and applies the difference between two registries. */
 final class RegistryCodec {
@@ -30,6 +38,8 @@ final class RegistryCodec {
         if (!Deltas.same(before.console(), after.console())) {
             b.setConsole(AccessCodec.diff(before.console(), after.console()));
         }
+        Deltas.diff(before.watches(), after.watches(), b::addRemovedWatches)
+                .forEach((cluster, watch) -> b.putWatches(cluster, encode(watch)));
         return b.build();
     }
 
@@ -56,6 +66,32 @@ final class RegistryCodec {
         if (change.hasConsole()) {
             after = after.with(AccessCodec.apply(before.console(), change.getConsole()));
         }
-        return after;
+        Map<String, ReleaseWatch> watches = new TreeMap<>();
+        change.getWatchesMap().forEach((cluster, watch) -> watches.put(cluster, decode(watch)));
+        return after.withWatches(Deltas.apply(before.watches(), watches, change.getRemovedWatchesList()));
+    }
+
+    private static ReleaseWatchRecord encode(ReleaseWatch w) {
+        ReleaseWatchRecord.Builder b = ReleaseWatchRecord.newBuilder()
+                .setProduct(w.product())
+                .setCheckedAtUs(TimeCodec.micros(w.checkedAt()))
+                .setSource(w.source())
+                .setProblem(w.problem())
+                .setPolicyCode(w.policy().code())
+                .setPolicySentence(w.policy().sentence());
+        w.offers().forEach((version, since) -> b.putOffersUs(version.text(), TimeCodec.micros(since)));
+        return b.build();
+    }
+
+    private static ReleaseWatch decode(ReleaseWatchRecord r) {
+        SortedMap<Version, Instant> offers = new TreeMap<>();
+        r.getOffersUsMap().forEach((version, since) -> offers.put(Version.parse(version), TimeCodec.instant(since)));
+        return new ReleaseWatch(
+                r.getProduct(),
+                TimeCodec.instant(r.getCheckedAtUs()),
+                r.getSource(),
+                r.getProblem(),
+                offers,
+                new ReleaseWatch.PolicyState(r.getPolicyCode(), r.getPolicySentence()));
     }
 }

@@ -11,6 +11,7 @@ import dev.rota.coordinator.config.CoordinatorConfig.Tls;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.port.notification.NotificationTarget;
+import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.security.Names;
 import dev.rota.coordinator.security.WebOrigin;
 import dev.rota.input.YamlFiles;
@@ -56,6 +57,8 @@ final class ConfigReader {
                 "review",
                 "web",
                 "metrics",
+                "releases",
+                "policies",
                 "clusters");
         String name = name(map.require("name"));
         Path data = path(map.require("data"));
@@ -81,6 +84,7 @@ final class ConfigReader {
                 .orElse(List.of());
         Optional<CoordinatorConfig.Web> web = map.get("web").map(node -> web(node.map(), tls));
         Optional<Listen> metrics = map.get("metrics").map(node -> metrics(node.map()));
+        ReleaseSettings releases = new ReleasesReader(this::path, recipes).read(map);
         root.problems().throwIfAny();
         return new CoordinatorConfig(
                 name,
@@ -99,7 +103,8 @@ final class ConfigReader {
                 notifications,
                 review,
                 web,
-                metrics);
+                metrics,
+                releases);
     }
 
     static String name(YamlNode node) {

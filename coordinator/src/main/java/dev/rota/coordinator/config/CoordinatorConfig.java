@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.port.notification.NotificationTarget;
+import dev.rota.coordinator.port.release.ReleaseSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -53,7 +54,8 @@ public record CoordinatorConfig(
         List<NotificationTarget> notifications,
         boolean review,
         Optional<Web> web,
-        Optional<Listen> metrics) {
+        Optional<Listen> metrics,
+        ReleaseSettings releases) {
     /** Copies the collections. */
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);

@@ -371,7 +371,7 @@ public final class CoordinatorStateMachine {
                 candidates.stream().filter(r -> r.status().ended()).toList();
         Map<String, ClusterData> data = new TreeMap<>();
         return ended.stream()
-                .filter(r -> !FailedVersions.remembers(s, r))
+                .filter(r -> !FailedVersions.remembers(s, r) && !ReleaseHistory.remembers(s, r))
                 .filter(r -> !data.computeIfAbsent(r.plan().cluster(), c -> DataRecords.of(s, c))
                         .needs(r.id()))
                 .findFirst()

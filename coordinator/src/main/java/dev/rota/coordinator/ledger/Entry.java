@@ -339,6 +339,9 @@ public sealed interface Entry {
         /** The start of the request id of news about a rehearsal, which continues with {@code ID/EVENT}. */
         public static final String REHEARSAL = "rehearsal/";
 
+        /** The start of the request id of news about releases or a release policy, which continues with {@code CODE/UNIQUE}. */
+        public static final String RELEASE = "release/";
+
         /** What a person or a script has to say. */
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());

@@ -9,6 +9,8 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.service.view.StatusViews;
 import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.ClusterReleases;
+import dev.rota.wire.operator.v1.Status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +51,9 @@ public final class ClusterGauges {
     void addTo(GaugeValues values) {
         Set<String> inventory = names();
         List<RolloutState> rollouts = state.get().inOrder();
-        for (Cluster cluster : views.status(false).getClustersList()) {
+        Status status = views.status(false);
+        status.getReleasesList().forEach(releases -> releases(values, releases));
+        for (Cluster cluster : status.getClustersList()) {
             String name = cluster.getName();
             // A self-upgrade is listed as a cluster of all agents, which would count them twice.
             if (inventory.contains(name)) {
@@ -61,6 +65,16 @@ public final class ClusterGauges {
             rollouts.stream().filter(r -> r.plan().cluster().equals(name)).forEach(r -> rollout(values, r));
             mixedVersions(values, cluster);
             alarms(values, cluster);
+        }
+    }
+
+    private static void releases(GaugeValues values, ClusterReleases r) {
+        values.add(GaugeFamily.RELEASES_UNKNOWN, r.getProblem().isEmpty() ? 0 : 1, r.getCluster());
+        if (r.getProblem().isEmpty()) {
+            values.add(GaugeFamily.RELEASES_AVAILABLE, r.getAvailableCount(), r.getCluster());
+        }
+        if (!r.getPolicyCode().isEmpty()) {
+            values.add(GaugeFamily.POLICY_BLOCKED, 1, r.getCluster(), r.getPolicyCode());
         }
     }
 

@@ -16,6 +16,19 @@ enum GaugeFamily {
     HOLD_AGE("rota_hold_age_seconds", "How long the cluster's rollout has been held.", "cluster", "code"),
     MIXED_AGE("rota_mixed_versions_age_seconds", "How long the cluster has run two versions.", "cluster"),
     MIXED_LIMIT("rota_mixed_versions_limit_seconds", "How long the cluster may run two versions.", "cluster"),
+    RELEASES_AVAILABLE(
+            "rota_releases_available",
+            "Newer releases in the cluster's source; absent while that is unknown.",
+            "cluster"),
+    RELEASES_UNKNOWN(
+            "rota_releases_unknown",
+            "1 if the last check did not show which releases are available, otherwise 0.",
+            "cluster"),
+    POLICY_BLOCKED(
+            "rota_release_policy_blocked",
+            "1 while the cluster's release policy needs an operator.",
+            "cluster",
+            "code"),
     ALARMS("rota_alarms", "Alarms that rota status shows.", "cluster", "code");
 
     private final String metric;

@@ -155,6 +155,18 @@ public final class NotificationRules {
                         e.at(),
                         "rota rehearse show " + parts[1]));
             }
+            if (e.requestId().startsWith(Entry.Announced.RELEASE)) {
+                return List.of(new Notification(
+                        new NotificationId(index, 1),
+                        NotificationKind.RELEASE,
+                        e.requestId().split("/", -1)[1],
+                        clusters,
+                        "",
+                        "",
+                        e.text(),
+                        e.at(),
+                        "rota why " + e.cluster()));
+            }
             return e.requestId().startsWith(Entry.Announced.CERTIFICATE_EXPIRY)
                     ? one(index, e.at(), NotificationKind.CERTIFICATE_EXPIRY, clusters, e.text(), "rota doctor")
                     : one(index, e.at(), NotificationKind.ANNOUNCEMENT, clusters, e.text(), "");

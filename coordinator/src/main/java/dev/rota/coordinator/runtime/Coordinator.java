@@ -20,6 +20,7 @@ import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.Measurements;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -75,6 +76,7 @@ import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.runtime.planning.PlanRequirements;
 import dev.rota.coordinator.runtime.planning.PlanSurveys;
 import dev.rota.coordinator.runtime.planning.PlannerFactory;
+import dev.rota.coordinator.runtime.planning.PolicyConditions;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
@@ -83,6 +85,10 @@ import dev.rota.coordinator.runtime.quorum.ReadBarrier;
 import dev.rota.coordinator.runtime.quorum.RotaObserver;
 import dev.rota.coordinator.runtime.rehearsal.RehearsalCommands;
 import dev.rota.coordinator.runtime.rehearsal.RehearsalDispatcher;
+import dev.rota.coordinator.runtime.release.PolicyRunner;
+import dev.rota.coordinator.runtime.release.ReleaseFetcher;
+import dev.rota.coordinator.runtime.release.ReleaseFinder;
+import dev.rota.coordinator.runtime.release.ReleaseWatches;
 import dev.rota.coordinator.runtime.script.ScriptChecks;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptRunner;
@@ -124,6 +130,7 @@ public final class Coordinator implements AutoCloseable {
     private final Forecasts forecasts;
     private final PlanPreconditions preconditions;
     private final AdmissionCheck admission;
+    private final PolicyConditions policies;
     private final RolloutCommands rollouts;
     private final CalendarChanges calendar;
     private final Repairs repairs;
@@ -273,12 +280,13 @@ public final class Coordinator implements AutoCloseable {
         this.calendar = new CalendarChanges(state, proposer, clock);
         this.forecasts = new Forecasts(state, clock);
         this.preconditions = new PlanPreconditions(state, config, revisions, agents);
+        this.policies = new PolicyConditions(state, config, agents, clock);
         Trigger surveyed = new Trigger();
         PlanSurveys surveys =
                 new PlanSurveys(agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));
         this.admission = new AdmissionCheck(
                 state,
-                new PlanRequirements(state, config, agents, preconditions, forecasts),
+                new PlanRequirements(state, config, agents, preconditions, forecasts, policies),
                 surveys,
                 this::calendarFor);
         this.admissions = new AdmissionScheduler(state, proposer, clock, clocks, loop, changes::propose, admission);
@@ -433,6 +441,32 @@ public final class Coordinator implements AutoCloseable {
                 state, config, proposer, post, rollouts, operations, questions, announcements, clock, clocks);
         ticks.subscribe(runner::look);
         var unused = watchers.watch(id -> runner.changed());
+    }
+
+    /** The components that use release sources. */
+    public record Releases(ReleaseWatches watches, ReleaseFetcher fetcher) {}
+
+    /** Checks sources and runs release policies whenever this member leads. Call once. */
+    public Releases startReleases(
+            ReleaseSources sources, Catalogue catalogue, PlanCreation operations, Executor workers) {
+        ReleaseFinder finder = new ReleaseFinder(config, agentQueries, sources, workers);
+        ReleaseWatches watches = new ReleaseWatches(state, config, proposer, finder, policies, clock);
+        ReleaseFetcher fetcher = new ReleaseFetcher(state, config, finder, observer, policies, catalogue, clock);
+        onTick(new PolicyRunner(
+                state,
+                config,
+                members,
+                agents,
+                observer,
+                watches,
+                fetcher,
+                policies,
+                operations,
+                admission,
+                rollouts,
+                post,
+                clock)::tick);
+        return new Releases(watches, fetcher);
     }
 
     /** Runs {@code task} on the loop with every tick, on leaders and followers. */

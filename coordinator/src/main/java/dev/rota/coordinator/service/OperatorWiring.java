@@ -9,6 +9,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.service.stream.StateStreams;
+import dev.rota.coordinator.service.view.AvailableReleaseViews;
 import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.coordinator.service.view.ExplanationViews;
 import dev.rota.coordinator.service.view.LiveRolloutViews;
@@ -110,5 +111,16 @@ public final class OperatorWiring {
                         status,
                         notifications,
                         clock));
+    }
+
+    /** Builds the service for the components that {@link Coordinator#startReleases} returned. */
+    public static ReleaseSourceService sources(Coordinator c, Coordinator.Releases releases, Executor executor) {
+        return new ReleaseSourceService(
+                new RequestGate(c.reads(), c.members(), executor),
+                c.config(),
+                c.members(),
+                releases.watches(),
+                releases.fetcher(),
+                new AvailableReleaseViews(c.stateReader(), c.config(), c.agents(), c.clock()));
     }
 }

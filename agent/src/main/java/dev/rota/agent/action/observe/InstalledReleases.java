@@ -169,7 +169,7 @@ public final class InstalledReleases {
         }
     }
 
-    private Optional<String> packageName() {
+    Optional<String> packageName() {
         return applicable(Work.Packages.class)
                 .map(work -> context.values().text(work.name()))
                 .findFirst();

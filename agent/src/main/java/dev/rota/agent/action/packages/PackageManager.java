@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -136,6 +137,14 @@ public final class PackageManager {
     /** The versions of a package in the repositories, newest first. */
     List<String> available(String name) throws ActionFailure, IOException, InterruptedException {
         return firstColumn(run("list the versions of " + name, List.of("available"), List.of(name)));
+    }
+
+    /** The package's newest version for each release, after a refresh that every repository answered. */
+    public NavigableMap<Version, String> releases(String name) throws ActionFailure, IOException, InterruptedException {
+        refresh();
+        NavigableMap<Version, String> found = new TreeMap<>();
+        available(name).forEach(version -> release(version).ifPresent(release -> found.putIfAbsent(release, version)));
+        return found;
     }
 
     /** Simulates an installation with the repositories. */

@@ -1,24 +1,22 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.cli.client.Download;
-import dev.rota.cli.client.ImageRegistry;
 import dev.rota.cli.command.base.TransferProgress;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.Compose;
 import dev.rota.input.UserPaths;
+import dev.rota.internal.release.Download;
+import dev.rota.internal.release.ImageRegistry;
+import dev.rota.internal.release.ReleaseBundle;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -42,13 +40,15 @@ public final class ArtifactOptions {
             paramLabel = "URL",
             description = "The artifact's http or https URL. It is downloaded and verified on this host. Needs"
                     + " --sha256.")
-    @Nullable String url;
+    @Nullable
+    String url;
 
     @Option(
             names = "--image",
             paramLabel = "NAME:TAG",
             description = "A container image. The tag is resolved to its digest now, and each node pulls that digest.")
-    @Nullable String image;
+    @Nullable
+    String image;
 
     private @Nullable ReleaseBundle bundle;
 
@@ -61,6 +61,14 @@ public final class ArtifactOptions {
 
     /** Finds what cannot be sent before anything is. */
     void check() throws IOException {
+        try {
+            checkValues();
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.of(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void checkValues() throws IOException {
         if (url != null) {
             try {
                 Download.url(url);
@@ -119,7 +127,7 @@ public final class ArtifactOptions {
         Path temporary = Files.createTempFile("rota-", ".part");
         try {
             if (image != null) {
-                writeImage(new ImageRegistry(environment).pin(image), temporary);
+                ReleaseBundle.writeImage(pin(image, environment), temporary);
                 return use.of(temporary, ReleaseBundle.plain(release) + Compose.IMAGE_SUFFIX);
             }
             if (bundle != null) {
@@ -127,24 +135,32 @@ public final class ArtifactOptions {
                 return use.of(temporary, ReleaseBundle.fileName(release));
             }
             URI from = Download.url(Objects.requireNonNull(url));
-            Download.fetch(from, temporary, new ProxySettings(environment), size -> progress.of("fetching", size));
+            try {
+                Download.fetch(
+                        from,
+                        temporary,
+                        new ProxySettings(environment),
+                        Download.MAX_BYTES,
+                        size -> progress.of("fetching", size)::sent);
+            } catch (IOException e) {
+                throw CommandFailure.of(ExitCode.NOT_FOUND, "cannot fetch " + from + ": " + e.getMessage());
+            }
             return use.of(temporary, ReleaseBundle.plain(Download.fileName(from)));
         } finally {
             Files.deleteIfExists(temporary);
         }
     }
 
-    /** A tar, because nodes can read that without further programs. The same reference gives the same bytes. */
-    private static void writeImage(String pinned, Path to) throws IOException {
-        byte[] text = (pinned + "\n").getBytes(StandardCharsets.UTF_8);
-        TarArchiveEntry entry = new TarArchiveEntry(Compose.IMAGE_ENTRY);
-        entry.setModTime(0);
-        entry.setUserName("");
-        entry.setSize(text.length);
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(to))) {
-            tar.putArchiveEntry(entry);
-            tar.write(text);
-            tar.closeArchiveEntry();
+    private static String pin(String image, Map<String, String> environment) {
+        try {
+            return new ImageRegistry(environment).pin(image);
+        } catch (IOException e) {
+            CommandFailure failure = CommandFailure.of(ExitCode.NOT_FOUND, String.valueOf(e.getMessage()));
+            if (ImageRegistry.assumesTls(image)) {
+                failure = failure.hint("for a registry without TLS, write --image http://" + image);
+            }
+            throw failure.hint(
+                    "if only the nodes reach the registry, give the digest: --image " + image + "@sha256:DIGEST");
         }
     }
 }

@@ -129,7 +129,7 @@ public final class UploadOptions {
                 .build());
     }
 
-    private static Optional<Release> find(OperatorClient client, String product, String version) {
+    static Optional<Release> find(OperatorClient client, String product, String version) {
         try {
             return Optional.of(release(client, product, version));
         } catch (CommandFailure e) {

@@ -4,6 +4,7 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.ArtifactOptions;
+import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.rehearsal.RehearseOption;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Parameters;
         },
         description = {
             "Add the release to the catalogue, show the plan, ask for confirmation, apply the plan and follow the"
-                    + " rollout. Without --file, --package, --image or --url, the release must already be in the catalogue.",
+                    + " rollout. Without --file, --package, --image or --url, a release that is not in the catalogue is"
+                    + " fetched from the cluster's source, with its notes.",
             "",
             "Only yes or y applies the plan. Any other answer exits with code 3 and keeps the release and the plan."
                     + " Once the plan is applied, the exit codes are those of 'rota apply --wait', and Ctrl-C does"
@@ -44,6 +46,7 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {
+            "  rota upgrade chat --to latest",
             "  rota upgrade chat --to 24.02 --file ejabberd-24.02.tar.gz",
             "  rota upgrade chat --to 24.12 --package ejabberd=24.12 --notes upgrade.md",
             "  rota upgrade chat --to 24.02 --canary 1 --pause-after canary",
@@ -53,7 +56,7 @@ public final class UpgradeCommand extends RemoteCommand {
     @Parameters(paramLabel = "CLUSTER", description = "The cluster to upgrade.")
     String cluster = "";
 
-    @Option(names = "--to", required = true, paramLabel = "VERSION", description = "The target version.")
+    @Option(names = "--to", required = true, paramLabel = "VERSION", description = "The target version, or latest.")
     String to = "";
 
     @Option(
@@ -63,7 +66,8 @@ public final class UpgradeCommand extends RemoteCommand {
     boolean yes;
 
     @ArgGroup
-    @Nullable ArtifactOptions source;
+    @Nullable
+    ArtifactOptions source;
 
     @Mixin
     UploadOptions upload = new UploadOptions();
@@ -96,12 +100,21 @@ public final class UpgradeCommand extends RemoteCommand {
                     "cannot ask for confirmation: standard input is not a terminal",
                     "add --yes to apply without asking, or only plan: rota plan " + cluster + " --to " + to);
         }
+        if (source != null && to.equals(SourceCommands.LATEST)) {
+            throw CommandFailure.of(ExitCode.USAGE, "with --file, --package, --image or --url, --to needs the version");
+        }
         upload.check(source, to);
     }
 
     @Override
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
-        upload.ensure(context(), client, source, product(client), to);
+        String product = product(client);
+        if (source == null) {
+            to = SourceCommands.ensure(context(), client, cluster, product, to);
+            // The notes are stored under the version.
+            upload.check(null, to);
+        }
+        upload.ensure(context(), client, source, product, to);
         return rehearse.plan(context(), client, upgrade.request(cluster, to))
                 .flatMap(plan -> offerRehearsal(client, plan))
                 .map(plan -> apply(client, plan))

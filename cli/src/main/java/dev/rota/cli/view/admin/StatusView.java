@@ -5,6 +5,7 @@ import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.FreezesView;
 import dev.rota.cli.view.calendar.GlobalPauseView;
 import dev.rota.cli.view.calendar.ScheduleView;
+import dev.rota.cli.view.catalogue.SourcesView;
 import dev.rota.cli.view.layout.Cell;
 import dev.rota.cli.view.layout.Column;
 import dev.rota.cli.view.layout.Page;
@@ -77,6 +78,7 @@ public final class StatusView {
                                 .line(page.paint(Tone.BAD, TextWidth.printable(cluster.getName() + ": " + code(alarm))))
                                 .paragraph(2, rest(alarm))));
         status.getClustersList().forEach(cluster -> attention(cluster, text));
+        status.getReleasesList().forEach(releases -> SourcesView.add(releases, text.line("")));
         RunView.unfinished(status.getRunsList(), text);
         return CoordinatorsView.problems(text, status.getCoordinatorsList()).toString();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
 import dev.rota.cli.command.console.Terminal;
+import dev.rota.internal.release.ReleaseBundle;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.NoteFile;
 import dev.rota.wire.operator.v1.NotesHeader;

@@ -33,4 +33,8 @@ public final class DataLayout {
     public static Path notifications(Path data) {
         return data.resolve("notifications");
     }
+
+    public static Path downloads(Path data) {
+        return data.resolve("downloads");
+    }
 }

@@ -34,6 +34,8 @@ public enum NotificationKind {
     CERTIFICATE_EXPIRY("certificate-expiry"),
     /** A rehearsal has ended, or its failure was overridden. */
     REHEARSAL("rehearsal"),
+    /** A release is available, a check has failed, or a release policy has made a plan or needs an operator. */
+    RELEASE("release"),
     /** A script has something to say. */
     ANNOUNCEMENT("announcement"),
     /** Somebody tries whether it arrives; every target takes it. */

@@ -9,6 +9,7 @@ import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepProgress;
@@ -114,6 +115,9 @@ final class AgentMessageLimits {
     }
 
     private void modules(ModuleList list) {
+        ReleaseOrigin origin = list.getOrigin();
+        texts("modules.origin", List.of(origin.getArchitecture(), origin.getPackageName(), origin.getImage()), 3, NAME);
+        texts("modules.origin", List.copyOf(origin.getPackageVersionsMap().values()), 500, NAME);
         text("modules.code", list.getCode(), WORD);
         count("modules.modules", list.getModulesCount(), 2000);
         texts("modules.problems", list.getProblemsList(), 20, 500);

@@ -89,6 +89,21 @@ public final class AgentQueries {
                 });
     }
 
+    /** Where the nodes get their releases, according to this revision of their recipe. */
+    public CompletableFuture<SortedMap<String, ModuleList>> origins(Collection<String> nodes, Recipe recipe) {
+        return modules.ask(
+                nodes,
+                FOR_PACKAGES,
+                id -> CoordinatorMessage.newBuilder()
+                        .setListModules(ListModules.newBuilder()
+                                .setRequestId(id)
+                                .setTerm(term.getAsLong())
+                                .setRecipe(recipe.name())
+                                .setRecipeDigest(recipe.digest())
+                                .setOrigin(true))
+                        .build());
+    }
+
     public void answered(String node, BackupList list) {
         backups.answered(node, list.getRequestId(), list);
     }

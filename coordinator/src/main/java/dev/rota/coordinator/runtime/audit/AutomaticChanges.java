@@ -1,6 +1,8 @@
 package dev.rota.coordinator.runtime.audit;
 
 import dev.rota.coordinator.domain.audit.AuditEvent;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Audits the changes that the coordinator makes without a request: rollouts that scripts start, and changes of the configuration. */
+/** Audits the changes that the coordinator makes without a request: rollouts of scripts and policies, fetched releases, and changes of the configuration. */
 public final class AutomaticChanges implements Proposer.Interceptor {
     private static final int MAX_CLUSTERS = 20;
 
@@ -32,6 +34,15 @@ public final class AutomaticChanges implements Proposer.Interceptor {
         CoordinatorState state = proposer.visibleState();
         if (entry instanceof Entry.RolloutStarted start && !recorder.isOpen(start.requestId())) {
             rollout(state, start);
+        } else if (entry instanceof Entry.ReleaseAdded added
+                && added.release().addedBy().equals(ReleasePolicy.AUTHOR)) {
+            Release release = added.release();
+            track(
+                    release.addedBy(),
+                    "coordinator",
+                    new AuditEvent.Request("add-release", "", ""),
+                    new AuditEvent.Target(List.of(), "", release.key()),
+                    after -> after.release(release.product(), release.version()).isPresent());
         } else if (entry instanceof Entry.InventoryDeclared declared && proposer.runsDuty()) {
             inventory(state.inventory(), declared.inventory());
         }

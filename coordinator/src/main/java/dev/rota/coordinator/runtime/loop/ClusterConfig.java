@@ -10,6 +10,7 @@ import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.port.check.NamedCommand;
+import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,15 @@ public final class ClusterConfig {
      *
      * @param inventory as the file has it, including the clusters without nodes
      */
-    public record Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside) {}
+    public record Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside, ReleaseSettings releases) {
+        public Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside) {
+            this(inventory, recipes, outside, ReleaseSettings.NONE);
+        }
+
+        public Settings with(ReleaseSettings other) {
+            return new Settings(inventory, recipes, outside, other);
+        }
+    }
 
     private record Merged(Inventory configured, InventoryChanges changes, Inventory effective) {}
 
@@ -67,6 +76,10 @@ public final class ClusterConfig {
     /** The run-time changes of the inventory. */
     public InventoryChanges changes() {
         return changes.get();
+    }
+
+    public ReleaseSettings releases() {
+        return settings.releases();
     }
 
     /** All recipes. */

@@ -165,12 +165,16 @@ public final class CoordinatorMembers implements Leadership {
 
     /** Refuses a feature that the journal formats before {@link FeatureLevel#OUTCOMES} cannot store. */
     public void requireCurrentLevel(String feature) throws Refusal {
-        if (featureLevel() < FeatureLevel.OUTCOMES) {
+        requireLevel(FeatureLevel.OUTCOMES, feature);
+    }
+
+    public void requireLevel(int level, String feature) throws Refusal {
+        if (featureLevel() < level) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.FEATURE_LEVEL,
-                    feature + " needs feature level " + FeatureLevel.OUTCOMES + ", and the coordinators are at level "
-                            + featureLevel() + "; " + levelAdvice());
+                    feature + " needs feature level " + level + ", and the coordinators are at level " + featureLevel()
+                            + "; " + levelAdvice());
         }
     }
 

@@ -26,6 +26,8 @@ public record PlanRequirement(Kind kind, State state, String code, String senten
         NODES,
         /** The plan fits into its window. */
         WINDOW,
+        /** The release policy that made the plan still permits it. */
+        POLICY,
         REHEARSAL,
         REVIEW,
         APPROVAL,
@@ -44,5 +46,10 @@ public record PlanRequirement(Kind kind, State state, String code, String senten
     /** Whether {@code rota apply} is refused because of it. A plan may be applied while the calendar is closed, and then waits. */
     public boolean refusesApply() {
         return state != State.MET && kind != Kind.CALENDAR;
+    }
+
+    /** Whether this plan can never meet it. */
+    public boolean needsNewPlan() {
+        return PlanRequirements.needsNewPlan(code);
     }
 }

@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.planning;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -41,6 +42,7 @@ public final class PlanRequirements {
     private final AgentRegistry agents;
     private final PlanPreconditions preconditions;
     private final Forecasts forecasts;
+    private final PolicyConditions policies;
     private final PlanStaleness staleness;
     private final ApprovalPolicy approvals;
     private final ReviewPolicy reviews;
@@ -50,12 +52,14 @@ public final class PlanRequirements {
             ClusterConfig config,
             AgentRegistry agents,
             PlanPreconditions preconditions,
-            Forecasts forecasts) {
+            Forecasts forecasts,
+            PolicyConditions policies) {
         this.state = state;
         this.config = config;
         this.agents = agents;
         this.preconditions = preconditions;
         this.forecasts = forecasts;
+        this.policies = policies;
         this.staleness = new PlanStaleness(state, config);
         this.approvals = new ApprovalPolicy(state, config);
         this.reviews = new ReviewPolicy(state, config);
@@ -108,12 +112,16 @@ public final class PlanRequirements {
             if (rollout.isEmpty() && plan.options().binding().isPresent()) {
                 all.add(evaluate(Kind.WINDOW, this::window));
             }
+            boolean automatic = plan.createdBy().equals(ReleasePolicy.AUTHOR);
+            if (automatic) {
+                all.add(evaluate(Kind.POLICY, () -> policies.require(plan)));
+            }
             if (RehearsalRules.upgrades(plan)) {
                 all.add(evaluate(Kind.REHEARSAL, this::rehearsal));
                 all.add(evaluate(Kind.REVIEW, this::review));
             }
             if (approvals.required(plan)) {
-                all.add(evaluate(Kind.APPROVAL, () -> approvals.check(plan, rollout.isPresent())));
+                all.add(evaluate(Kind.APPROVAL, () -> approvals.check(plan, rollout.isPresent() || automatic)));
             }
             State open = calendar.code().isEmpty() ? State.MET : State.UNMET;
             all.add(new PlanRequirement(
@@ -274,7 +282,7 @@ public final class PlanRequirements {
                     state.get().active(plan.cluster()).stream()
                             .map(r -> new Answer("why", "show why the cluster is busy", "rota why " + r.id()))
                             .toList();
-                case STALE_PLAN -> replan("");
+                case STALE_PLAN, POLICY_BLOCKED -> replan("");
                 case SOFT_FORBIDDEN -> replan(" --mode full-stop");
                 case REVIEW_REQUIRED ->
                     reviews.unreviewed(plan).stream()
@@ -322,7 +330,7 @@ public final class PlanRequirements {
         }
     }
 
-    private static boolean needsNewPlan(String code) {
+    static boolean needsNewPlan(String code) {
         return RefusalCode.STALE_PLAN.matches(code)
                 || RefusalCode.SOFT_FORBIDDEN.matches(code)
                 || RefusalCode.RELEASE_WITHDRAWN.matches(code);

@@ -113,8 +113,13 @@ public final class StatusViews {
         SelfUpgradeExclusion.active(state.get()).ifPresent(r -> b.addClusters(selfUpgrade(r)));
         b.addAllCoordinators(coordinators.all());
         calendar(b);
+        b.addAllReleases(releases().all());
         state.get().runs().unfinished().forEach(r -> b.addRuns(runs.brief(r)));
         return b.build();
+    }
+
+    AvailableReleaseViews releases() {
+        return new AvailableReleaseViews(state, config, agents, clock);
     }
 
     /** What stops more than one cluster. Only the leader hears the agents' clocks, and only its own one matters. */

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs {@code rota} command lines, both the generated ones and those in Rota's advice. {@code PLAN} stands for the last plan,
+ * Runs {@code rota} command lines, both the generated ones and those in Rota's advice. {@code PLAN} stands for the operator's last plan, {@code NEWEST} for anyone's,
  * {@code UPGRADE} for the newest upgrade, and {@code ROLLOUT} for the newest upgrade or rollback.
  */
 final class Commands {
@@ -79,6 +79,7 @@ final class Commands {
 
     Output run(String line) {
         Arguments a = Arguments.of(line.replace(" PLAN", " " + plans.last())
+                .replace(" NEWEST", " " + world.committed().planOrder().stream().reduce("0000", (x, y) -> y))
                 .replace(" UPGRADE", " " + world.newest(OperationKind.UPGRADE))
                 .replace(" ROLLOUT", " " + world.newest(OperationKind.UPGRADE, OperationKind.ROLLBACK)));
         world.trace(() -> "$ " + String.join(" ", a.words()));

@@ -33,6 +33,8 @@ final class Events {
             case "outage" -> world.outage(1_000L * a.number("outage"));
             case "leader" -> world.strikeLeader(LEADER_FAULTS.indexOf(a.at(1)));
             case "config" -> world.reconfigure(a.at(1), !a.has("off"));
+            case "policy" -> world.reconfigure(Requirements.NO_POLICY, a.has("off"));
+            case "source" -> world.source().change(a.at(1));
             case "heal" -> heal();
             default -> shop.server(a.at(1)).filter(s -> !s.destroyed).ifPresent(s -> strike(a.at(0), s));
         }

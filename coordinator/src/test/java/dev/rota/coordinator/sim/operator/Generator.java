@@ -64,6 +64,43 @@ final class Generator {
         }
     }
 
+    /** Publishes releases to a cluster with a policy, and gets in the policy's way. */
+    void runPolicy() {
+        maybe(70, () -> List.of("2.0", "3.0").forEach(v -> line("rota releases remove shop " + v)));
+        maybe(25, () -> line("config " + pick(Requirements.APPROVAL, Requirements.REVIEW)));
+        line("rota windows add night");
+        line("policy on");
+        for (String version : List.of("2.0", pick("2.0", "3.0", "3.0"))) {
+            line("source " + pick("ok", "ok", "ok", "ok", "down", "forged"));
+            line("source " + version);
+            maybe(40, () -> line("rota releases " + pick("check", "check", "fetch shop latest")));
+            maybe(40, this::stepFault);
+            for (int waits = 0; waits < 20 && world.active().isEmpty(); waits++) {
+                line("sleep 4");
+                maybe(
+                        8,
+                        pick(List.<Runnable>of(
+                                this::requirement, this::coordinatorFault, this::nodeFault, this::inventory)));
+                maybe(
+                        15,
+                        () -> line(pick(
+                                "rota plan approve NEWEST",
+                                "rota releases review shop " + version + " --from " + pick("1.0", "2.0"),
+                                "heal")));
+                maybe(2, () -> line("rota apply NEWEST"));
+            }
+            maybe(20, () -> line("policy off"));
+            maybe(50, this::interrupt);
+            finish();
+            maybe(35, () -> {
+                operation("");
+                finish();
+            });
+            line("heal");
+            line("policy on");
+        }
+    }
+
     /** Starts an operation that has to wait, and changes its requirements meanwhile. */
     private void waitingOperation() {
         int kind = random.nextInt(3);

@@ -13,6 +13,8 @@ import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.CancelRehearsalRequest;
+import dev.rota.wire.operator.v1.CheckReleasesRequest;
+import dev.rota.wire.operator.v1.FetchReleaseRequest;
 import dev.rota.wire.operator.v1.GetRehearsalRequest;
 import dev.rota.wire.operator.v1.HoldAllRequest;
 import dev.rota.wire.operator.v1.ImportNotesRequest;
@@ -57,6 +59,22 @@ final class GuardCommands {
         switch (a.at(1) + " " + a.at(2)) {
             case "releases add" -> addRelease(a.at(4));
             case "releases import" -> importNotes();
+            case "releases check" ->
+                world.source()
+                        .checked(client.call(
+                                        "CheckReleases",
+                                        (s, id) -> s.sources().check(ADMIN, CheckReleasesRequest.getDefaultInstance()))
+                                .getClusters(0));
+            case "releases fetch" ->
+                client.call(
+                        "FetchRelease",
+                        (s, id) -> s.sources()
+                                .fetch(
+                                        ADMIN,
+                                        FetchReleaseRequest.newBuilder()
+                                                .setCluster(a.at(3))
+                                                .setVersion(a.at(4))
+                                                .build()));
             case "releases withdraw" -> {
                 var q = WithdrawReleaseRequest.newBuilder()
                         .setProduct(world.product())

@@ -42,6 +42,11 @@ class OperatorSimulationTest {
     }
 
     @Test
+    void noSequenceWithAReleasePolicyBreaksARule() {
+        check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generatePolicy);
+    }
+
+    @Test
     @Tag("core")
     void noSequenceBreaksARule() {
         String only = System.getProperty("sim.only", "");

@@ -45,12 +45,14 @@ final class OperatorWorld extends Site {
     private final RolloutOracle oracle = new RolloutOracle(this);
     private final MemoryArtifacts artifacts = new MemoryArtifacts();
     private final Map<Coordinator, Services> services = new HashMap<>();
+    private final ShopSource source = new ShopSource(this, artifacts);
     private final Set<String> plansWithLoss = new HashSet<>();
     private final Map<String, Integer> begun = new HashMap<>();
     private Optional<Breach> breach = Optional.empty();
     private Optional<RolloutState> newest = Optional.empty();
     private String working = "n1";
     private long progressMs;
+    private boolean policy;
     private int revision;
     private boolean approval;
     private boolean review;
@@ -102,12 +104,14 @@ final class OperatorWorld extends Site {
         return new ClusterConfig.Settings(
                 inventory,
                 ShopRecipe.of(traits, revision),
-                new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of(ShopRecipe.NAME, checks)));
+                new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of(ShopRecipe.NAME, checks)),
+                ShopSource.settings(policy));
     }
 
     @Override
     protected void onBoot(Coordinator coordinator) {
-        services.put(coordinator, Services.of(coordinator, artifacts));
+        coordinator.config().use(coordinator.config().settings().with(ShopSource.settings(policy)));
+        services.put(coordinator, Services.of(coordinator, artifacts, source));
     }
 
     @Override
@@ -187,6 +191,7 @@ final class OperatorWorld extends Site {
             case Requirements.APPROVAL -> approval = on;
             case Requirements.REVIEW -> review = on;
             case Requirements.REHEARSAL -> rehearsal = on;
+            case Requirements.NO_POLICY -> policy = !on;
             case "recipe" -> {
                 revision = 1;
                 agents().forEach(a -> a.crash(500));
@@ -268,5 +273,9 @@ final class OperatorWorld extends Site {
 
     RolloutOracle oracle() {
         return oracle;
+    }
+
+    ShopSource source() {
+        return source;
     }
 }

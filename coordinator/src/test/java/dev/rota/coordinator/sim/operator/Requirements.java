@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.sim.Breach;
@@ -17,6 +18,7 @@ final class Requirements {
     /** A change that was decided before a demand can be committed this much later. */
     private static final long IN_FLIGHT_MS = 1_000;
 
+    static final String NO_POLICY = "no-policy";
     static final String FREEZE = "freeze";
     static final String HOLD = "hold";
     static final String APPROVAL = "approval";
@@ -91,6 +93,10 @@ final class Requirements {
         if (kind == OperationKind.REPAIR) {
             return;
         }
+        require(
+                !plan.createdBy().equals(ReleasePolicy.AUTHOR)
+                        || (!inForce(NO_POLICY) && plan.options().binding().isPresent()),
+                "for a policy that was removed, or without its window");
         require(!inForce(HOLD), "during hold --all");
         require(!inForce(FREEZE) || kind == OperationKind.ROLLBACK || kind == OperationKind.RESTORE, "during a freeze");
         require(plan.options().binding().isEmpty() || schedule.nowMs() >= windowOpensMs, "outside its window");

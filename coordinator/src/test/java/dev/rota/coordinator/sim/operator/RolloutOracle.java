@@ -5,6 +5,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
@@ -59,6 +60,7 @@ final class RolloutOracle {
         } else if (ended.add(r.id())) {
             world.trace(() -> r.id() + " ends as " + r.status().label() + ": " + world.shop());
             doubtUnconfirmedMigrations(r);
+            world.source().ended(r);
             if (r.status() instanceof RolloutStatus.Succeeded) {
                 succeeded(r);
             }
@@ -89,6 +91,9 @@ final class RolloutOracle {
     private void ordered(RolloutState r, StepKey step) {
         if (CHANGES.contains(step.phase()) && changing.add(r.id())) {
             world.requirements().check(r.plan(), world.shop());
+            if (r.plan().createdBy().equals(ReleasePolicy.AUTHOR)) {
+                world.source().starts(r.plan());
+            }
             if (world.shop().servers().stream().anyMatch(s -> world.shop().serves(s) && !s.sick && !s.mute)) {
                 beganInService.add(r.id());
             }

@@ -11,6 +11,7 @@ import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.review.ReviewCommands;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
+import dev.rota.coordinator.service.ReleaseSourceService;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.access.IdentityService;
 import dev.rota.coordinator.service.audit.ApprovalService;
@@ -25,9 +26,10 @@ record Services(
         ApprovalService approvals,
         ReviewService reviews,
         RehearsalService rehearsals,
-        IdentityService identities) {
+        IdentityService identities,
+        ReleaseSourceService sources) {
 
-    static Services of(Coordinator c, ArtifactStore artifacts) {
+    static Services of(Coordinator c, ArtifactStore artifacts, ShopSource source) {
         Executor direct = Runnable::run;
         StateReader state = c.stateReader();
         Catalogue catalogue = c.newCatalogue(artifacts, ArtifactReplication.ALONE);
@@ -44,6 +46,7 @@ record Services(
                         gate, new ApprovalCommands(state, c.config(), c.proposer(), c.clock()), api.plans()),
                 new ReviewService(gate, state, c.members(), reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
-                new IdentityService(gate, new AccessRecords(state, c.proposer(), c.members()), c.clock()));
+                new IdentityService(gate, new AccessRecords(state, c.proposer(), c.members()), c.clock()),
+                OperatorWiring.sources(c, c.startReleases(source, catalogue, operations, direct), direct));
     }
 }

@@ -42,12 +42,18 @@ final class Session {
         return run(seed, traits, session -> new Generator(session, random).run(), false);
     }
 
+    /** A sequence on a cluster with a release policy. */
+    static Result generatePolicy(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        return run(seed, Trait.random(random), session -> new Generator(session, random).runPolicy(), false);
+    }
+
     static Result replay(Sequence sequence) {
         return run(
                 sequence.seed(), sequence.traits(), session -> sequence.lines().forEach(session::run), true);
     }
 
-    private static Result run(long seed, Set<Trait> traits, Consumer<Session> script, boolean traced) {
+    static Result run(long seed, Set<Trait> traits, Consumer<Session> script, boolean traced) {
         return LoopFailures.watch(() -> {
             Session session = new Session(seed, traits);
             String rule = "";

@@ -1,4 +1,4 @@
-package dev.rota.cli.client;
+package dev.rota.internal.release;
 
 import static java.util.Objects.requireNonNullElse;
 

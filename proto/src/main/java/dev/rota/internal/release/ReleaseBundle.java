@@ -1,10 +1,9 @@
-package dev.rota.cli.command.catalogue;
+package dev.rota.internal.release;
 
-import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.Architecture;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;
+import dev.rota.contract.Compose;
 import dev.rota.input.UserPaths;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -26,9 +25,11 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Packs several files, or the names of repository packages, into one artifact. The same input gives the same bytes, in any order. */
-final class ReleaseBundle {
+public final class ReleaseBundle {
     private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final BundleManifest manifest;
@@ -40,9 +41,9 @@ final class ReleaseBundle {
     }
 
     /** The value of one {@code --file}. */
-    record Input(Path path, Optional<Architecture> architecture) {
+    public record Input(Path path, Optional<Architecture> architecture) {
         /** Reads {@code [ARCH=]FILE}; an existing file with such a name takes precedence. */
-        static Input parse(String text) {
+        public static Input parse(String text) {
             int equals = text.indexOf('=');
             Optional<Architecture> architecture = equals < 0 || Files.exists(Path.of(text))
                     ? Optional.empty()
@@ -51,30 +52,30 @@ final class ReleaseBundle {
         }
     }
 
-    static ReleaseBundle ofPackages(List<String> specs) {
+    public static ReleaseBundle ofPackages(List<String> specs) {
         Map<String, String> versions = new TreeMap<>();
         for (String spec : specs) {
             String[] parts = spec.split("=", 2);
             if (parts.length != 2) {
-                throw usage("--package takes NAME=VERSION, found '" + spec + "'");
+                throw new IllegalArgumentException("--package takes NAME=VERSION, found '" + spec + "'");
             }
             if (versions.put(parts[0], parts[1]) != null) {
-                throw usage("--package names " + parts[0] + " twice");
+                throw new IllegalArgumentException("--package names " + parts[0] + " twice");
             }
         }
         try {
             return new ReleaseBundle(new BundleManifest(versions, List.of(), Map.of()), new TreeMap<>());
         } catch (IllegalArgumentException e) {
-            throw usage("--package: " + e.getMessage());
+            throw new IllegalArgumentException("--package: " + e.getMessage(), e);
         }
     }
 
     /** Package files of any format, by their names in the bundle. */
-    static ReleaseBundle ofPackageFiles(SortedMap<String, Path> entries) {
+    public static ReleaseBundle ofPackageFiles(SortedMap<String, Path> entries) {
         return new ReleaseBundle(new BundleManifest(Map.of(), List.copyOf(entries.keySet()), Map.of()), entries);
     }
 
-    static ReleaseBundle ofFiles(List<Input> inputs) throws IOException {
+    public static ReleaseBundle ofFiles(List<Input> inputs) throws IOException {
         Path first = inputs.get(0).path();
         ArtifactFormat format = ArtifactFormat.of(head(first));
         SortedMap<String, Path> entries = new TreeMap<>();
@@ -82,22 +83,24 @@ final class ReleaseBundle {
         for (Input input : inputs) {
             ArtifactFormat own = ArtifactFormat.of(head(input.path()));
             if (own != format) {
-                throw usage("a release has one format, but " + first + " is " + format.description() + " and "
-                        + input.path() + " is " + (own == ArtifactFormat.OTHER ? "not" : own.description()));
+                throw new IllegalArgumentException(
+                        "a release has one format, but " + first + " is " + format.description() + " and "
+                                + input.path() + " is " + (own == ArtifactFormat.OTHER ? "not" : own.description()));
             }
-            String name = plain(ModuleArchive.name(input.path()));
+            String name = plain(String.valueOf(input.path().getFileName()));
             if (!format.isPackage()) {
                 Architecture architecture = architecture(input);
                 name = architecture.label() + "-" + name;
                 if (files.put(architecture, name) != null) {
-                    throw usage(input.path() + " is the second file for " + architecture.label()
+                    throw new IllegalArgumentException(input.path() + " is the second file for " + architecture.label()
                             + "; a release has one per architecture");
                 }
             } else if (input.architecture().isPresent()) {
-                throw usage(input.path() + " is a package and states its own architecture; omit ARCH=");
+                throw new IllegalArgumentException(
+                        input.path() + " is a package and states its own architecture; omit ARCH=");
             }
             if (entries.put(name, input.path()) != null) {
-                throw usage("two files are called " + name);
+                throw new IllegalArgumentException("two files are called " + name);
             }
         }
         return new ReleaseBundle(
@@ -108,12 +111,13 @@ final class ReleaseBundle {
     private static Architecture architecture(Input input) throws IOException {
         Optional<Architecture> built = Architecture.ofBinary(head(input.path()));
         if (built.isPresent() && input.architecture().isPresent() && !built.equals(input.architecture())) {
-            throw usage(input.path() + " is built for " + built.get().label() + ", not "
-                    + input.architecture().get().label());
+            throw new IllegalArgumentException(
+                    input.path() + " is built for " + built.get().label() + ", not "
+                            + input.architecture().get().label());
         }
         return built.or(input::architecture)
-                .or(() -> Architecture.inFileName(ModuleArchive.name(input.path())))
-                .orElseThrow(() -> usage(
+                .or(() -> Architecture.inFileName(String.valueOf(input.path().getFileName())))
+                .orElseThrow(() -> new IllegalArgumentException(
                         "cannot determine the architecture of " + input.path() + "; write --file ARCH=FILE with one of "
                                 + Arrays.stream(Architecture.values())
                                         .map(Architecture::label)
@@ -121,16 +125,16 @@ final class ReleaseBundle {
     }
 
     /** The artifact's file name. */
-    static String fileName(String release) {
+    public static String fileName(String release) {
         return plain(release) + BundleManifest.SUFFIX;
     }
 
     /** A file name that agents accept; apt, for one, writes an epoch as {@code 1%3a}. */
-    static String plain(String name) {
+    public static String plain(String name) {
         return name.replaceAll("^\\W|[^\\w.+~-]", "_");
     }
 
-    void write(Path to) throws IOException {
+    public void write(Path to) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {
             byte[] text = manifest.text().getBytes(StandardCharsets.UTF_8);
             zip.putNextEntry(entry(BundleManifest.ENTRY, new ByteArrayInputStream(text)));
@@ -160,7 +164,17 @@ final class ReleaseBundle {
         }
     }
 
-    private static CommandFailure usage(String message) {
-        return CommandFailure.of(ExitCode.USAGE, message);
+    /** Writes the artifact of an image: a tar, because nodes can read that without further programs. The same reference gives the same bytes. */
+    public static void writeImage(String pinned, Path to) throws IOException {
+        byte[] text = (pinned + "\n").getBytes(StandardCharsets.UTF_8);
+        TarArchiveEntry entry = new TarArchiveEntry(Compose.IMAGE_ENTRY);
+        entry.setModTime(0);
+        entry.setUserName("");
+        entry.setSize(text.length);
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(to))) {
+            tar.putArchiveEntry(entry);
+            tar.write(text);
+            tar.closeArchiveEntry();
+        }
     }
 }

@@ -1,4 +1,4 @@
-package dev.rota.cli.client;
+package dev.rota.internal.release;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,7 +66,7 @@ class ImageRegistryTest {
         Files.writeString(home.resolve("config.json"), "{\"auths\": {\"" + host + "\": {\"auth\": \"YTpi\"}}}");
     }
 
-    private String pin() {
+    private String pin() throws IOException {
         return new ImageRegistry(Map.of("DOCKER_CONFIG", home.toString())).pin(host + "/team/shop:1.0");
     }
 
@@ -119,7 +119,7 @@ class ImageRegistryTest {
     }
 
     @Test
-    void aGivenDigestNeedsNoRegistry() {
+    void aGivenDigestNeedsNoRegistry() throws IOException {
         assertThat(new ImageRegistry(Map.of()).pin("http://" + host + "/shop:1.0" + DIGEST))
                 .isEqualTo(host + "/shop:1.0" + DIGEST);
     }

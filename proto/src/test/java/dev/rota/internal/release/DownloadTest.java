@@ -1,11 +1,9 @@
-package dev.rota.cli.client;
+package dev.rota.internal.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.exit.ExitCode;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,7 +36,7 @@ class DownloadTest {
     }
 
     /** The server, which also acts as a proxy, redirects the first request. */
-    private void fetch(String host, int status, String location, Map<String, String> environment) {
+    private void fetch(String host, int status, String location, Map<String, String> environment) throws IOException {
         server.createContext("/", exchange -> {
             requests.add(exchange.getRequestURI().toString());
             requests.addAll(exchange.getRequestHeaders().getOrDefault("Proxy-Authorization", List.of()));
@@ -50,7 +48,11 @@ class DownloadTest {
         });
         server.start();
         Download.fetch(
-                Download.url("http://" + host + "/a/start"), file, new ProxySettings(environment), size -> bytes -> {});
+                Download.url("http://" + host + "/a/start"),
+                file,
+                new ProxySettings(environment),
+                1,
+                size -> bytes -> {});
     }
 
     @ParameterizedTest
@@ -62,7 +64,7 @@ class DownloadTest {
         "308, //user:secret@HERE/Men\u00c3\u00bc, /Men%C3%BC",
         "302, HTTP://HERE, /"
     })
-    void followsRedirectsAsServersWriteThem(int status, String location, String requested) {
+    void followsRedirectsAsServersWriteThem(int status, String location, String requested) throws IOException {
         fetch(address, status, location, Map.of());
 
         assertThat(requests).containsExactly("/a/start", requested);
@@ -80,10 +82,8 @@ class DownloadTest {
                 "http://a b/",
                 "//[:]/"
             })
-    void anUnusableRedirectMeansNotFound(String location) {
-        assertThatThrownBy(() -> fetch(address, 302, location, Map.of()))
-                .isInstanceOfSatisfying(
-                        CommandFailure.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.NOT_FOUND));
+    void anUnusableRedirectFails(String location) {
+        assertThatThrownBy(() -> fetch(address, 302, location, Map.of())).isInstanceOf(IOException.class);
         assertThat(requests).hasSize(1);
     }
 
@@ -94,7 +94,7 @@ class DownloadTest {
     }
 
     @Test
-    void eachRedirectChoosesItsRouteAndOnlyTheProxyGetsCredentials() {
+    void eachRedirectChoosesItsRouteAndOnlyTheProxyGetsCredentials() throws IOException {
         fetch(
                 "127.0.0.1:1",
                 302,

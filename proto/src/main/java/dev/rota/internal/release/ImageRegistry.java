@@ -1,11 +1,10 @@
-package dev.rota.cli.client;
+package dev.rota.internal.release;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.Digest;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Resolves an image's tag to its digest with the OCI distribution API, and the login of {@code docker login} on this host. */
+/** Lists an image's tags and resolves them to digests, with the OCI distribution API, and the login of {@code docker login} on this host. */
 public final class ImageRegistry {
     private static final Pattern REFERENCE = Pattern.compile("(?<http>http://)?(?<name>"
             + "(?:(?<registry>localhost(?::\\d{1,5})?|[\\w-]+(?:(?:\\.[\\w-]+)+(?::\\d{1,5})?|:\\d{1,5}))/)?"
@@ -33,6 +33,7 @@ public final class ImageRegistry {
     private static final Pattern CHALLENGE = Pattern.compile("(\\w+)=\"([^\"]*)\"");
     private static final String HUB = "docker.io";
     private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_PAGES = 200;
 
     /** With the lists, every architecture gets the same digest. */
     private static final String MANIFESTS = "application/vnd.oci.image.index.v1+json,"
@@ -56,40 +57,75 @@ public final class ImageRegistry {
     private static Matcher parse(String reference) {
         Matcher parts = REFERENCE.matcher(reference);
         if (!parts.matches() || (parts.group("http") != null && parts.group("registry") == null)) {
-            throw CommandFailure.of(
-                    ExitCode.USAGE, "--image takes NAME:TAG or NAME:TAG@sha256:DIGEST, found '" + reference + "'");
+            throw new IllegalArgumentException(
+                    "--image takes NAME:TAG or NAME:TAG@sha256:DIGEST, found '" + reference + "'");
         }
         return parts;
     }
 
     /** Returns {@code NAME:TAG@DIGEST}. A reference that has a digest needs no request. */
-    public String pin(String reference) {
+    public String pin(String reference) throws IOException {
         Matcher parts = parse(reference);
         String tagged = parts.group("name") + ":" + parts.group("tag");
         if (parts.group("digest") != null) {
             return tagged + parts.group("digest");
         }
-        String registry = Objects.requireNonNullElse(parts.group("registry"), HUB);
-        String path =
-                (registry.equals(HUB) && !parts.group("path").contains("/") ? "library/" : "") + parts.group("path");
-        boolean plain = parts.group("http") != null || registry.matches("(localhost|127\\.[\\d.]+)(:\\d+)?");
-        String manifest = "://" + (registry.equals(HUB) ? "registry-1.docker.io" : registry) + "/v2/" + path
-                + "/manifests/" + parts.group("tag");
         try {
-            return tagged + "@sha256:"
-                    + Digest.sha256(manifest(URI.create((plain ? "http" : "https") + manifest), registry));
-        } catch (IOException | IllegalArgumentException | JsonParseException e) {
-            CommandFailure failure =
-                    CommandFailure.of(ExitCode.NOT_FOUND, "cannot resolve " + tagged + ": " + e.getMessage());
-            if (!plain && !registry.equals(HUB)) {
-                failure = failure.hint("for a registry without TLS, write --image http://" + tagged);
+            byte[] manifest = body(get(url(parts, "manifests/" + parts.group("tag")), registry(parts)));
+            if (!object(manifest).has("schemaVersion")) {
+                throw new IOException("the answer is not the manifest of an image");
             }
-            throw failure.hint(
-                    "if only the nodes reach the registry, give the digest: --image " + tagged + "@sha256:DIGEST");
+            return tagged + "@sha256:" + Digest.sha256(manifest);
+        } catch (IOException | IllegalArgumentException | JsonParseException e) {
+            throw new IOException("cannot resolve " + tagged + ": " + e.getMessage(), e);
         }
     }
 
-    private byte[] manifest(URI url, String registry) throws IOException {
+    /** All tags in the repository of a reference. */
+    public List<String> tags(String reference) throws IOException {
+        Matcher parts = parse(reference);
+        List<String> tags = new ArrayList<>();
+        Optional<URI> page = Optional.of(url(parts, "tags/list?n=1000"));
+        try {
+            for (int pages = 0; page.isPresent(); pages++) {
+                if (pages == MAX_PAGES) {
+                    throw new IOException("the list has more than " + MAX_PAGES + " pages");
+                }
+                HttpURLConnection answer = get(page.get(), registry(parts));
+                if (!(object(body(answer)).get("tags") instanceof JsonArray listed)) {
+                    throw new IOException("the answer has no tags");
+                }
+                listed.asList().stream()
+                        .filter(JsonElement::isJsonPrimitive)
+                        .forEach(tag -> tags.add(tag.getAsString()));
+                page = Download.nextPage(page.get(), answer);
+            }
+            return tags;
+        } catch (IOException | IllegalArgumentException | JsonParseException e) {
+            throw new IOException("cannot list the tags of " + parts.group("name") + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether the reference names a private registry that is taken to use TLS. */
+    public static boolean assumesTls(String reference) {
+        Matcher parts = parse(reference);
+        return !registry(parts).equals(HUB) && url(parts, "").getScheme().equals("https");
+    }
+
+    private static String registry(Matcher parts) {
+        return Objects.requireNonNullElse(parts.group("registry"), HUB);
+    }
+
+    private static URI url(Matcher parts, String resource) {
+        String registry = registry(parts);
+        String path =
+                (registry.equals(HUB) && !parts.group("path").contains("/") ? "library/" : "") + parts.group("path");
+        boolean plain = parts.group("http") != null || registry.matches("(localhost|127\\.[\\d.]+)(:\\d+)?");
+        return URI.create((plain ? "http://" : "https://") + (registry.equals(HUB) ? "registry-1.docker.io" : registry)
+                + "/v2/" + path + "/" + resource);
+    }
+
+    private HttpURLConnection get(URI url, String registry) throws IOException {
         HttpURLConnection answer = Download.request(url, Map.of("Accept", MANIFESTS), proxies);
         if (answer.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
             String challenge = Objects.requireNonNullElse(answer.getHeaderField("WWW-Authenticate"), "");
@@ -101,11 +137,7 @@ public final class ImageRegistry {
                             () -> new IOException("the registry needs a login; run docker login " + registry));
             answer = Download.request(url, Map.of("Accept", MANIFESTS, "Authorization", authorization), proxies);
         }
-        byte[] manifest = body(answer);
-        if (!object(manifest).has("schemaVersion")) {
-            throw new IOException("the answer is not the manifest of an image");
-        }
-        return manifest;
+        return answer;
     }
 
     private String token(URI registry, String challenge, Optional<String> login) throws IOException {

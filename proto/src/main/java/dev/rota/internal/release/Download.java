@@ -1,8 +1,7 @@
-package dev.rota.cli.client;
+package dev.rota.internal.release;
 
-import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.exit.ExitCode;
 import dev.rota.net.ProxySettings;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,18 +15,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Downloads a file over HTTP. The caller verifies its content. */
 public final class Download {
-    /** Biggest file that is fetched: the biggest artifact a coordinator takes. */
-    private static final long MAX_BYTES = 64L << 30;
+    /** The largest artifact that a coordinator accepts. */
+    public static final long MAX_BYTES = 64L << 30;
 
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(30);
     private static final Duration STALL_LIMIT = Duration.ofSeconds(60);
     private static final int MAX_REDIRECTS = 5;
     private static final int PIECE = 1 << 18;
+    private static final Pattern NEXT = Pattern.compile("<([^>]*)>[^<]*?;\\s*rel=\"?next\\b");
 
     static {
         ProxySettings.allowTunnelAuthentication();
@@ -69,30 +74,47 @@ public final class Download {
     }
 
     /**
-     * Fetches all of it.
+     * Downloads a file of at most {@code maxBytes}.
      *
-     * @param progress given the size that is expected, 0 if the server does not say it, makes who is told
+     * @param progress makes the receiver of the byte count from the expected size, which is 0 if the server does not state it
+     * @throws FileNotFoundException for status 404
      */
-    public static void fetch(URI url, Path into, ProxySettings proxies, LongFunction<TransferListener> progress) {
-        try {
-            HttpURLConnection connection = request(url, Map.of(), proxies);
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("the server returned " + connection.getResponseCode()
-                        + proxies.route(URI.create(connection.getURL().toString()))
-                                .suffix());
-            }
-            long announced = connection.getContentLengthLong();
-            long received = copy(connection, into, progress.apply(Math.max(0, announced)));
-            if (announced >= 0 && received != announced) {
-                throw failed(url, "the download ended after " + received + " of " + announced + " bytes");
-            }
-        } catch (IOException e) {
-            throw failed(url, reason(e));
+    public static void fetch(
+            URI url, Path into, ProxySettings proxies, long maxBytes, LongFunction<LongConsumer> progress)
+            throws IOException {
+        HttpURLConnection connection = request(url, Map.of(), proxies);
+        int status = connection.getResponseCode();
+        if (status != HttpURLConnection.HTTP_OK) {
+            connection.disconnect();
+            String message = "the server returned " + status
+                    + proxies.route(URI.create(connection.getURL().toString())).suffix();
+            throw status == HttpURLConnection.HTTP_NOT_FOUND
+                    ? new FileNotFoundException(message)
+                    : new IOException(message);
+        }
+        long announced = connection.getContentLengthLong();
+        long received = copy(connection, into, maxBytes, progress.apply(Math.max(0, announced)));
+        if (announced >= 0 && received != announced) {
+            throw new IOException("the download ended after " + received + " of " + announced + " bytes");
         }
     }
 
+    /** The next page of a list (RFC 8288). It must be on the origin of {@code page}, because it gets the same credentials. */
+    public static Optional<URI> nextPage(URI page, HttpURLConnection answer) throws IOException {
+        Matcher link = NEXT.matcher(Objects.requireNonNullElse(answer.getHeaderField("Link"), ""));
+        if (!link.find()) {
+            return Optional.empty();
+        }
+        URI next = Redirects.target(page, link.group(1));
+        if (!next.resolve("/").equals(page.resolve("/"))) {
+            throw new IOException("the next page of the list is on another server, " + next.getHost());
+        }
+        return Optional.of(next);
+    }
+
     /** The answer after redirects, whatever its status. The headers go only to the origin of the URL. */
-    static HttpURLConnection request(URI url, Map<String, String> headers, ProxySettings proxies) throws IOException {
+    public static HttpURLConnection request(URI url, Map<String, String> headers, ProxySettings proxies)
+            throws IOException {
         URI at = url;
         for (int i = 0; i <= MAX_REDIRECTS; i++) {
             ProxySettings.Route route = proxies.route(at);
@@ -112,7 +134,7 @@ public final class Download {
                 throw new IOException(reason(e) + route.suffix(), e);
             }
         }
-        throw failed(url, "more than " + MAX_REDIRECTS + " redirects");
+        throw new IOException("more than " + MAX_REDIRECTS + " redirects");
     }
 
     private static HttpURLConnection connection(URI url, ProxySettings.Route route) throws IOException {
@@ -150,24 +172,21 @@ public final class Download {
         return e instanceof UnknownHostException ? "unknown host " + message : message;
     }
 
-    private static long copy(HttpURLConnection connection, Path into, TransferListener listener) throws IOException {
+    private static long copy(HttpURLConnection connection, Path into, long maxBytes, LongConsumer listener)
+            throws IOException {
         byte[] piece = new byte[PIECE];
         long received = 0;
         try (InputStream in = connection.getInputStream();
                 OutputStream out = Files.newOutputStream(into)) {
             for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
                 received += length;
-                if (received > MAX_BYTES) {
-                    throw new IOException("the file is larger than " + MAX_BYTES + " bytes");
+                if (received > maxBytes) {
+                    throw new IOException("the file is larger than " + maxBytes + " bytes");
                 }
                 out.write(piece, 0, length);
-                listener.sent(received);
+                listener.accept(received);
             }
         }
         return received;
-    }
-
-    private static CommandFailure failed(URI url, String why) {
-        return CommandFailure.of(ExitCode.NOT_FOUND, "cannot fetch " + url + ": " + why);
     }
 }

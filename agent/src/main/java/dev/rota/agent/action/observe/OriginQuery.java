@@ -1,0 +1,54 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.packages.PackageManager;
+import dev.rota.agent.action.release.FetchedArtifact;
+import dev.rota.contract.Compose;
+import dev.rota.contract.Publication;
+import dev.rota.contract.Recipe;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Finds where this node gets its releases: its image's registry, its package repositories, or a source of the recipe. */
+public final class OriginQuery {
+    /** Less than the coordinator waits. */
+    private static final Duration LIMIT = Duration.ofSeconds(40);
+
+    private static final int MAX_VERSIONS = 500;
+    private static final int MAX_TEXT = 255;
+    private static final Recipe.Query IMAGE = new Recipe.Query(
+            Compose.command(List.of("image")), "^(?<name>[^@\\s]{1," + MAX_TEXT + "})(?<value>@\\S+|)$", true);
+
+    private OriginQuery() {}
+
+    public static ReleaseOrigin ask(StepContext context) throws ActionFailure, IOException, InterruptedException {
+        Deadline deadline = Deadline.in(LIMIT, context.clock());
+        ReleaseOrigin.Builder origin = ReleaseOrigin.newBuilder().setArchitecture(FetchedArtifact.architecture());
+        Optional<String> name = new InstalledReleases(context).packageName();
+        if (context.isComposeService()) {
+            new ProductQueries(context)
+                    .pairs(IMAGE, deadline, "the service's image")
+                    .forEach(image -> origin.setImage(image.getKey()));
+        } else if (name.isPresent()) {
+            origin.setPackageName(name.get());
+            PackageManager.owning(name.get(), deadline).releases(name.get()).descendingMap().entrySet().stream()
+                    .filter(e -> e.getValue().length() <= MAX_TEXT)
+                    .limit(MAX_VERSIONS)
+                    .forEach(e -> origin.putPackageVersions(e.getKey().text(), e.getValue()));
+        } else {
+            List<Publication.Source> sources =
+                    context.recipe().installation().releases().sources();
+            IntStream.range(0, sources.size())
+                    .filter(i -> sources.get(i).appliesTo(context.values().asMap()))
+                    .findFirst()
+                    .ifPresent(origin::setSource);
+        }
+        return origin.build();
+    }
+}

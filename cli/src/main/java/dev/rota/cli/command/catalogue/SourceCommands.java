@@ -1,0 +1,126 @@
+package dev.rota.cli.command.catalogue;
+
+import dev.rota.cli.client.CallFailures;
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.catalogue.SourcesView;
+import dev.rota.contract.RefusalCode;
+import dev.rota.wire.operator.v1.CheckReleasesRequest;
+import dev.rota.wire.operator.v1.FetchReleaseRequest;
+import dev.rota.wire.operator.v1.FetchedRelease;
+import dev.rota.wire.operator.v1.ReleaseChecks;
+import dev.rota.wire.operator.v1.ReleaseSourcesGrpc;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code rota releases check} and {@code fetch}. */
+public final class SourceCommands {
+    /** Stands for the newest release of a source. */
+    public static final String LATEST = "latest";
+
+    private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
+    private static final Duration FETCH_LIMIT = Duration.ofHours(2);
+
+    private SourceCommands() {}
+
+    /** Lists the available releases. */
+    @Command(
+            name = "check",
+            header = "Find out which newer releases exist.",
+            description =
+                    "Have the coordinator ask each cluster's source: the mirror, the nodes' package repositories, the"
+                            + " registry of their image, or the vendor. 'rota status' then shows the result too. Exit with"
+                            + " code 4 if the result is unknown for a cluster.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota releases check", "  rota releases check chat --output json"})
+    public static final class Check extends RemoteCommand {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "CLUSTER",
+                defaultValue = "",
+                description = "Only this cluster; default: all.")
+        String cluster = "";
+
+        public Check(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            ReleaseChecks checks = client.call(
+                    ReleaseSourcesGrpc.getCheckReleasesMethod(),
+                    CheckReleasesRequest.newBuilder().setCluster(cluster).build(),
+                    CHECK_LIMIT);
+            context().show(checks, SourcesView::checks);
+            return checks.getClustersList().stream()
+                            .allMatch(c -> c.getProblem().isEmpty())
+                    ? ExitCode.DONE
+                    : ExitCode.NOT_FOUND;
+        }
+    }
+
+    /** Adds a release from a cluster's source. */
+    @Command(
+            name = "fetch",
+            header = "Add a release and its notes from a cluster's source.",
+            description = "Have the coordinator download and verify a release, the releases that the upgrade must pass"
+                    + " through, and their notes. 'rota upgrade' does this for a release that is not in the catalogue."
+                    + " Exit with code 3 if a checksum or signature is wrong, and 4 if the release cannot be fetched.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota releases fetch chat 24.12", "  rota releases fetch chat latest"})
+    public static final class Fetch extends RemoteCommand {
+        @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster to be upgraded.")
+        String cluster = "";
+
+        @Parameters(index = "1", paramLabel = "VERSION", description = "The release's version, or latest.")
+        String version = "";
+
+        public Fetch(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            return context().show(fetch(client, cluster, version), SourcesView::fetched);
+        }
+    }
+
+    /** Fetches a release unless the catalogue has it, and returns its version. */
+    public static String ensure(
+            CommandContext context, OperatorClient client, String cluster, String product, String version) {
+        if (!version.equals(LATEST)
+                && UploadOptions.find(client, product, version).isPresent()) {
+            return version;
+        }
+        try {
+            context.console().note("fetching " + product + " " + version);
+            FetchedRelease fetched = fetch(client, cluster, version);
+            if (!context.json()) {
+                context.show(fetched, SourcesView::fetched);
+            }
+            return fetched.getVersion();
+        } catch (CommandFailure e) {
+            // An older coordinator has no sources, and goes on to refuse the unknown release.
+            if (CallFailures.unimplemented(e) && !version.equals(LATEST)) {
+                return version;
+            }
+            throw RefusalCode.NO_RELEASE.matches(e.rotaCode())
+                    ? e.hint("to add a release yourself, give --file, --package, --image or --url")
+                    : e;
+        }
+    }
+
+    private static FetchedRelease fetch(OperatorClient client, String cluster, String version) {
+        return client.call(
+                ReleaseSourcesGrpc.getFetchReleaseMethod(),
+                FetchReleaseRequest.newBuilder()
+                        .setCluster(cluster)
+                        .setVersion(version)
+                        .build(),
+                FETCH_LIMIT);
+    }
+}

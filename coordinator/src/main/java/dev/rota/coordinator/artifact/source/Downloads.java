@@ -1,0 +1,248 @@
+package dev.rota.coordinator.artifact.source;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.protobuf.ByteString;
+import dev.rota.contract.Digest;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.artifact.FileContent;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.port.ArtifactStore;
+import dev.rota.coordinator.port.release.ReleaseSettings;
+import dev.rota.coordinator.port.release.ReleaseSources.Stored;
+import dev.rota.coordinator.port.release.ReleaseSources.VerificationException;
+import dev.rota.coordinator.service.validation.ReleaseCheck;
+import dev.rota.internal.release.Download;
+import dev.rota.internal.release.ReleaseBundle;
+import dev.rota.net.ProxySettings;
+import java.io.ByteArrayInputStream;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOFunction;
+
+/** Downloads from HTTP and file URLs, and puts only verified files into the artifact store. Thread-safe. */
+final class Downloads {
+    /** For indexes, checksums and signatures. */
+    static final int MAX_METADATA = 1 << 20;
+
+    /** A release is on the disk up to three times, and the journal needs room too. */
+    private static final int DISK_SHARE = 4;
+
+    private static final Pattern GNU_LINE = Pattern.compile("(?<sum>\\p{XDigit}{64})(?:\\s+\\*?(?:.*/)?(?<name>.+))?");
+    private static final Pattern BSD_LINE =
+            Pattern.compile("SHA2?-?256 ?\\((?:.*/)?(?<name>.+)\\) ?= (?<sum>\\p{XDigit}{64})");
+
+    private final ArtifactStore store;
+    private final Path scratch;
+    private final ProxySettings proxies;
+
+    /** Deletes what an earlier process left in {@code scratch}. */
+    Downloads(ArtifactStore store, Path scratch, ProxySettings proxies) throws IOException {
+        this.store = store;
+        this.scratch = scratch;
+        this.proxies = proxies;
+        if (Files.exists(scratch)) {
+            MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+    }
+
+    /** A small file; empty if it does not exist. */
+    Optional<byte[]> read(URI url, int maxBytes) throws IOException {
+        return inScratch(directory -> {
+            Path file = directory.resolve("file");
+            return copy(url, file, maxBytes) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        });
+    }
+
+    /** Stores one file as it is, and several as a bundle. */
+    Stored files(ReleaseSettings settings, Recipe recipe, Version version, List<PublishedFile> files)
+            throws IOException {
+        return inScratch(directory -> {
+            List<ReleaseBundle.Input> inputs = new ArrayList<>();
+            Set<String> verified = new LinkedHashSet<>();
+            for (PublishedFile file : files) {
+                Path local = directory.resolve(ReleaseBundle.plain(Download.fileName(file.url())));
+                if (!copy(
+                        file.url(),
+                        local,
+                        Math.min(
+                                Download.MAX_BYTES,
+                                Files.getFileStore(directory).getUsableSpace() / DISK_SHARE))) {
+                    throw new IOException(shown(file.url()) + " does not exist");
+                }
+                verified.add(
+                        verify(file, local, Optional.ofNullable(settings.keys().get(recipe.name()))));
+                inputs.add(new ReleaseBundle.Input(local, Optional.empty()));
+            }
+            return new Stored(
+                    inputs.size() == 1
+                            ? release(recipe, inputs.get(0).path())
+                            : packed(
+                                    recipe,
+                                    ReleaseBundle.fileName(recipe.name() + "-" + version),
+                                    ReleaseBundle.ofFiles(inputs)::write),
+                    String.join("; ", verified));
+        });
+    }
+
+    /** Stores an artifact that is written here. */
+    Release.ArtifactRef packed(Recipe recipe, String name, IOConsumer<Path> writer) throws IOException {
+        return inScratch(directory -> {
+            writer.accept(directory.resolve(name));
+            return release(recipe, directory.resolve(name));
+        });
+    }
+
+    private String verify(PublishedFile file, Path local, Optional<ByteString> keys) throws IOException {
+        String name = Download.fileName(file.url());
+        String actual = sha256(local);
+        List<String> expected = new ArrayList<>(file.sha256().isEmpty() ? List.of() : List.of(file.sha256()));
+        byte[] checksums =
+                file.checksums().isPresent() ? required(file.checksums().get()) : new byte[0];
+        if (file.checksums().isPresent()) {
+            expected.add(checksumOf(name, checksums));
+        }
+        for (String sum : expected) {
+            if (!sum.equalsIgnoreCase(actual)) {
+                throw new VerificationException(name + ": expected SHA-256 " + sum + ", found " + actual);
+            }
+        }
+        if (keys.isEmpty()) {
+            if (expected.isEmpty()) {
+                throw new VerificationException(
+                        name + " has no published checksum, and no key for its signature is pinned in releases.keys");
+            }
+            return "checksum verified; signature not verified, because no key is pinned";
+        }
+        URI signature = file.signature()
+                .orElseThrow(() -> new VerificationException("a key is pinned, but " + name + " has no signature"));
+        boolean indirect = file.checksums()
+                .filter(c -> Download.fileName(signature).startsWith(Download.fileName(c) + "."))
+                .isPresent();
+        try (InputStream signed = indirect ? new ByteArrayInputStream(checksums) : Files.newInputStream(local)) {
+            return (expected.isEmpty() ? "" : "checksum verified; ") + "signed by "
+                    + new PinnedKeys(keys.get()).verify(name, signed, required(signature));
+        }
+    }
+
+    /** A checksum without a name counts only if it is the whole file. */
+    private static String checksumOf(String name, byte[] checksums) throws VerificationException {
+        List<String> lines = text(checksums).strip().lines().map(String::strip).toList();
+        return lines.stream()
+                .flatMap(line -> Stream.of(GNU_LINE.matcher(line), BSD_LINE.matcher(line)))
+                .filter(m -> m.matches()
+                        && (m.group("name") == null
+                                ? lines.size() == 1
+                                : m.group("name").equals(name)))
+                .map(m -> m.group("sum"))
+                .findFirst()
+                .orElseThrow(() -> new VerificationException("the published checksums have no SHA-256 for " + name));
+    }
+
+    /** UTF-8, or UTF-16 with a byte order mark. */
+    static String text(byte[] bytes) {
+        boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;
+        return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
+    }
+
+    private byte[] required(URI url) throws IOException {
+        return read(url, MAX_METADATA).orElseThrow(() -> new VerificationException(shown(url) + " does not exist"));
+    }
+
+    private Release.ArtifactRef release(Recipe recipe, Path file) throws IOException {
+        String name = String.valueOf(file.getFileName());
+        String sha256 = sha256(file);
+        try (ArtifactStore.Content content = FileContent.open(file)) {
+            Optional<String> problem = content.sizeBytes() == 0
+                    ? Optional.of(name + " is empty")
+                    : new ReleaseCheck(recipe.phase(Phase.STAGE, false)
+                                    .map(Recipe.PhaseSpec::actions)
+                                    .orElse(List.of()))
+                            .problem(name, content);
+            if (problem.isPresent()) {
+                throw new VerificationException(problem.get());
+            }
+        }
+        store(Files.newInputStream(file), Files.size(file), sha256);
+        return new Release.ArtifactRef(sha256, Files.size(file), name);
+    }
+
+    NoteRef note(String path, byte[] content) throws IOException {
+        NoteRef note = new NoteRef(path, Digest.sha256(content), content.length);
+        store(new ByteArrayInputStream(content), content.length, note.sha256());
+        return note;
+    }
+
+    private void store(InputStream in, long size, String sha256) throws IOException {
+        try (in;
+                ArtifactStore.Upload upload = store.begin(size, sha256)) {
+            byte[] piece = new byte[1 << 18];
+            for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+                upload.write(ByteBuffer.wrap(piece, 0, length));
+            }
+            upload.finish();
+        }
+    }
+
+    /** Returns whether the file exists. */
+    private boolean copy(URI url, Path into, long maxBytes) throws IOException {
+        try {
+            if (!url.getScheme().equals("file")) {
+                Download.fetch(url, into, proxies, maxBytes, size -> received -> {});
+            } else if (Files.size(Path.of(url)) > maxBytes || !Files.isRegularFile(Path.of(url))) {
+                throw new IOException("expected a file of at most " + maxBytes + " bytes");
+            } else {
+                Files.copy(Path.of(url), into);
+            }
+            return true;
+        } catch (FileNotFoundException | NoSuchFileException absent) {
+            return false;
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot read " + shown(url) + ": "
+                            + (e instanceof AccessDeniedException
+                                    ? "permission denied for the coordinator's user"
+                                    : e.getMessage()),
+                    e);
+        }
+    }
+
+    static String shown(URI url) {
+        return url.getScheme().equals("file") ? url.getPath() : url.toString();
+    }
+
+    private static String sha256(Path file) throws IOException {
+        return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
+    }
+
+    private <T> T inScratch(IOFunction<Path, T> work) throws IOException {
+        Path directory = Files.createTempDirectory(Files.createDirectories(scratch), "");
+        try {
+            return work.apply(directory);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        } finally {
+            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+    }
+}

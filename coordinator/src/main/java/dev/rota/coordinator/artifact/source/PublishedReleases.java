@@ -1,0 +1,198 @@
+package dev.rota.coordinator.artifact.source;
+
+import dev.rota.contract.Compose;
+import dev.rota.contract.Publication;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.ledger.NoteLimits;
+import dev.rota.coordinator.port.ArtifactStore;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.release.ReleaseSettings;
+import dev.rota.coordinator.port.release.ReleaseSources;
+import dev.rota.internal.release.ImageRegistry;
+import dev.rota.internal.release.ReleaseBundle;
+import dev.rota.net.ProxySettings;
+import dev.rota.notefile.NoteNames;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The sources that a coordinator reaches over HTTP or in a directory. */
+public final class PublishedReleases implements ReleaseSources {
+    /** More than the artifact that names an image. */
+    private static final int IMAGE_BYTES = 4096;
+
+    private final ArtifactStore store;
+    private final Downloads downloads;
+    private final GitHubReleases github;
+    private final ImageRegistry registries;
+
+    /** The environment has the proxies, and names Docker's configuration. */
+    public PublishedReleases(ArtifactStore store, Path scratch, Map<String, String> environment, Clock clock)
+            throws IOException {
+        ProxySettings proxies = new ProxySettings(environment);
+        this.store = store;
+        this.downloads = new Downloads(store, scratch, proxies);
+        this.github = new GitHubReleases(proxies, clock);
+        this.registries = new ImageRegistry(environment);
+    }
+
+    @Override
+    public Optional<Listing> mirrored(ReleaseSettings settings, Recipe recipe) throws IOException {
+        if (settings.mirror().isEmpty()) {
+            return Optional.empty();
+        }
+        MirrorIndex index = MirrorIndex.read(settings.mirror().get(), recipe.name(), downloads);
+        return index.releases()
+                .map(entries -> new Listing(
+                        "the mirror " + Downloads.shown(index.directory()),
+                        entries.stream()
+                                .map(e -> new Offer(
+                                        e.version(),
+                                        !e.version().released(),
+                                        e.published(),
+                                        () -> downloads.files(settings, recipe, e.version(), e.files())))
+                                .toList()));
+    }
+
+    @Override
+    public Listing list(ReleaseSettings settings, Recipe recipe, ReleaseOrigin origin, Set<String> architectures)
+            throws IOException {
+        if (origin.hasPackageName()) {
+            return packages(recipe, origin);
+        }
+        if (origin.hasImage()) {
+            return images(settings, recipe, origin.getImage());
+        }
+        if (settings.mirror().isPresent()) {
+            throw new IOException("the mirror's " + recipe.name() + "/index.yaml lists no releases");
+        }
+        Publication.Source source = recipe.installation().releases().sources().stream()
+                .skip(Integer.toUnsignedLong(origin.getSource()))
+                .filter(s -> origin.hasSource())
+                .findFirst()
+                .orElseThrow(() -> new IOException("recipe " + recipe.name()
+                        + " names no source for this installation, and releases.mirror is not configured"));
+        List<Offer> offers = new ArrayList<>();
+        for (GitHubReleases.Entry e : github.list(settings, source.github())) {
+            e.version()
+                    .ifPresent(v -> offers.add(new Offer(
+                            v,
+                            e.prerelease() || !v.released(),
+                            Optional.ofNullable(e.publishedAt()).map(Instant::parse),
+                            () -> downloads.files(settings, recipe, v, e.files(source, architectures)))));
+        }
+        return new Listing("the GitHub repository " + source.github(), offers);
+    }
+
+    private Listing packages(Recipe recipe, ReleaseOrigin origin) {
+        List<Offer> offers = new ArrayList<>();
+        origin.getPackageVersionsMap().forEach((release, version) -> {
+            String spec = origin.getPackageName() + "=" + version;
+            Artifact artifact = () -> new Stored(
+                    downloads.packed(
+                            recipe,
+                            ReleaseBundle.fileName(recipe.name() + "-" + release),
+                            to -> ReleaseBundle.ofPackages(List.of(spec)).write(to)),
+                    "package " + spec + "; its verification is left to each node's package manager");
+            Version.tryParse(release)
+                    .ifPresent(v -> offers.add(new Offer(v, !v.released(), Optional.empty(), artifact)));
+        });
+        return new Listing("the nodes' package repositories", offers);
+    }
+
+    private Listing images(ReleaseSettings settings, Recipe recipe, String running) throws IOException {
+        String name = running.replaceFirst(":[^/]*$", "");
+        String tag = name.equals(running) ? "latest" : running.substring(name.length() + 1);
+        String scheme =
+                settings.plainRegistries().stream().anyMatch(host -> name.startsWith(host + "/")) ? "http://" : "";
+        return new Listing(
+                "the tags of " + name,
+                ImageTags.releases(tag, registries.tags(scheme + name + ":" + tag)).entrySet().stream()
+                        .map(e -> new Offer(
+                                e.getKey(),
+                                false,
+                                Optional.empty(),
+                                image(recipe, e.getKey(), scheme, name + ":" + e.getValue())))
+                        .toList());
+    }
+
+    private Artifact image(Recipe recipe, Version version, String scheme, String tagged) {
+        return new Artifact() {
+            @Override
+            public Stored store() throws IOException {
+                String pinned = registries.pin(scheme + tagged);
+                return new Stored(
+                        downloads.packed(
+                                recipe,
+                                ReleaseBundle.plain(recipe.name() + "-" + version) + Compose.IMAGE_SUFFIX,
+                                to -> ReleaseBundle.writeImage(pinned, to)),
+                        "image " + pinned + "; no signature was verified");
+            }
+
+            /** Services of the generic recipe share one catalogue, and so do the variants of an image. */
+            @Override
+            public boolean isMetBy(Release.ArtifactRef existing) throws IOException {
+                ByteBuffer head = ByteBuffer.allocate(IMAGE_BYTES);
+                try (ArtifactStore.Content content = store.open(existing.sha256())) {
+                    content.read(head, 0);
+                }
+                return new String(head.array(), StandardCharsets.ISO_8859_1).contains("\0" + tagged + "@");
+            }
+        };
+    }
+
+    @Override
+    public List<NoteRef> notes(
+            ReleaseSettings settings, Recipe recipe, List<Version> releases, Consumer<String> missing)
+            throws IOException {
+        Map<String, URI> files = settings.mirror().isPresent()
+                ? MirrorIndex.read(settings.mirror().get(), recipe.name(), downloads)
+                        .noteFiles()
+                : vendorNotes(recipe, releases);
+        List<NoteRef> notes = new ArrayList<>();
+        for (Map.Entry<String, URI> file : files.entrySet()) {
+            String path = file.getKey();
+            Optional<byte[]> content = downloads.read(file.getValue(), NoteRef.MAX_BYTES);
+            if (content.isEmpty() && settings.mirror().isPresent()) {
+                throw new IOException("the note " + Downloads.shown(file.getValue()) + " does not exist");
+            }
+            if (content.isEmpty()) {
+                missing.accept("no note at " + file.getValue());
+            } else if (!NoteNames.readable(path)) {
+                notes.add(downloads.note(
+                        path + NoteNames.SKIPPED, "Rota cannot read this format".getBytes(StandardCharsets.UTF_8)));
+            } else if (content.get().length > 0) {
+                notes.add(downloads.note(path, content.get()));
+            }
+            if (NoteLimits.exceeded(recipe.name(), notes).isPresent()) {
+                throw new IOException("the source has more notes than the catalogue accepts for one product");
+            }
+        }
+        return notes;
+    }
+
+    /** A note's path is the end of its URL, from the last name that has a placeholder. */
+    private static Map<String, URI> vendorNotes(Recipe recipe, List<Version> releases) {
+        Map<String, URI> files = new TreeMap<>();
+        for (String url : recipe.installation().releases().notes()) {
+            String path =
+                    url.substring(url.lastIndexOf('/', url.contains("{") ? url.lastIndexOf('{') : url.length()) + 1);
+            releases.forEach(v -> files.put(Publication.expand(path, v), URI.create(Publication.expand(url, v))));
+        }
+        return files;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.rota.coordinator.port.release;
+
+import dev.rota.contract.Compose;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Lists and downloads releases and their notes. Every method blocks, and an exception's message is for operators. Thread-safe. */
+public interface ReleaseSources {
+    /** The product's releases on the mirror; empty without a mirror, or if it has only notes. */
+    Optional<Listing> mirrored(ReleaseSettings settings, Recipe recipe) throws IOException;
+
+    /** The releases for nodes of this origin and these architectures. */
+    Listing list(ReleaseSettings settings, Recipe recipe, ReleaseOrigin origin, Set<String> architectures)
+            throws IOException;
+
+    /** Stores the notes for these releases, and reports each one that the source lacks to {@code missing}. */
+    List<NoteRef> notes(ReleaseSettings settings, Recipe recipe, List<Version> releases, Consumer<String> missing)
+            throws IOException;
+
+    /** What a source offers, in any order. */
+    record Listing(String source, List<Offer> offers) {}
+
+    record Offer(Version version, boolean prerelease, Optional<Instant> published, Artifact artifact) {}
+
+    /** The artifact of an offer, which has not been downloaded yet. */
+    interface Artifact {
+        /** Downloads, verifies and stores it. */
+        Stored store() throws IOException;
+
+        /** Whether the catalogue's artifact of the same version can take its place. */
+        default boolean isMetBy(Release.ArtifactRef existing) throws IOException {
+            return !existing.fileName().endsWith(Compose.IMAGE_SUFFIX);
+        }
+    }
+
+    /** {@code verification} says what was checked. */
+    record Stored(Release.ArtifactRef artifact, String verification) {}
+
+    /** A download that is damaged, forged or cannot be verified. */
+    final class VerificationException extends IOException {
+        public VerificationException(String message) {
+            super(message);
+        }
+
+        public VerificationException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+}

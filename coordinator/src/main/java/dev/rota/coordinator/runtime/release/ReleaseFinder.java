@@ -1,0 +1,135 @@
+package dev.rota.coordinator.runtime.release;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.port.release.ReleaseSources;
+import dev.rota.coordinator.port.release.ReleaseSources.Listing;
+import dev.rota.coordinator.runtime.agents.AgentQueries;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.agent.v1.ModuleList;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/** Lists the releases that a cluster's source offers. Thread-safe. */
+public final class ReleaseFinder {
+    private final ClusterConfig config;
+    private final AgentQueries agents;
+    private final ReleaseSources sources;
+    private final Executor workers;
+
+    public ReleaseFinder(ClusterConfig config, AgentQueries agents, ReleaseSources sources, Executor workers) {
+        this.config = config;
+        this.agents = agents;
+        this.sources = sources;
+        this.workers = workers;
+    }
+
+    /** Work with the sources. */
+    interface Task<T> {
+        T run(ReleaseSources sources) throws IOException, Refusal;
+    }
+
+    /** Runs a task on a worker, and turns its failure into a refusal. */
+    <T> CompletableFuture<T> run(Task<T> task) {
+        return CompletableFuture.supplyAsync(
+                () -> Futures.unchecked(() -> {
+                    try {
+                        return task.run(sources);
+                    } catch (IOException e) {
+                        Refusal no = e instanceof ReleaseSources.VerificationException
+                                ? new Refusal(
+                                        Refusal.Kind.REFUSED,
+                                        RefusalCode.BAD_ARTIFACT,
+                                        e.getMessage() + "; the release was not added")
+                                : unavailable(String.valueOf(e.getMessage()));
+                        no.initCause(e);
+                        throw no;
+                    }
+                }),
+                workers);
+    }
+
+    Recipe recipe(Inventory.Cluster cluster) throws Refusal {
+        return config.recipes().find(config.cluster(cluster.name()).recipe()).orElseThrow();
+    }
+
+    CompletableFuture<Listing> list(Inventory.Cluster cluster) {
+        return run(s -> s.mirrored(config.releases(), recipe(cluster)))
+                .thenCompose(mirrored -> mirrored.map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> agents.origins(cluster.nodeNames(), Futures.unchecked(() -> recipe(cluster)))
+                                .thenCompose(answers -> run(s -> s.list(
+                                        config.releases(),
+                                        recipe(cluster),
+                                        common(answers),
+                                        architectures(answers))))));
+    }
+
+    private static Set<String> architectures(Map<String, ModuleList> answers) {
+        return answers.values().stream()
+                .map(a -> a.getOrigin().getArchitecture())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Nodes that do not answer are left to the plan, which may exclude them. */
+    private static ReleaseOrigin common(SortedMap<String, ModuleList> answers) throws Refusal {
+        if (answers.isEmpty()) {
+            throw unavailable("no agent of the cluster has said where its node gets releases");
+        }
+        ReleaseOrigin first = answers.values().iterator().next().getOrigin();
+        Map<String, String> versions = new TreeMap<>(first.getPackageVersionsMap());
+        for (Map.Entry<String, ModuleList> answer : answers.entrySet()) {
+            ModuleList list = answer.getValue();
+            if (!list.hasOrigin()) {
+                throw unavailable("node " + answer.getKey() + ": "
+                        + list.getProblemsList().stream()
+                                .filter(p -> !RefusalCode.NO_MODULES.matches(list.getCode()))
+                                .findFirst()
+                                .orElse("its agent is too old to find releases"));
+            }
+            if (!describe(list.getOrigin()).equals(describe(first))) {
+                throw unavailable("the nodes have different sources: " + answers.firstKey() + " has " + describe(first)
+                        + ", and " + answer.getKey() + " has " + describe(list.getOrigin()));
+            }
+            versions.keySet().retainAll(list.getOrigin().getPackageVersionsMap().keySet());
+            // Without a revision, each node takes its own newest one.
+            versions.replaceAll((release, version) ->
+                    version.equals(list.getOrigin().getPackageVersionsOrThrow(release)) ? version : release);
+        }
+        return first.toBuilder()
+                .clearPackageVersions()
+                .putAllPackageVersions(versions)
+                .build();
+    }
+
+    private static String describe(ReleaseOrigin origin) {
+        return switch (origin.getFromCase()) {
+            case PACKAGE_NAME ->
+                "package " + origin.getPackageName()
+                        + origin.getPackageVersionsMap().keySet().stream()
+                                .flatMap(v -> Version.tryParse(v).stream())
+                                .max(Comparator.naturalOrder())
+                                .map(v -> " up to " + v)
+                                .orElse(" in no repository");
+            case IMAGE -> "image " + origin.getImage().replaceFirst(":[^/]*$", "");
+            case SOURCE -> "source " + (origin.getSource() + 1) + " of the recipe";
+            case FROM_NOT_SET -> "none";
+        };
+    }
+
+    static Refusal unavailable(String sentence) {
+        return new Refusal(Refusal.Kind.NOT_FOUND, RefusalCode.NO_RELEASE, sentence);
+    }
+}

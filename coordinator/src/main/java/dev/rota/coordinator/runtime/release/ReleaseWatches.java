@@ -1,0 +1,159 @@
+package dev.rota.coordinator.runtime.release;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
+import dev.rota.coordinator.domain.catalogue.ReleaseWatch.PolicyState;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.Registry;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.release.ReleaseSources.Listing;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PolicyConditions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Records checks of release sources and the states of policies, each in one transaction with its notification. Thread-safe. */
+public final class ReleaseWatches {
+    private static final int MAX_TEXT = 1000;
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final Proposer proposer;
+    private final ReleaseFinder finder;
+    private final PolicyConditions conditions;
+    private final Clock clock;
+
+    public ReleaseWatches(
+            StateReader state,
+            ClusterConfig config,
+            Proposer proposer,
+            ReleaseFinder finder,
+            PolicyConditions conditions,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.proposer = proposer;
+        this.finder = finder;
+        this.conditions = conditions;
+        this.clock = clock;
+    }
+
+    /** Checks the cluster's source. Fails only if the result cannot be committed. */
+    public CompletableFuture<ReleaseWatch> check(Inventory.Cluster cluster) {
+        return finder.list(cluster)
+                .handle((listing, failure) -> proposer.submit(
+                        () -> failure == null ? found(cluster, listing) : failed(cluster, Futures.reason(failure))))
+                .thenCompose(recorded -> recorded);
+    }
+
+    private ReleaseWatch found(Inventory.Cluster cluster, Listing listing) throws Refusal {
+        ReleaseWatch before = last(cluster);
+        SortedMap<Version, Instant> offers = new TreeMap<>();
+        listing.offers().stream()
+                .filter(o -> !o.prerelease())
+                .forEach(o -> offers.put(
+                        o.version(),
+                        o.published()
+                                .orElse(before.offers().getOrDefault(o.version(), clock.now()))
+                                .truncatedTo(ChronoUnit.SECONDS)));
+        while (offers.size() > ReleaseWatch.MAX_OFFERS) {
+            offers.remove(offers.firstKey());
+        }
+        if (offers.isEmpty()) {
+            return failed(cluster, "no release was found in " + listing.source());
+        }
+        List<String> news = conditions.available(cluster, offers.keySet()).stream()
+                .filter(v -> !before.offers().containsKey(v))
+                .map(Version::text)
+                .toList();
+        if (!news.isEmpty()) {
+            announce(
+                    cluster,
+                    DiagnosticCode.RELEASE_AVAILABLE.name(),
+                    cluster.recipe() + " " + NameLists.text(Lists.reverse(news)) + (news.size() == 1 ? " is" : " are")
+                            + " available for cluster " + cluster.name());
+        }
+        return store(cluster, new ReleaseWatch(cluster.recipe(), now(), listing.source(), "", offers, before.policy()));
+    }
+
+    private ReleaseWatch failed(Inventory.Cluster cluster, String why) throws Refusal {
+        ReleaseWatch before = last(cluster);
+        if (before.problem().isEmpty()) {
+            announce(
+                    cluster,
+                    DiagnosticCode.SOURCE_FAILED.name(),
+                    "cannot check the releases for cluster " + cluster.name() + ": " + why);
+        }
+        return store(
+                cluster,
+                new ReleaseWatch(cluster.recipe(), now(), before.source(), cut(why), before.offers(), before.policy()));
+    }
+
+    /** Records the state of the cluster's policy if it has changed, and notifies if it needs an operator. */
+    CompletableFuture<ReleaseWatch> report(Inventory.Cluster cluster, String code, String sentence) {
+        PolicyState policy = new PolicyState(code, cut(sentence));
+        if (last(cluster).policy().equals(policy)) {
+            return CompletableFuture.completedFuture(last(cluster));
+        }
+        return proposer.submit(() -> {
+            if (!code.isEmpty()) {
+                announce(
+                        cluster,
+                        code,
+                        "the release policy of cluster " + cluster.name() + " needs an operator: " + sentence);
+            }
+            return store(cluster, last(cluster).with(policy));
+        });
+    }
+
+    CompletableFuture<Plan> planned(Inventory.Cluster cluster, Plan plan, String sentence) {
+        return proposer.submit(() -> {
+            announce(cluster, DiagnosticCode.RELEASE_PLANNED.name(), sentence);
+            return plan;
+        });
+    }
+
+    private ReleaseWatch last(Inventory.Cluster cluster) {
+        return state.get()
+                .registry()
+                .watch(cluster)
+                .orElseGet(() ->
+                        new ReleaseWatch(cluster.recipe(), Instant.EPOCH, "", "", new TreeMap<>(), PolicyState.NEW));
+    }
+
+    private ReleaseWatch store(Inventory.Cluster cluster, ReleaseWatch watch) throws Refusal {
+        Registry registry = state.get().registry();
+        SortedMap<String, ReleaseWatch> watches = new TreeMap<>(registry.watches());
+        watches.put(cluster.name(), watch);
+        watches.keySet().removeIf(name -> config.inventory().cluster(name).isEmpty());
+        proposer.propose(new Entry.RegistryChanged("", cluster.name(), registry.withWatches(watches)));
+        return watch;
+    }
+
+    private void announce(Inventory.Cluster cluster, String code, String text) throws Refusal {
+        proposer.propose(new Entry.Announced(
+                Entry.Announced.RELEASE + code + "/" + cluster.name() + "/" + now(), cluster.name(), cut(text), now()));
+    }
+
+    private Instant now() {
+        return clock.now().truncatedTo(ChronoUnit.MICROS);
+    }
+
+    private static String cut(String text) {
+        return Ascii.truncate(text, MAX_TEXT, "...");
+    }
+}
