@@ -105,7 +105,13 @@ class ComposeProductsIT {
                 assertThat(site.join(node, site.joinCommand("kv"))).contains("Found etcd 3.3.15");
             }
 
-            site.add("etcd", "3.4.23", "etcd:v3.4.23");
+            // The notes come from a mirror, and the release from the registry of the running image.
+            site.sh(
+                    "mkdir -p /srv/rota/etcd/notes; echo 'releases: {mirror: /srv/rota, insecure_registries: [\"n1:5000\"]}' >>/etc/rota/coordinator.yaml");
+            site.sh("systemctl kill --signal HUP --kill-whom main rota-coordinator");
+            site.awaitOn(FIRST, "journalctl -u rota-coordinator | grep reloaded");
+            assertThat(site.rota("releases fetch kv latest", DONE)).contains("n1:5000/etcd:v3.4.23@sha256:");
+            site.rota("releases review etcd 3.4.23 --accept", DONE);
             site.sh("etcd_image 3.4.23 /shared/bin");
             assertThat(site.apply("kv --to 3.4.23 --mode soft", DONE)).contains("succeeded");
             for (String node : nodes) {

@@ -132,4 +132,10 @@ abstract class PackageActionContract extends PackageHost {
     void aRunningReleaseWhosePackageIsGoneCannotBeRolledBackTo() throws IOException, InterruptedException {
         assertThat(sh("echo 0.9 > /run/shop-version; step survey")).contains("obstacle=0.9 is running");
     }
+
+    @Test
+    void releasesAreListedOnlyIfTheRepositoryAnswers() throws IOException, InterruptedException {
+        assertThat(sh("build shop 1:3.0; publish shop-*; step origin")).endsWith("{3.0=1:3.0-1, 2.0=2.0-1, 1.0=1.0-1}");
+        assertThat(failure("rm -r /srv/repository; step origin")).contains("cannot update the package lists");
+    }
 }

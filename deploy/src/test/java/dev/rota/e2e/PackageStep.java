@@ -9,6 +9,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.action.observe.InstalledReleases;
+import dev.rota.agent.action.observe.OriginQuery;
 import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Digests;
@@ -59,6 +60,15 @@ final class PackageStep {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         Path scratch = Files.createTempDirectory("step");
+        if (args[1].equals("origin")) {
+            try {
+                System.out.println(OriginQuery.ask(context(scratch, Map.of("package", args[0]), List.of()))
+                        .getPackageVersionsMap());
+            } catch (ActionFailure e) {
+                System.out.println("failed: " + e.message());
+            }
+            return;
+        }
         if (args[1].equals("survey")) {
             StepContext context = context(scratch, Map.of("package", args[0]), List.of());
             System.out.println(RollbackSurvey.of(context) + " artifact=" + new InstalledReleases(context).artifact());

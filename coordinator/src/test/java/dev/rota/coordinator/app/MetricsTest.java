@@ -6,17 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.contract.Version;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.access.Revocation;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.http.HttpListener;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.Shop;
@@ -33,6 +37,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -104,6 +109,53 @@ class MetricsTest {
                 .containsEntry("rota_mixed_versions_age_seconds{cluster=\"chat\"}", 172_800.0)
                 .containsEntry("rota_mixed_versions_limit_seconds{cluster=\"chat\"}", 86_400.0)
                 .containsEntry("rota_alarms{cluster=\"chat\",code=\"MIXED_TOO_LONG\"}", 1.0);
+    }
+
+    @Test
+    void aFailedCheckHasNoCountOfReleases() throws IOException, InterruptedException {
+        holdAtStart();
+        releasesChecked("");
+        assertThat(samples()).containsEntry("rota_releases_available{cluster=\"chat\"}", 1.0);
+        releasesChecked("connection refused");
+        assertThat(samples())
+                .doesNotContainKey("rota_releases_available{cluster=\"chat\"}")
+                .containsEntry("rota_releases_unknown{cluster=\"chat\"}", 1.0);
+    }
+
+    private void releasesChecked(String problem) {
+        coordinator
+                .config()
+                .use(coordinator
+                        .config()
+                        .settings()
+                        .with(new ReleaseSettings(
+                                Optional.empty(),
+                                Optional.empty(),
+                                Map.of(),
+                                URI.create("http://127.0.0.1/"),
+                                "",
+                                List.of(),
+                                Map.of("chat", new ReleasePolicy("night", false, Duration.ZERO, Optional.empty())))));
+        ReleaseWatch watch = new ReleaseWatch(
+                coordinator.config().inventory().clusters().get(0).recipe(),
+                Shop.NOON,
+                "the mirror",
+                problem,
+                new TreeMap<>(Map.of(Version.parse("99"), Shop.NOON)),
+                new ReleaseWatch.PolicyState("BAD_ARTIFACT", "forged"));
+        coordinator
+                .proposer()
+                .submit(() -> coordinator
+                        .proposer()
+                        .propose(new Entry.RegistryChanged(
+                                "",
+                                "chat",
+                                coordinator
+                                        .stateReader()
+                                        .get()
+                                        .registry()
+                                        .withWatches(new TreeMap<>(Map.of("chat", watch))))))
+                .join();
     }
 
     @Test
@@ -245,6 +297,7 @@ class MetricsTest {
     @Test
     void theReferenceListsExactlyWhatIsExported() throws IOException, InterruptedException {
         holdWithMixedVersionsForTwoDays();
+        releasesChecked("");
         String text = scrape();
 
         List<String> exported = text.lines()

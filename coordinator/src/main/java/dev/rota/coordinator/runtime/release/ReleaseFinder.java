@@ -84,7 +84,7 @@ public final class ReleaseFinder {
     }
 
     /** Nodes that do not answer are left to the plan, which may exclude them. */
-    private static ReleaseOrigin common(SortedMap<String, ModuleList> answers) throws Refusal {
+    static ReleaseOrigin common(SortedMap<String, ModuleList> answers) throws Refusal {
         if (answers.isEmpty()) {
             throw unavailable("no agent of the cluster has said where its node gets releases");
         }

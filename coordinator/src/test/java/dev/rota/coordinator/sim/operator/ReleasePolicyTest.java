@@ -2,12 +2,31 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PolicyConditions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a policy does and says on the simulated cluster. {@code PolicyIT} has the trial on another cluster. */
+/** What a policy does and says on the simulated cluster.  */
 class ReleasePolicyTest {
     /** A step {@code ? TEXT} expects the text in {@code rota why}, and {@code = STATES} these states of all rollouts. */
     @ParameterizedTest
@@ -52,5 +71,102 @@ class ReleasePolicyTest {
                 },
                 false);
         assertThat(result.detail()).isEmpty();
+    }
+
+    @Test
+    void aFailureOutlastsTheHistory() {
+        story("sleep 30; rota apply NEWEST; rota rollouts abort shop; settle; policy off; "
+                + "rota restart shop --apply; rota rollouts abort shop; settle; ".repeat(CoordinatorState.MAX_ROLLOUTS)
+                + "policy on; sleep 30; ? (rollout shop-1), so only an operator");
+    }
+
+    /** The simulated cluster is the one that must have run 2.0 for a minute. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "; settle | has not run on shop",
+                "; sleep 100 | permitted",
+                "; sleep 100; rota restart shop --apply; settle | permitted",
+                "; sleep 100; rota upgrade shop --to 3.0; settle | permitted",
+                "; settle; rota upgrade shop --to 3.0; sleep 100 | has not run on shop",
+                "--exclude n3; sleep 100 | has not run on shop",
+                "--exclude n3; sleep 100; rota upgrade shop --to 2.0; settle | has not run on shop",
+                "; sleep 100; sicken n2; sleep 10 | n2 is not known to be healthy",
+                "; fail start FAILS_BEFORE_EFFECT; sleep 100 | has not ended",
+                "; sleep 100; rota plan shop --rollback-of UPGRADE --apply; settle | rolled back on shop"
+            })
+    void aTrialOnAnotherCluster(String steps, String expected) {
+        Session.Result result = Session.run(
+                1,
+                EnumSet.of(Trait.DOWNGRADE),
+                session -> {
+                    for (String step :
+                            ("rota windows add night; rota upgrade shop --to 2.0 " + steps).split(" ?; ", -1)) {
+                        assertThat(session.run(step)).matches(output -> !output.refused());
+                    }
+                    assertThat(verdictForAnotherCluster(
+                                    session.world().coordinators().get(0)))
+                            .contains(expected);
+                },
+                false);
+        assertThat(result.detail()).isEmpty();
+    }
+
+    private static String verdictForAnotherCluster(Coordinator c) {
+        Inventory.Cluster live = new Inventory.Cluster("live", ShopRecipe.NAME, List.of(new Inventory.Node("l1", "")));
+        NodeObservation healthy = new NodeObservation(
+                "l1",
+                Instant.EPOCH,
+                "l1",
+                Version.tryParse("1.0"),
+                "",
+                true,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                List.of(),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        LiveNode node = new LiveNode(
+                true,
+                Optional.empty(),
+                "",
+                "",
+                "",
+                List.of(),
+                Optional.of(healthy),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        ReleaseWatch watch = new ReleaseWatch(
+                ShopRecipe.NAME,
+                Instant.EPOCH,
+                "",
+                "",
+                new TreeMap<>(Map.of(Version.parse("2.0"), Instant.EPOCH)),
+                ReleaseWatch.PolicyState.NEW);
+        CoordinatorState state = c.state().with(c.state().registry().withWatches(new TreeMap<>(Map.of("live", watch))));
+        ReleasePolicy policy = new ReleasePolicy(
+                "night", false, Duration.ZERO, Optional.of(new ReleasePolicy.Trial("shop", Duration.ofMinutes(1))));
+        try {
+            return "permitted "
+                    + new PolicyConditions(
+                                    new StateReader(() -> state),
+                                    c.config(),
+                                    name -> name.equals("l1")
+                                            ? node
+                                            : c.agents().node(name),
+                                    c.clock())
+                            .choose(live, policy, watch);
+        } catch (Refusal no) {
+            return String.valueOf(no.getMessage());
+        }
     }
 }
