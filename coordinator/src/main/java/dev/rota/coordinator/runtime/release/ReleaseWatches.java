@@ -54,10 +54,7 @@ public final class ReleaseWatches {
 
     /** Checks the cluster's source. Fails only if the result cannot be committed. */
     public CompletableFuture<ReleaseWatch> check(Inventory.Cluster cluster) {
-        return finder.list(cluster)
-                .handle((listing, failure) -> proposer.submit(
-                        () -> failure == null ? found(cluster, listing) : failed(cluster, Futures.reason(failure))))
-                .thenCompose(recorded -> recorded);
+        return finder.list(cluster).<Futures.Refusable<ReleaseWatch>>handle((listing, failure) -> () -> failure == null ? found(cluster, listing) : failed(cluster, Futures.reason(failure))).thenCompose(proposer::submit);
     }
 
     private ReleaseWatch found(Inventory.Cluster cluster, Listing listing) throws Refusal {
