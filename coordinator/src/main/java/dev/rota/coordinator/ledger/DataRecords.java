@@ -16,8 +16,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Keeps each cluster's {@link ClusterData}. It is stored when a rollout starts or ends, from feature level 8. For a cluster without a stored
@@ -44,7 +47,17 @@ public final class DataRecords {
 
     /** The rollouts whose backups the next rollback may need once this one has done what it has done so far. */
     public static List<String> neededAfter(CoordinatorState s, RolloutState r) {
-        return effects(of(s, r.plan().cluster()), r).result(r.startedAt()).needed();
+        String cluster = r.plan().cluster();
+        ClusterData data = effects(of(s, cluster), r).result(r.startedAt());
+        // Once the last upgrade is rolled back, the one that installed the running release is next.
+        Set<Version> earlier = new TreeSet<>(data.installed().values());
+        data.target().ifPresent(target -> earlier.remove(target.version()));
+        Stream<String> installers = s.inOrder().stream()
+                .filter(past -> past.plan().cluster().equals(cluster)
+                        && past.plan().operation() instanceof Operation.Upgrade
+                        && past.plan().hops().stream().anyMatch(hop -> earlier.contains(hop.to())))
+                .map(RolloutState::id);
+        return Stream.concat(installers, data.needed().stream()).distinct().toList();
     }
 
     private static ClusterData derived(CoordinatorState s, String cluster) {

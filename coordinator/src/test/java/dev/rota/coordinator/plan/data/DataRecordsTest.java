@@ -70,4 +70,17 @@ class DataRecordsTest {
         c.run(c.fullStop(NEWEST));
         assertThat(c.data().needed()).containsExactly("r3");
     }
+
+    @Test
+    void anUpgradeKeepsItsBackupsWhileLaterOnesAreRolledBack() {
+        c.run(c.fullStop(NEW));
+        c.abortIn(c.fullStop(NEWEST), "n2", Phase.MIGRATE);
+        c.run(c.rollback("r2", true));
+        c.run(c.restart());
+        assertThat(nodesWith(planned(c.rollback("r1", false)), Phase.RESTORE)).hasSize(2);
+        assertThat(DataRecords.neededAfter(c.drive.state(), c.drive.rollout())).contains("r1");
+
+        c.run(c.fullStop(NEWEST));
+        assertThat(DataRecords.neededAfter(c.drive.state(), c.drive.rollout())).containsExactly("r5");
+    }
 }
