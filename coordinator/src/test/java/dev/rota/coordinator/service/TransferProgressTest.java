@@ -15,6 +15,7 @@ import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.NodeProgress;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +25,7 @@ class TransferProgressTest {
     private static final String TEXT = "1.0 GiB of 4.0 GiB, about 1m30s left: archiving data";
 
     @Test
-    void watchersSeeTheTransferOfTheRunningStepOnly(@TempDir Path directory) throws Exception {
+    void watchersSeeTheTransferOrWaitOfTheRunningStepOnly(@TempDir Path directory) throws Exception {
         Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3");
         Drive drive = Drive.of(shop).untilWorking("n1", Phase.BACKUP);
         StepProgress progress = StepProgress.newBuilder()
@@ -48,15 +49,19 @@ class TransferProgressTest {
             NodeProgress node = watch.next().getNodes(0);
             assertThat(node.getTransfer().getSecondsLeft()).isEqualTo(90);
             assertThat(node.getDetail()).isEqualTo(TEXT);
-            assertThat(harness.stub()
-                            .explain(ExplainRequest.newBuilder()
-                                    .setSubject("chat")
-                                    .build())
-                            .getEvidenceList())
-                    .contains("n1: " + TEXT);
+            assertThat(evidence(harness)).contains("n1: " + TEXT);
 
-            agents.progress("n1", progress.toBuilder().clearBytes().build());
+            StepProgress.Builder output = progress.toBuilder().clearBytes();
+            agents.progress(
+                    "n1",
+                    output.setOutput("Reading\nWaiting for cache lock: held by process 7\n")
+                            .build());
             assertThat(watch.next().getNodes(0).hasTransfer()).isFalse();
+            assertThat(evidence(harness)).contains("n1: Waiting for cache lock: held by process 7");
+            agents.progress(
+                    "n1", output.setOutput("Waiting for cache lock\nFetched\n").build());
+            harness.settle();
+            assertThat(evidence(harness)).noneMatch(line -> line.startsWith("n1: "));
 
             agents.progress(
                     "n1",
@@ -66,5 +71,11 @@ class TransferProgressTest {
             assertThat(harness.stub().getRollout(ROLLOUT).getNodes(0).hasTransfer())
                     .isFalse();
         }
+    }
+
+    private static List<String> evidence(OperatorHarness harness) {
+        return harness.stub()
+                .explain(ExplainRequest.newBuilder().setSubject("chat").build())
+                .getEvidenceList();
     }
 }

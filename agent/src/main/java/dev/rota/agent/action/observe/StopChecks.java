@@ -3,6 +3,7 @@ package dev.rota.agent.action.observe;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.packages.PackageLocks;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;

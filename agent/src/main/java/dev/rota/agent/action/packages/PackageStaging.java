@@ -65,6 +65,7 @@ final class PackageStaging {
             store.require(release);
             return;
         }
+        PackageLocks.await(PackageLocks.FILES, task.deadline(), task.output());
         boolean secured = artifact.isEmpty() || release.compareTo(current) < 0;
         PackageResolver.Resolution resolution =
                 resolver.resolve(new PackageSet(release, digest, secured ? known.entries() : List.of()));

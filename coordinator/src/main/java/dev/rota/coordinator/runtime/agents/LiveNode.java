@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
  * @param staleModules modules whose files were changed while the code of before may still run
  * @param history what the agent had run when it last connected; empty if it has not connected to this process
- * @param transfer the latest progress message, while it reports a transfer
+ * @param progress the latest progress message, while it reports a transfer or a wait
  */
 public record LiveNode(
         boolean connected,
@@ -27,7 +27,7 @@ public record LiveNode(
         Optional<NodeObservation> observation,
         List<String> staleModules,
         Optional<StepHistory> history,
-        Optional<StepProgress> transfer) {
+        Optional<StepProgress> progress) {
     /** Copies the lists. */
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
@@ -73,7 +73,7 @@ public record LiveNode(
                 observation,
                 staleModules,
                 Optional.of(steps),
-                transfer);
+                progress);
     }
 
     LiveNode disconnected() {
@@ -101,10 +101,10 @@ public record LiveNode(
                 observation,
                 staleModules,
                 history,
-                transfer);
+                progress);
     }
 
-    LiveNode withTransfer(Optional<StepProgress> latest) {
+    LiveNode withProgress(Optional<StepProgress> latest) {
         return new LiveNode(
                 connected,
                 lastSeen,
@@ -129,6 +129,6 @@ public record LiveNode(
                 Optional.of(o),
                 stale,
                 history,
-                transfer);
+                progress);
     }
 }

@@ -114,12 +114,16 @@ public final class LiveNodes {
         nodes.computeIfPresent(node, (k, old) -> old.seen(clock.now()));
     }
 
-    /** Records the transfer in a progress message, or its end. Returns whether there is or was one. */
-    public boolean transferred(String node, StepProgress progress) {
-        boolean changed = progress.hasBytes() || of(node).transfer().isPresent();
+    /** Records the transfer or the wait in a progress message, or its end. Returns whether there is or was one. */
+    public boolean progressed(String node, StepProgress progress) {
+        String output = progress.getOutput().strip();
+        String last = output.substring(output.lastIndexOf('\n') + 1);
+        Optional<StepProgress> shown = Optional.of(
+                        progress.toBuilder().setOutput(last).build())
+                .filter(p -> p.hasBytes() || last.startsWith("waiting") || last.startsWith("Waiting"));
+        boolean changed = shown.isPresent() || of(node).progress().isPresent();
         if (changed) {
-            nodes.computeIfPresent(
-                    node, (k, old) -> old.withTransfer(Optional.of(progress).filter(StepProgress::hasBytes)));
+            nodes.computeIfPresent(node, (k, old) -> old.withProgress(shown));
         }
         return changed;
     }

@@ -94,7 +94,7 @@ public final class StepResultReceiver {
         if (expected) {
             logs.append(key, clock.now(), p.getOutput());
         }
-        if (nodes.transferred(node, p) || expected) {
+        if (nodes.progressed(node, p) || expected) {
             watchers.changed(key.rolloutId());
         }
     }

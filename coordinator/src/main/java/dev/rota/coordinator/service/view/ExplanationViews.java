@@ -84,7 +84,7 @@ public final class ExplanationViews {
 
     private Explanation rollout(RolloutState s) {
         Explanation.Builder b = RolloutViews.explanation(s.id(), rollouts.why(s)).toBuilder();
-        TransferViews.of(s, agents).forEach((node, t) -> b.addEvidence(node + ": " + TransferViews.text(t)));
+        b.addAllEvidence(TransferViews.evidence(s, agents));
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
         b.addAllRequirements(RequirementViews.of(admission.of(s.plan())));
         if (s.status() instanceof RolloutStatus.WaitingForCalendar) {

@@ -1,18 +1,21 @@
-package dev.rota.agent.action.observe;
+package dev.rota.agent.action.packages;
 
+import dev.rota.agent.action.api.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the process that has locked the package database. It reads the kernel's table, because trying a lock could make its next user fail. */
-final class PackageLocks {
-    static final List<Path> FILES = Stream.of(
+public final class PackageLocks {
+    public static final List<Path> FILES = Stream.of(
                     "/var/lib/dpkg/lock-frontend",
                     "/var/lib/dpkg/lock",
                     "/var/lib/rpm/.rpm.lock",
@@ -26,7 +29,7 @@ final class PackageLocks {
     private PackageLocks() {}
 
     /** Names the holder of one of these files. Empty if none is seen; the installation then still waits for the lock itself. */
-    static Optional<String> holder(List<Path> files) {
+    public static Optional<String> holder(List<Path> files) {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/locks"))) {
                 Matcher lock = LOCK.matcher(line);
@@ -46,6 +49,19 @@ final class PackageLocks {
             return Optional.empty();
         } catch (IOException | UncheckedIOException endedOrNotOurs) {
             return Optional.empty();
+        }
+    }
+
+    /** Waits until none of these files is locked or the deadline has passed, and reports each holder. */
+    static void await(List<Path> files, Deadline deadline, Consumer<String> output) throws InterruptedException {
+        Optional<String> holder = holder(files);
+        while (holder.isPresent() && !deadline.passed()) {
+            output.accept("waiting: " + holder.get() + "\n");
+            deadline.pause(Duration.ofSeconds(2));
+            holder = holder(files);
+            if (holder.isEmpty()) {
+                output.accept("the package lock is free\n");
+            }
         }
     }
 
