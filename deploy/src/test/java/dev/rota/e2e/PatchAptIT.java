@@ -34,6 +34,18 @@ class PatchAptIT extends PatchContract {
 
     @Test
     @Tag("packages")
+    void aFetchNamesTheHolderOfTheLockWhileItWaits() throws IOException, InterruptedException {
+        assertThat(sh("""
+                build tls 1; build tls 2; install_file tls-1*; publish ./*; updates > /dev/null
+                timeout 60 sh -c 'until grep -qs "held by" /srv/output; do sleep 0.1; done; cp /srv/output /srv/seen' | dpkg --set-selections &
+                until grep -q " $! " /proc/locks; do sleep 0.1; done
+                system fetch tls=2-1
+                cat /srv/seen
+                """)).contains("Waiting for cache lock", "(dpkg)");
+    }
+
+    @Test
+    @Tag("packages")
     void aLockOfTheListsIsAwaitedAndItsHolderIsNamed() throws IOException, InterruptedException {
         sh("""
                 mkfifo /srv/reached /srv/proceed

@@ -122,7 +122,7 @@ apt_fetch() {
   apt_get --download-only --no-remove install $1 2>"$work/refusal" && return
   grep -q 'dpkg was interrupted' "$work/refusal" || { cat "$work/refusal" >&2 && return 100; }
   apt_get -o Debug::NoLocking=true --download-only --no-remove install $1
-}
+} >&3
 
 apt_install() {
   # dpkg does not wait for the lock, which an automatic update may hold after a boot.
@@ -461,7 +461,8 @@ case $command in
     find_missing
     [ -n "$missing" ] || { echo "nothing to fetch"; exit 0; }
     refuse_unplanned
-    [ "$manager" = apt ] || refuse_unavailable
+    # apt's output is shown at once, because it names the holder of a lock that it waits for.
+    if [ "$manager" = apt ]; then exec 3>&1; else refuse_unavailable; fi
     query "fetch the packages" "${manager}_fetch" "$missing"
     cat "$out"
     ;;

@@ -29,6 +29,9 @@ final class PackageInstallation {
     }
 
     ActionResult run(ActionTask task) throws ActionFailure, IOException, InterruptedException {
+        if (!hasStarted(task)) {
+            PackageLocks.await(PackageLocks.FILES, task.deadline(), task.output());
+        }
         // A command that has started is only waited for, so its arguments do not matter.
         JobCommandRunner.Ended ended =
                 JobCommandRunner.run(manager.command(hasStarted(task) ? List.of("install") : arguments()), task);

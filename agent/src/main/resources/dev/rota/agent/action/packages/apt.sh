@@ -176,9 +176,8 @@ list_files() {
 
 # The action's deadline ends the wait.
 await_lock() {
-    local holder='locked by ([[:print:]]*)'
-    while [[ $(dpkg --set-selections 2>&1 < /dev/null) =~ $holder ]]; do
-        echo "waiting for the package lock, which is held by ${BASH_REMATCH[1]}"
+    while [[ $(dpkg --set-selections 2>&1 < /dev/null) == *'locked by'* ]]; do
+        echo 'waiting for another package manager to finish'
         sleep 2
     done
 }
