@@ -86,7 +86,8 @@ END
     secure_etcdctl user add root:secret
     secure_etcdctl user grant-role root root
     secure_etcdctl auth enable
-    tar -cf /tmp/etcd.tar -C /usr bin/etcd bin/etcdctl
+    install -D /bin/true /tmp/bin/etcdutl # it comes with 3.5
+    tar -cf /tmp/etcd.tar -C /usr bin/etcd bin/etcdctl -C /tmp bin/etcdutl
 }
 
 # Starts Debian's 3.10.8, and builds it again as 3.10.9 in /tmp/new.deb.

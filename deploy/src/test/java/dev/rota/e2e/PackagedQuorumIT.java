@@ -84,6 +84,7 @@ class PackagedQuorumIT {
         awaitServing("etcd", 3);
 
         sh("rota releases add etcd 3.4.23 --file /tmp/etcd.tar; roll plan etcd --to 3.4.23");
+        sh("test -x /srv/n1/bin/etcdutl");
         sh("roll restart etcd");
         sh("roll restart etcd --mode full-stop");
 
