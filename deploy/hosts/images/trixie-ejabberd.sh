@@ -4,7 +4,7 @@
 . ./mirror.sh
 
 use_debian trixie trixie-backports
-mirror trixie haproxy postgresql
+mirror trixie haproxy postgresql curl
 mirror trixie-backports 'ejabberd=26.07*' erlang-p1-pgsql
 use_mirror trixie
 apt-get -y --no-install-recommends -t trixie-backports install ejabberd

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,30 @@ class EjabberdChecksIT {
                     .untilAsserted(
                             () -> assertThat(cluster.rota("restart", "chat").output())
                                     .contains("UNSUPPORTED_INSTALLATION", "ejabberd is a container installation"));
+        }
+    }
+
+    @Test
+    void aDrainKeepsTheSocketOfCtlOverHttp(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_26_07, 1)) {
+            cluster.start(Map.of());
+            cluster.sh("n1", """
+                    apt-get -y --no-install-recommends install curl
+                    sed -i '/^listen:/a\\  - {port: "unix:ctl.sock", module: ejabberd_http, request_handlers: {/ctl: ejabberd_ctl}}' /etc/ejabberd/ejabberd.yml
+                    systemctl restart ejabberd
+                    echo CTL_OVER_HTTP=ctl.sock >> /etc/default/ejabberd
+                    """);
+
+            cluster.sh("n1", VERIFY.replace("verify", "drain"));
+            assertThat(cluster.sh("n1", "sh -x /usr/sbin/ejabberdctl status 2>&1"))
+                    .contains("--unix-socket", "is running");
+            assertThat(cluster.sh("n1", "ss -Hlnt")).doesNotContain(":5222");
+            cluster.sh("n1", VERIFY.replace("verify", "undrain"));
+
+            new EjabberdOperator(cluster)
+                    .run("restart", "chat", "--mode", "full-stop")
+                    .orThrow("the restart");
         }
     }
 }
