@@ -73,6 +73,9 @@ class EtcdIT {
         call("maintenance/alarm", Map.of("action", "ACTIVATE", "memberID", id, "alarm", "NOSPACE"));
         assertThat(rota(Scene.DONE, "plan", CLUSTER, "--to", NEW, "--again", "test", "--dry-run"))
                 .containsIgnoringWhitespaces("clear etcd's alarms");
+        assertThat(stage.rota().rota("doctor", CLUSTER).output())
+                .contains("NOSPACE")
+                .doesNotContain("No problems found");
         call("maintenance/alarm", Map.of("action", "DEACTIVATE", "memberID", id, "alarm", "NOSPACE"));
 
         assertThat(processes()).isEqualTo(before);

@@ -58,9 +58,11 @@ class JoinIT {
                 eventually grep -q 'serves on' coordinator.log
 
                 join="$(rota tokens create) --node n1 --config etc/agent.yaml --data agent --recipes recipes"
+                mkdir -m 700 agent
                 exits 2 $join
                 echo 1.0 >version
                 $join
+                [ "$(stat -c %a agent)" = 711 ]
                 rota-agent run --config etc/agent.yaml >agent.log 2>&1 &
                 eventually grep -q 'connected to' agent.log
                 rota nodes

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,6 +106,14 @@ final class RecipeRun {
 
     Ended run(Phase phase, String title) throws IOException, InterruptedException {
         return run(phase, false, title);
+    }
+
+    /** Runs one of the recipe's scripts. */
+    Ended script(String name, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("sh", "${script." + name + "}"));
+        command.addAll(List.of(arguments));
+        return run(
+                new Work.Run(command, Map.of(), Optional.empty(), Optional.empty(), List.of(0), List.of(), List.of()));
     }
 
     /** The list of modules, as the product gives it. */

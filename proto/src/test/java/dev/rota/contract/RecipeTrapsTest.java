@@ -289,4 +289,18 @@ class RecipeTrapsTest {
                         "seafile-pro-server-9.0.16"))
                 .isTrue();
     }
+
+    @ParameterizedTest
+    @CsvSource({"taskprocessing:worker, false", "background-job:worker -t 60, false", "status, true"})
+    void nextcloudIsNotMigratedBesideAWorker(String command, boolean passes) {
+        for (Recipe.Action action : List.of(
+                action(
+                        "nextcloud",
+                        Phase.CHECK,
+                        "no permanent occ worker runs (stop the workers' units until the rollout has ended)"),
+                action("nextcloud", Phase.STOP, "background jobs have ended"))) {
+            assertThat(gone(action.until(), "php /var/www/nextcloud/occ " + command))
+                    .isEqualTo(passes);
+        }
+    }
 }

@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModule.Change;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.domain.plan.Patch.Reboot;
@@ -98,6 +99,15 @@ class PatchPlannerTest {
         assertThat(plan.evidence().warnings())
                 .filteredOn(w -> w.startsWith("n1: " + name + " is kept at 23.04") && w.contains("'rota upgrade "))
                 .hasSize(updated ? 0 : 1);
+    }
+
+    @Test
+    void anInterruptedInstallationIsAWarning() {
+        Patches s = shop("n1", "n2");
+        s.packages().put("n1", Patches.seen(new ObservedModule("tls", "", "3.1", "", Change.CODE, "", false, "dpkg")));
+
+        assertThat(s.plan(ALL).evidence().warnings())
+                .anyMatch(w -> w.startsWith("n1: dpkg was interrupted while installing tls"));
     }
 
     @Test

@@ -12,6 +12,8 @@ import dev.rota.coordinator.fixture.Golden;
 import dev.rota.coordinator.fixture.Situation;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans for the products, each with its own path rule and procedure. */
 class ProductPlanTest {
@@ -314,5 +316,31 @@ class ProductPlanTest {
                 "plan/appcircle.txt",
                 UpgradePlannerTest.describe(
                         Situation.of("appcircle", "3.29.3", "3.29.4", "n1").plan()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.31, 3.5.32, 3.6.14", "3.6.10, 3.6.11, 3.7.1"})
+    void etcdNeedsAMinimumPatchRelease(String tooOld, String minimum, String to) {
+        assertThat(etcd(tooOld, to).refused().sentence()).contains("needs " + minimum + " or later");
+        assertThat(etcd(minimum, to).plan().hops()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, FULL_STOP", "no, SOFT"})
+    void etcdWithAuthenticationStopsFor35(String authentication, Mode mode) {
+        Situation store = etcd("3.4.23", "3.5.32").soft("3.5.32", true, "its guide");
+        assertThat(store.assume("authentication", authentication).plan().mode()).isEqualTo(mode);
+    }
+
+    @Test
+    void mattermostKnowsTheSuccessorOf1110() {
+        Situation chat =
+                Situation.of("mattermost", "11.10.1", "11.11.0", "n1", "n2").soft("11.11.0", true, "its notes");
+        assertThat(chat.plan().mode()).isEqualTo(Mode.SOFT);
+    }
+
+    /** The fixture's nodes report no voters. */
+    private static Situation etcd(String from, String to) {
+        return Situation.of("etcd", from, to, "n1", "n2", "n3").recipeText(t -> t.replaceFirst("(?m)^voters:.*", ""));
     }
 }

@@ -1,0 +1,74 @@
+package dev.rota.agent.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.job.JobListener;
+import dev.rota.agent.job.JobManager;
+import dev.rota.agent.job.store.TermStore;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RecipeLoader;
+import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.StepProgress;
+import dev.rota.wire.agent.v1.StepResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ObservationQueueTest {
+    @Test
+    void aRefusalAfterADiscoveryTimedOutReportsTheTimeOut(@TempDir Path data)
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
+        Recipe recipe = RecipeLoader.load("""
+                format: 1
+                recipe: shop
+                clustered: false
+                version: {detect: {run: [echo, "1.0"], capture: '(?<version>.+)'}}
+                path: {rule: direct}
+                discover: {run: [sleep, "600"], each: '(?<name>.+)=(?<value>.*)'}
+                survey: {run: [echo, unsupported_installation=no unit], each: '(?<name>.+)=(?<value>.*)'}
+                health: [{run: ["true"]}]
+                installed: /nonexistent
+                phases: {check: {do: [{run: ["true"]}]}}
+                """, "shop.yaml");
+        ArtifactSource none = (sha256, offset, limit, sink) -> {
+            throw new ArtifactSource.UnavailableException("there is none");
+        };
+        Clock clock = Clock.systemUTC();
+        ContextFactory contexts =
+                new ContextFactory("n1", recipe, Map.of(), RunAs.self(), new DataLayout(data), none, 65_536, 0, clock);
+        contexts.writeFiles();
+        CompletableFuture<Observation> sent = new CompletableFuture<>();
+        ExecutorService pool = Executors.newCachedThreadPool();
+        try (JobManager jobs = new JobManager(contexts, new TermStore(data), 1, new JobListener() {
+            @Override
+            public void ended(StepResult result) {}
+
+            @Override
+            public void progress(StepProgress progress) {}
+        })) {
+            new ObservationQueue(contexts, jobs.stale(), pool, Runnable::run, sent::complete, clock)
+                    .request(
+                            1,
+                            new ObservationQueue.Questions(
+                                    false, false, true, false, false, false, false, false, false));
+
+            assertThat(sent.get(1, TimeUnit.MINUTES).getSurveyError())
+                    .contains("cannot query the installation", "timed out");
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+}
