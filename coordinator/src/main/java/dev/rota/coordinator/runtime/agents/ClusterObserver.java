@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.agents;
 
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
@@ -45,9 +46,14 @@ public final class ClusterObserver {
 
     /** The same, and optionally with the checks that the recipe lists for the doctor. */
     public CompletableFuture<Report> survey(Inventory.Cluster cluster, boolean withChecks) {
+return survey(cluster, Observe.newBuilder().setChecks(withChecks).build());
+}
+
+/** The same with further questions. */
+public CompletableFuture<Report> survey(Inventory.Cluster cluster, Observe also) {
         CompletableFuture<Report> result = new CompletableFuture<>();
         Consumer<Optional<String>> survey = failure ->
-                looks.survey(cluster.nodeNames(), withChecks, nodes -> result.complete(new Report(nodes, failure)));
+                looks.survey(cluster.nodeNames(), also, nodes -> result.complete(new Report(nodes, failure)));
         return CompletableFuture.runAsync(() -> probe(cluster, survey), loop).thenCompose(started -> result);
     }
 

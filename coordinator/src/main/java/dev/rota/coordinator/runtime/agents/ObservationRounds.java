@@ -64,15 +64,13 @@ public final class ObservationRounds {
     }
 
     /** Asks the nodes what is asked before a plan is made: also which of them leads the others, and how they are installed. */
-    void survey(Collection<String> nodes, boolean checks, Consumer<SortedMap<String, NodeObservation>> done) {
+    void survey(Collection<String> nodes, Observe also, Consumer<SortedMap<String, NodeObservation>> done) {
         start(
                 nodes,
-                Observe.newBuilder()
-                        .setMaster(true)
-                        .setVoters(true)
+                also.toBuilder().setMaster(true).setVoters(true)
                         .setSurvey(true)
                         .setSmoke(true)
-                        .setChecks(checks),
+                        ,
                 "",
                 done);
     }

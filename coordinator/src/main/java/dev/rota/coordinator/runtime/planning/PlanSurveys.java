@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -74,7 +76,10 @@ public final class PlanSurveys {
                 .filter(node -> !plan.upgradesRota())
                 .map(node -> new Inventory.Node(node, ""))
                 .toList();
-        return observer.survey(new Inventory.Cluster(plan.cluster(), plan.product(), nodes))
+        // A soft turn asks about package locks at its own gate.
+boolean fullStop = plan.mode() == Mode.FULL_STOP && !plan.operation().recovers();
+Observe locks = Observe.newBuilder().setPatches(fullStop && plan.patch().isPresent()).setInstalls(fullStop && !plan.operation().keepsReleaseAndData()).build();
+return observer.survey(new Inventory.Cluster(plan.cluster(), plan.product(), nodes), locks)
                 .thenCompose(report -> modules(plan).thenApply(modules -> new PlanSurvey(report, modules)));
     }
 
@@ -115,8 +120,8 @@ public final class PlanSurveys {
         if (running.add(r.id())) {
             var unused = renew(r).whenComplete((survey, failure) -> {
                 running.remove(r.id());
-                // After an incomplete survey the next tick asks again.
-                if (failure == null
+                // After an incomplete survey or a lock, the next tick asks again.
+                if (failure == null && survey.packageLock(r).isEmpty()
                         && (r.plan().upgradesRota()
                                 || survey.report().nodes().keySet().containsAll(awaited))) {
                     answered.run();

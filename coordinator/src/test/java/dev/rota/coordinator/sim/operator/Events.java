@@ -54,7 +54,8 @@ final class Events {
                         // After the last turn, nothing is tested any more.
                         .filter(r -> r.plan().batches().stream().skip(r.batch()).anyMatch(b -> b.has(Phase.VERIFY)))
                         .ifPresent(r -> s.brokenIn = r.id());
-            case "mute" -> s.mute = s.runs();
+            case "lock" -> s.locked = true;
+case "mute" -> s.mute = s.runs();
             case "crash" -> crash(s);
             case "power-off" -> {
                 crash(s);
@@ -81,6 +82,7 @@ final class Events {
         for (Server s : shop.servers()) {
             s.sick = false;
             s.mute = false;
+s.locked = false;
             s.fragile = false;
             s.brokenIn = "";
             if (!s.destroyed) {

@@ -36,7 +36,10 @@ final class Server {
     /** The rollout in which that happened; empty while it works. */
     String brokenIn = "";
 
-    boolean moduleLoaded;
+    /** Another process holds its package lock. */
+boolean locked;
+
+boolean moduleLoaded;
 
     Server(String name, int release, Store store) {
         this.name = name;
