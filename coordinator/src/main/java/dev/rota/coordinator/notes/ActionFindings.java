@@ -17,7 +17,6 @@ import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
 import dev.rota.coordinator.notes.text.Sentence;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,19 +28,18 @@ final class ActionFindings {
     private ActionFindings() {}
 
     static List<Finding> of(
-            List<Document> documents, VersionHop hop, Set<String> names, SentenceReader reader, Assumptions facts) {
-        List<Finding> findings = new ArrayList<>();
-        for (Document document : documents) {
-            Sections own = new Sections(document, hop);
-            Scope general = isGuide(document) || isHistory(document, own, hop) ? Scope.GUIDE : Scope.UNDATED;
-            Set<Integer> sql = sqlLines(document, own);
-            new ActionFinder(document, hop, names, reader, facts)
-                    .find(
-                            b -> scope(own.of(b), general),
-                            b -> b.kind() == BlockKind.CODE && sql.contains(b.firstLine()))
-                    .forEach(found -> findings.add(finding(document, found)));
-        }
-        return findings;
+            Document document, VersionHop hop, Set<String> names, SentenceReader reader, Assumptions facts) {
+
+        Sections own = new Sections(document, hop);
+        Scope general = isGuide(document) || isHistory(document, own, hop) ? Scope.GUIDE : Scope.UNDATED;
+        Set<Integer> sql = sqlLines(document, own);
+        return new ActionFinder(document, hop, names, reader, facts)
+                        .find(
+                                b -> scope(own.of(b), general),
+                                b -> b.kind() == BlockKind.CODE && sql.contains(b.firstLine()))
+                        .stream()
+                        .map(found -> finding(document, found))
+                        .toList();
     }
 
     /** Whether the title says that the note describes upgrading in general. */

@@ -14,6 +14,7 @@ import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.review.Legibility;
 import dev.rota.coordinator.notes.review.Suspicion;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlBlocks;
@@ -39,7 +40,8 @@ final class DocumentFindings {
             StatementKind.CONFIGURATION);
 
     /** The languages of code blocks that may hold prose. */
-    private static final Set<String> TEXT = Set.of("", "text", "txt", "plain", "plaintext", "none");
+    private static final Set<String> TEXT =
+            Set.of("", "text", "txt", "plain", "plaintext", "none", "markdown", "md", "rst");
 
     /** Many times what the longest note for all hops of a product holds. */
     static final int MAX_FINDINGS = 10_000;
@@ -119,7 +121,7 @@ final class DocumentFindings {
 
     /** Whether there is more to find than anybody could look through; the rest was not read. */
     boolean tooMany() {
-        return findings.size() >= MAX_FINDINGS;
+        return findings.size() >= MAX_FINDINGS || review.full();
     }
 
     private void code(List<Block> blocks, int at, Relation relation) {
@@ -127,7 +129,7 @@ final class DocumentFindings {
             return;
         }
         List<SqlBlock> found = SqlBlocks.of(blocks, at);
-        if (found.isEmpty() && TEXT.contains(blocks.get(at).info())) {
+        if (found.isEmpty()) {
             text(blocks.get(at), relation);
         }
         for (SqlBlock sql : found) {
@@ -150,7 +152,7 @@ final class DocumentFindings {
         }
     }
 
-    /** Prose that was indented by mistake, or sample output that warns: a ban in it is a question. */
+    /** Prose that was indented by mistake, or sample output that warns: a ban in it is unclear. In a program, it is only listed. */
     private void text(Block code, Relation relation) {
         Block prose = Block.of(
                 BlockKind.PARAGRAPH,
@@ -159,13 +161,27 @@ final class DocumentFindings {
                 code.unit(),
                 code.pieces(),
                 document.source().text());
+        boolean plain = TEXT.contains(code.info());
         for (Sentence sentence : Sentence.of(prose)) {
+            if (tooMany()) {
+                return;
+            }
+            Words words = Words.of(Tokenizer.of(sentence));
+            boolean listed = plain
+                    && Legibility.prose(sentence)
+                    && (Legibility.unreadable(sentence, words)
+                            || Suspicion.of(words, Words.of(List.of()), BlockKind.CODE, SectionKind.OTHER)
+                                    .notable());
             for (Statement statement : reader.read(sentence)) {
-                if (statement.forbids()
-                        && statement.certainty() != Certainty.DISMISSED
-                        && isAbout(statement, relation)) {
-                    take(statement.atMost(Certainty.POSSIBLE), relation, List.of());
+                if (statement.forbids() && statement.certainty() != Certainty.DISMISSED) {
+                    listed |= plain || !statement.tentative();
+                    if (plain && isAbout(statement, relation)) {
+                        take(statement.atMost(Certainty.POSSIBLE), relation, List.of());
+                    }
                 }
+            }
+            if (listed) {
+                review.add(document.source(), sentence, Suspicion.UNREADABLE);
             }
         }
     }
@@ -199,7 +215,9 @@ final class DocumentFindings {
             listed = weigh(
                     sentence,
                     statements.read(sentence, words, before, section(block), conditions),
-                    Suspicion.of(words, previous, block.kind(), section(block)),
+                    Legibility.unreadable(sentence, words)
+                            ? Suspicion.UNREADABLE
+                            : Suspicion.of(words, previous, block.kind(), section(block)),
                     relation,
                     conditions);
             if (item && listed.isEmpty() && block.unit() == introUnit) {
@@ -241,6 +259,7 @@ final class DocumentFindings {
             Relation relation,
             List<Condition> inherited) {
         boolean explained = false;
+        boolean alwaysListed = false;
         Optional<Certainty> open = Optional.empty();
         for (Statement statement : said) {
             boolean counts = isAbout(statement, relation) && statement.certainty() != Certainty.DISMISSED;
@@ -249,13 +268,24 @@ final class DocumentFindings {
                 Certainty certainty = counts ? statement.certainty() : Certainty.DISMISSED;
                 open = open.or(() -> Optional.of(certainty));
             }
+            if (counts && (statement.says() == StatementKind.ONE_WAY || isDoubtfulPermission(statement))) {
+                alwaysListed = true;
+            }
             explained |= settled && (statement.forbids() || isPlainPermission(statement));
+        }
+        if (alwaysListed && open.isEmpty()) {
+            open = Optional.of(Certainty.DISMISSED);
         }
         boolean notable = suspicion.notable() && !explained && relation != Relation.PARTLY;
         Optional<Suspicion> listed =
                 open.map(suspicion::raised).or(() -> notable ? Optional.of(suspicion) : Optional.empty());
         listed.ifPresent(why -> review.add(document.source(), sentence, why));
         return listed;
+    }
+
+    private static boolean isDoubtfulPermission(Statement statement) {
+        return kind(statement, List.of()) == Kind.PERMISSION
+                && !Legibility.literal(statement.sentence(), Words.of(Tokenizer.of(statement.sentence())));
     }
 
     private static boolean isPlainPermission(Statement statement) {
@@ -321,7 +351,7 @@ final class DocumentFindings {
         conditions.addAll(statement.conditions());
         Finding finding = finding(kind(statement, conditions), statement, conditions);
         List<Finding> before = findings.subList(Math.max(0, findings.size() - SAME_SENTENCE), findings.size());
-        if (before.stream().noneMatch(finding::saysTheSameAs)) {
+        if (before.stream().noneMatch(finding::saysTheSameAs) && !isDoubtfulPermission(statement)) {
             findings.add(finding);
         }
         return verdicts.statement(finding, statement, conditions, relation);

@@ -65,6 +65,10 @@ public final class HopFinder {
 
     /** The note as it is read for a hop; nothing if no part of it can concern the hop. */
     static Optional<Document> select(Document document, VersionHop hop) {
+        Optional<Heading> actual = despiteTitle(document);
+        if (actual.isPresent()) {
+            return actual.filter(name -> name.isFor(hop)).map(name -> document);
+        }
         NoteScope scope = new NoteScope(document, hop);
         if (concerns(document, hop, scope)) {
             return Optional.of(scope.namedForOther() ? document.unchosen() : document);
@@ -120,7 +124,30 @@ public final class HopFinder {
         return Optional.ofNullable(reached.lower(to.low())).map(ReleaseRange::of);
     }
 
+    /** The release in a note's path, if its only title was copied from an older note: the text upgrades from a release between the two. */
+    private static Optional<Heading> despiteTitle(Document document) {
+        return FileNameVersions.read(document.source().path())
+                .filter(name -> name.certainty() == Certainty.CERTAIN && !name.open())
+                .filter(name -> document.blocks().stream()
+                        .filter(block -> block.kind() == BlockKind.PARAGRAPH)
+                        .findFirst()
+                        .flatMap(block -> SourceVersionParser.read(block.text()))
+                        .filter(source -> source.high().compareTo(name.to().low()) < 0)
+                        .filter(source -> {
+                            List<FoundHop> titles = sections(document);
+                            return titles.size() == 1
+                                    && titles.get(0).firstLine()
+                                            == document.blocks().get(0).firstLine()
+                                    && titles.get(0).to().high().compareTo(source.low()) < 0;
+                        })
+                        .isPresent());
+    }
+
     private static List<FoundHop> of(Document document) {
+        Optional<Heading> actual = despiteTitle(document);
+        if (actual.isPresent()) {
+            return List.of(hop(document, actual.get(), 1, document.source().lines()));
+        }
         List<FoundHop> sections = sections(document);
         List<FoundHop> listed = listed(document);
         Optional<Heading> name = FileNameVersions.read(document.source().path())
@@ -197,7 +224,9 @@ public final class HopFinder {
         for (Block block : document.blocks()) {
             if (block.kind() == BlockKind.PARAGRAPH && seen++ < 2) {
                 Optional<ReleaseRange> range = SourceVersionParser.read(block.text());
-                if (range.isPresent() && range.get().contains(from.low())) {
+                if (range.isPresent()
+                        && !range.get().low().equals(range.get().high())
+                        && range.get().contains(from.low())) {
                     return range.get();
                 }
             }

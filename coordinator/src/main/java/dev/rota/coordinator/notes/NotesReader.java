@@ -13,6 +13,9 @@ import java.util.List;
 
 /** Analyses a product's release notes for a hop. The result is deterministic. */
 public final class NotesReader {
+    /** Findings of all notes, after which no further note is read. */
+    private static final int MAX_TOTAL = 2 * DocumentFindings.MAX_FINDINGS;
+
     private final RecipePhrases phrases;
     private final SentenceReader sentences;
 
@@ -44,13 +47,18 @@ public final class NotesReader {
         notes.unreadable().forEach(note -> review.skipped(note.path(), 0, note.problem()));
         notes.skipped(hop).forEach(file -> review.skipped(file.path(), file.line(), file.reason()));
         boolean covered = false;
+        List<Finding> actions = new ArrayList<>();
         for (Document document : notes.documents()) {
             String path = document.source().path();
             DocumentFindings found = new DocumentFindings(document, hop, sentences, verdicts, review);
-            findings.addAll(found.read());
+            boolean full = findings.size() + actions.size() >= MAX_TOTAL;
+            if (!full) {
+                findings.addAll(found.read());
+                actions.addAll(ActionFindings.of(document, hop, phrases.names(), sentences, assumptions));
+            }
             covered |= found.coversHop();
             document.damage().ifPresent(damage -> review.skipped(path, 0, damage));
-            if (found.tooMany()) {
+            if (full || found.tooMany()) {
                 String why = "more than " + DocumentFindings.MAX_FINDINGS
                         + " findings, the rest was not read; check that this file is a release note";
                 problems.add(path + ": " + why);
@@ -60,7 +68,7 @@ public final class NotesReader {
         if (!covered) {
             review.missing("release notes are missing: no note is about the upgrade from " + hop);
         }
-        findings.addAll(ActionFindings.of(notes.documents(), hop, phrases.names(), sentences, assumptions));
+        findings.addAll(actions);
         return new NotesReading(verdicts.verdict(problems), findings, problems, review.passages());
     }
 }

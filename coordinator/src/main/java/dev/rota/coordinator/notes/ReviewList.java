@@ -20,6 +20,8 @@ final class ReviewList {
     /** A passage fits on a screen. */
     private static final int MAX_LINES = 30;
 
+    private static final int MAX_SENTENCES = 20_000;
+
     private final List<ReviewPassage> unread = new ArrayList<>();
     private final List<Entry> sentences = new ArrayList<>();
 
@@ -38,6 +40,11 @@ final class ReviewList {
                 suspicion.topic(),
                 suspicion.score());
         sentences.add(new Entry(passage, block.unit()));
+    }
+
+    /** Whether reading must stop to bound the memory. */
+    boolean full() {
+        return sentences.size() >= MAX_SENTENCES;
     }
 
     /** Adds a note that was not read, or not all of it; the line is that of an include, otherwise 0. */

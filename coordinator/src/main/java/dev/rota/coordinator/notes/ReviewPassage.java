@@ -7,7 +7,7 @@ package dev.rota.coordinator.notes;
  * @param firstLine counted from 1; 0 if the whole file is meant
  * @param quote the most suspicious sentence, at most {@value Quotes#MAX_LENGTH} characters of it; for a skipped or
  *     missing note, why it was not read
- * @param topic why it is listed: upgrading, compatibility, data-format, stopping, skipped-note or missing-notes
+ * @param topic why it is listed: upgrading, compatibility, data-format, stopping, unreadable, skipped-note or missing-notes
  * @param suspicion higher for a passage that is more likely to forbid a soft upgrade
  */
 public record ReviewPassage(String file, int firstLine, int lastLine, String quote, String topic, int suspicion) {

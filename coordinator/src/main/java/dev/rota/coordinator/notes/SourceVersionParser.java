@@ -28,6 +28,6 @@ final class SourceVersionParser {
                 ReleaseRange.of(bare).ifPresent(found::add);
             }
         }
-        return found.size() < 2 ? Optional.empty() : Optional.of(found.get(0).to(found.get(found.size() - 1)));
+        return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0).to(found.get(found.size() - 1)));
     }
 }

@@ -14,6 +14,7 @@ import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.review.Legibility;
 import dev.rota.coordinator.notes.sql.SqlStatement;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.Sentence;
@@ -228,6 +229,9 @@ final class VerdictBuilder {
         }
         if (conditional || kind.equals(Optional.of(false))) {
             passed.add(new Reason("a permission that does not apply here", false, Optional.of(finding)));
+            return;
+        }
+        if (!Legibility.literal(statement.sentence(), words)) {
             return;
         }
         permittedForHop |= relation != Relation.GENERAL && statement.says() == StatementKind.ALLOWS;

@@ -145,8 +145,7 @@ public final class Tokenizer {
         while (last > start && text.charAt(last - 1) == '_') {
             last--; // emphasis
         }
-        String word =
-                visible(text.substring(start, last)).toLowerCase(Locale.ROOT).replace('\u2019', '\'');
+        String word = visible(text.substring(start, last)).toLowerCase(Locale.ROOT);
         if ((word.equals("http") || word.equals("https")) && text.startsWith("://", at)) {
             while (at < end && text.charAt(at) > ' ' && text.charAt(at) != ')') {
                 at++;
@@ -163,6 +162,8 @@ public final class Tokenizer {
             // The label of a cross-reference.
             add("version", start, at);
             add(word.length() > 8 ? word.substring(8) : word, start, at);
+        } else if (word.length() == 2 && word.charAt(0) == 'v' && text.regionMatches(true, at, " api", 0, 4)) {
+            add("`", start, at); // "v2 API" names no release.
         } else if (word.equals("cannot")) {
             add("can", start, at);
             add("not", start, at);
@@ -206,7 +207,11 @@ public final class Tokenizer {
                 && i > 0
                 && Character.isLetterOrDigit(text.charAt(i - 1))
                 && Character.isLetterOrDigit(text.charAt(i + 1));
-        return between && (c == '.' || c == '\'' || c == '\u2019');
+        return between && (c == '.' || (c == '`' ? text.startsWith("n`t ", i - 1) : apostrophe(c)));
+    }
+
+    private static boolean apostrophe(int c) {
+        return "'\u2019\u2018\u00b4\u02bc\u2032`".indexOf(c) >= 0;
     }
 
     /** Soft hyphens and what else has no width. */
@@ -216,7 +221,7 @@ public final class Tokenizer {
 
     private static String visible(String word) {
         StringBuilder kept = new StringBuilder(word.length());
-        word.chars().filter(c -> !invisible((char) c)).forEach(c -> kept.append((char) c));
+        word.chars().filter(c -> !invisible((char) c)).forEach(c -> kept.append(apostrophe(c) ? '\'' : (char) c));
         return kept.toString();
     }
 

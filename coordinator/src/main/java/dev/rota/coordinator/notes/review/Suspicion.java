@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * How likely a sentence is to matter for an upgrade: the sum of its signals and of those of its place in the note.
  *
- * @param topic upgrading, compatibility, data-format or stopping; empty if the sentence concerns none of them
+ * @param topic upgrading, compatibility, data-format, stopping or unreadable; empty if the sentence concerns none of them
  */
 public record Suspicion(String topic, int score) {
     private static final int NOTABLE = 4;
@@ -20,6 +20,9 @@ public record Suspicion(String topic, int score) {
     private static final int DISTANCE = 2;
 
     private static final int ROUTINE = 2;
+
+    /** Of text that the rules cannot read, and that may therefore say anything. */
+    public static final Suspicion UNREADABLE = new Suspicion("unreadable", 2 * NOTABLE);
 
     /**
      * Rates a sentence.

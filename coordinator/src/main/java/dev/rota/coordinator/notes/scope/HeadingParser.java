@@ -25,9 +25,10 @@ final class HeadingParser {
             + " monday tuesday wednesday thursday friday saturday sunday utc");
 
     /** With one of these before it, a release is mentioned in passing. */
-    private static final Set<String> PASSING = words("with on after until using e.g like example back rollback"
-            + " downgrade downgrading reverting compatibility compatible support supported requires required not"
-            + " step section chapter appendix table figure phase part option removed removal deprecated");
+    private static final Set<String> PASSING = words(
+            "with on after until using e.g like example back rollback"
+                    + " downgrade downgrading reverting compatibility compatible support supported requires required not"
+                    + " step section chapter appendix table figure phase part option removed removal deprecated deprecate deprecating");
 
     private static final Set<String> OTHER_SOFTWARE = words("postgresql postgres mysql mariadb sqlite erlang otp php"
             + " python java jdk go golang ruby nodejs node.js elasticsearch opensearch redis ubuntu debian centos rhel"
@@ -37,7 +38,8 @@ final class HeadingParser {
 
     /** "Foo 2.3 documentation" and "Foo 2.3 clusters" are not about the upgrade to 2.3. */
     private static final Set<String> SUBJECTS = words(
-            "documentation docs manual users cluster clusters nodes servers installations deployments support compatibility");
+            "documentation docs manual users cluster clusters nodes servers installations deployments support compatibility"
+                    + " deprecates");
 
     private static final Set<String> EARLIER = words("earlier older below lower before previous prior");
     private static final Set<String> LATER = words("later newer above higher up greater beyond onwards");
@@ -268,7 +270,8 @@ final class HeadingParser {
     private Optional<ReleaseRange> release(int at) {
         HeadingWord word = words.get(at);
         boolean inPath = word.gap().equals("/") && word.text().indexOf('.') < 0;
-        if (word.isDate() || inPath) {
+        boolean api = word.text().indexOf('.') < 0 && word(at + 1).startsWith("api");
+        if (word.isDate() || inPath || api || inOption(at)) {
             return Optional.empty();
         }
         if (!word.isNumber()) {
@@ -282,6 +285,17 @@ final class HeadingParser {
         return whole && (led || word(at - 1).equals("version") || word(at - 1).equals("release"))
                 ? ReleaseRange.of(word.text())
                 : Optional.empty();
+    }
+
+    /** Whether a word is part of an option such as {@code --enable-v2} or {@code --protocol=2.0}. */
+    private boolean inOption(int at) {
+        int first = at;
+        while (first > 0 && Set.of("-", "=").contains(words.get(first).gap())) {
+            first--;
+        }
+        return first < at
+                && words.get(first).gap().endsWith("--")
+                && Character.isLetter(word(first).charAt(0));
     }
 
     private String word(int at) {
