@@ -7,7 +7,7 @@
 @param ReleaseReview review
 @param Excerpts notes
 @param String plan
-!{String command = "rota releases review " + review.getProduct() + " " + review.getTo() + " --from " + review.getFrom() + " --digest " + shortId(review.getDigest());}
+!{String command = "rota releases review " + review.getProduct() + " " + review.getTo() + " --from " + review.getFrom() + (review.getAssumeCount() > 0 ? " --assume " : "") + String.join(" --assume ", review.getAssumeList()) + " --digest " + shortId(review.getDigest());}
 @template.part.layout(frame = frame, title = "Review of " + review.getProduct() + " " + review.getTo(), content = @`
   <h1>Release notes of ${review.getProduct()}</h1>
   <p class="subtitle">${review.getFrom()} → ${review.getTo()} · the reader's conclusion: ${review.getOutcome()}</p>
@@ -29,6 +29,12 @@
     @else
       <p>No passage is left to review.</p>
     @endfor
+    @for(var note : review.getOtherNotesList())
+      <p>Also of this hop: <a href="${Links.note(review.getProduct(), note)}">${note.getFile()}</a></p>
+    @endfor
+    @for(var omitted : review.getOmittedList())
+      <p>Left out: ${omitted}.</p>
+    @endfor
   </section>
   <section class="card">
     <h2>Verdict</h2>
@@ -40,6 +46,7 @@
       <input type="hidden" name="csrf" value="${frame.csrf()}">
       <input type="hidden" name="from" value="${review.getFrom()}">
       <input type="hidden" name="to" value="${review.getTo()}">
+      <input type="hidden" name="assume" value="${String.join(" ", review.getAssumeList())}">
       <input type="hidden" name="digest" value="${review.getDigest()}">
       <input type="hidden" name="plan" value="${plan}">
       <label class="check"><input type="radio" name="verdict" value="accept" data-option required> Keep the reader's conclusion</label>

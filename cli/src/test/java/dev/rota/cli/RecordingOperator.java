@@ -99,8 +99,8 @@ public abstract class RecordingOperator extends OperatorGrpc.OperatorImplBase {
                 piece.getAllFields().values().forEach(body -> {
                     if (body instanceof ByteString data) {
                         received += data.size();
-                    } else {
-                        requests.add((Message) body);
+                    } else if (body instanceof Message description) {
+                        requests.add(description);
                     }
                 });
                 if (!refused && refusal.isPresent()) {

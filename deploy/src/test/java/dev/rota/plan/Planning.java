@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.SourceText;
 import dev.rota.coordinator.plan.MonitoringInputs;
@@ -114,7 +115,7 @@ final class Planning {
                         cluster,
                         recipe,
                         releases,
-                        notes,
+                        NoteSource.of(notes),
                         PlanBasis.notes(refs),
                         seen,
                         Map.of(),

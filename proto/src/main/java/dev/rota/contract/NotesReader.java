@@ -27,6 +27,7 @@ final class NotesReader {
                 "schema_changes_need_permission",
                 "required",
                 "none",
+                "files",
                 "sql_run_by_product");
         return new Recipe.Notes(
                 phrases(map, "names"),
@@ -35,7 +36,8 @@ final class NotesReader {
                 map.get("schema_changes_need_permission").map(YamlNode::bool).orElse(false),
                 map.get("required").map(YamlNode::bool).orElse(false),
                 map.get("none").map(NotesReader::releases).orElse(List.of()),
-                map.get("sql_run_by_product").map(YamlNode::bool).orElse(false));
+                map.get("sql_run_by_product").map(YamlNode::bool).orElse(false),
+                map.get("files").map(list -> list.list(NotesReader::glob)).orElse(List.of()));
     }
 
     private static List<Version> releases(YamlNode node) {
@@ -57,5 +59,19 @@ final class NotesReader {
                     + MAX_LENGTH + " characters, starting with a word");
         }
         return text;
+    }
+
+    private static String glob(YamlNode node) {
+        String text = node.string();
+        if (text.length() > MAX_LENGTH || text.contains("**") || !text.matches("[\\w .+*?-]+(/[\\w .+*?-]+)*")) {
+            node.problem("'" + text
+                    + "' is not a valid glob: names separated by /, in which * matches any characters and ? one");
+        }
+        return text;
+    }
+
+    static boolean matches(String glob, String path) {
+        return path.matches(
+                "(?s)(.*/)?" + Pattern.quote(glob).replace("*", "\\E[^/]*\\Q").replace("?", "\\E[^/]\\Q"));
     }
 }

@@ -536,6 +536,7 @@ public record Recipe(
      * @param required without notes for every release on the way, nothing is known about it, and that is no reason to go node by node
      * @param none releases that never had notes
      * @param sqlRunByProduct the statements in the notes are carried out by the product itself, and by nobody else
+     * @param files globs for the files of a product's documentation that are upgrade notes; empty if all are
      */
     public record Notes(
             List<String> names,
@@ -544,13 +545,32 @@ public record Recipe(
             boolean schemaChangesNeedPermission,
             boolean required,
             List<Version> none,
-            boolean sqlRunByProduct) {
+            boolean sqlRunByProduct,
+            List<String> files) {
         /** Copies the lists. */
         public Notes {
             names = List.copyOf(names);
             bans = List.copyOf(bans);
             permissions = List.copyOf(permissions);
             none = List.copyOf(none);
+            files = List.copyOf(files);
+        }
+
+        /** With every file as a note. */
+        public Notes(
+                List<String> names,
+                List<String> bans,
+                List<String> permissions,
+                boolean schemaChangesNeedPermission,
+                boolean required,
+                List<Version> none,
+                boolean sqlRunByProduct) {
+            this(names, bans, permissions, schemaChangesNeedPermission, required, none, sqlRunByProduct, List.of());
+        }
+
+        /** Whether {@link #files} is empty, or one of them matches the last names of a path. */
+        public boolean includes(String path) {
+            return files.isEmpty() || files.stream().anyMatch(glob -> NotesReader.matches(glob, path));
         }
     }
 

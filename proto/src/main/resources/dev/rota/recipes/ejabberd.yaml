@@ -18,6 +18,7 @@ path:
     "26.02", "26.03", "26.04", "26.07"]
 # The product's own procedure begins with reading the notes of the release, so a release nobody has read them of is no soft upgrade.
 notes:
+  files: [upgrade.md, "from_*_to_*.md"]
   required: true
   none: ["16.01", "16.09", "16.12", "17.01", "17.04", "17.07", "17.08", "17.12", "18.12.1", "19.09", "19.09.1", "20.02", "20.03", "20.04",
     "20.07", "20.12", "21.01"]

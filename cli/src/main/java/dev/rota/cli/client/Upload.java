@@ -82,6 +82,7 @@ final class Upload {
                 open = open
                         && transfer.put(ImportNotesRequest.newBuilder()
                                 .setNote(note.description())
+                                .setNamed(note.named())
                                 .build());
                 open = open
                         && send(

@@ -106,8 +106,8 @@ record FirstSetup(
                 name: %s
                 data: %s
                 listen: %s
-                # No upgrade starts while passages of its release notes are unreviewed; see 'rota help releases review'.
-                review: required
+                # An upgrade needs a verdict if it is untested or its notes have passages to review; see 'rota help releases review'.
+                review: always
                 # The web console ('rota console' signs you in), and Prometheus metrics:
                 # web: {listen: "0.0.0.0:8443"}
                 # metrics: {listen: "127.0.0.1:9743"}

@@ -6,7 +6,7 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.peer.PeerChannels;
 import dev.rota.coordinator.grpc.peer.PeerClients;
 import dev.rota.coordinator.grpc.peer.PeerService;
-import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.Clock;
@@ -85,7 +85,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
     }
 
     /** The texts of a product's notes; what is not here yet is fetched first, as far as it can be had. */
-    List<Note> notes(String product) {
+    NoteSource notes(String product) {
         var missing = care.obtain(catalogue.noteBytes(product));
         if (!missing.isEmpty()) {
             LOG.warn("{} notes of {} are missing", missing.size(), product);

@@ -11,6 +11,9 @@ public final class FeatureLevel {
     /** The first level that stores the record of each cluster's data. */
     public static final int DATA_RECORD = 8;
 
+    /** The first level that stores verdicts on filtered review lists. */
+    public static final int REVIEW_FACTS = 8;
+
     /** The first level that stores smoke gates, and what rehearsals find out about the old release. */
     public static final int SMOKE_TESTS = 8;
 

@@ -4,6 +4,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.wire.journal.review.v1.NotesReviewRecord;
 import dev.rota.wire.journal.review.v1.ReviewChangeRecord;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class ReviewCodec {
                     .setReason(r.reason())
                     .setBy(r.by())
                     .setAdmin(r.admin())
+                    .addAllFacts(r.facts().pairs())
                     .setAtUs(TimeCodec.micros(r.at()));
         }
         return b.build();
@@ -43,7 +45,8 @@ final class ReviewCodec {
                     r.getReason(),
                     r.getBy(),
                     r.getAdmin(),
-                    TimeCodec.instant(r.getAtUs()));
+                    TimeCodec.instant(r.getAtUs()),
+                    ReviewFacts.parse(r.getFactsList()));
             put.put(review.key(), review);
         }
         return new NotesReviews(Deltas.apply(before.all(), put, change.getRemovedList()));

@@ -9,6 +9,7 @@ import dev.rota.coordinator.config.CoordinatorConfig.Listen;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
 import dev.rota.coordinator.config.CoordinatorConfig.Tls;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.security.Names;
@@ -66,7 +67,7 @@ final class ConfigReader {
         Duration observe = duration(map, "observe", DEFAULT_OBSERVE, Duration.ofMillis(100), Duration.ofHours(1));
         Duration clockSkew = duration(map, "clock_skew", DEFAULT_SKEW, Duration.ofMillis(500), Duration.ofMinutes(5));
         Optional<Recipes> recipes = recipes(map);
-        boolean review = InventoryReader.review(map, false);
+        ReviewRule review = InventoryReader.review(map, ReviewRule.OPTIONAL);
         InventoryReader clusters = new InventoryReader(recipes, review, new SecretReader(this::path));
         Inventory inventory = map.get("clusters").map(clusters::read).orElse(new Inventory(List.of()));
         List<Member> coordinators = map.get("coordinators")

@@ -3,6 +3,7 @@ package dev.rota.coordinator.config;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.port.notification.NotificationTarget;
@@ -32,7 +33,7 @@ import java.util.Optional;
  * @param checks external checks by cluster name
  * @param commands what scripts may have run, by name
  * @param notifications the notification targets
- * @param review whether clusters require a review of release notes unless they say otherwise
+ * @param review when clusters require a review of release notes unless they say otherwise
  * @param web the console; empty if it is not served
  * @param metrics where metrics and health are served; empty if they are not
  */
@@ -51,7 +52,7 @@ public record CoordinatorConfig(
         Map<String, ClusterChecks> checks,
         Map<String, NamedCommand> commands,
         List<NotificationTarget> notifications,
-        boolean review,
+        ReviewRule review,
         Optional<Web> web,
         Optional<Listen> metrics) {
     /** Copies the collections. */

@@ -9,6 +9,7 @@ import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.inventory.Inventory.Node;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.security.Names;
@@ -25,22 +26,26 @@ final class InventoryReader {
     private static final int MAX_ZONE = Node.MAX_ZONE;
 
     private final Optional<Recipes> recipes;
-    private final boolean reviewByDefault;
+    private final ReviewRule reviewByDefault;
     private final SecretReader secrets;
     private final Map<String, String> placeOfNode = new HashMap<>();
     private final SortedMap<String, ClusterChecks> checks = new TreeMap<>();
 
     /** {@code recipes} is empty when they could not be read; then recipe names are not checked. */
-    InventoryReader(Optional<Recipes> recipes, boolean reviewByDefault, SecretReader secrets) {
+    InventoryReader(Optional<Recipes> recipes, ReviewRule reviewByDefault, SecretReader secrets) {
         this.secrets = secrets;
         this.recipes = recipes;
         this.reviewByDefault = reviewByDefault;
     }
 
     /** The key {@code review} of a cluster or of the whole file. */
-    static boolean review(YamlMap map, boolean otherwise) {
+    static ReviewRule review(YamlMap map, ReviewRule otherwise) {
         return map.get("review")
-                .map(rule -> rule.oneOf("optional", "required").equals("required"))
+                .map(rule -> switch (rule.oneOf("optional", "required", "always")) {
+                    case "always" -> ReviewRule.ALWAYS;
+                    case "required" -> ReviewRule.REQUIRED;
+                    default -> ReviewRule.OPTIONAL;
+                })
                 .orElse(otherwise);
     }
 

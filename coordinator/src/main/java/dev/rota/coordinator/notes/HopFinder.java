@@ -156,6 +156,15 @@ public final class HopFinder {
         if (isList(listed, sections)) {
             return listed;
         }
+        // A guide whose name and title agree is one hop, even if its steps mention the target again.
+        Optional<Heading> guide = Heading.of(document.title())
+                .filter(title -> title.from().isPresent()
+                        && name.filter(n -> n.to().equals(title.to())).isPresent())
+                .filter(title -> !title.open()
+                        && sections.stream().allMatch(s -> title.to().contains(s.to().low())));
+        if (guide.isPresent()) {
+            return List.of(hop(document, guide.get(), 1, document.source().lines()));
+        }
         if (sections.size() > 1) {
             return sections;
         }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.notes;
 
+import dev.rota.coordinator.domain.Citation;
+
 /**
  * A passage of the notes that concerns the upgrade and that no rule explains, or a note that was not read.
  *
@@ -25,5 +27,9 @@ public record ReviewPassage(String file, int firstLine, int lastLine, String quo
     /** The file and lines, as far as there are any. */
     public String place() {
         return firstLine == 0 ? file : file + ":" + firstLine + (lastLine > firstLine ? "-" + lastLine : "");
+    }
+
+    public Citation citation() {
+        return new Citation(topic, file, firstLine, lastLine, quote);
     }
 }

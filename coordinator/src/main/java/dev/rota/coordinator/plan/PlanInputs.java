@@ -18,7 +18,7 @@ import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.domain.review.NotesReviews;
-import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.path.KnownReleases;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public record PlanInputs(
         Inventory.Cluster cluster,
         Recipe recipe,
         Collection<Release> releases,
-        List<Note> notes,
+        NoteSource notes,
         String notesDigest,
         Map<String, NodeObservation> observations,
         Map<Phase, Duration> measured,
@@ -71,7 +71,7 @@ public record PlanInputs(
             Inventory.Cluster cluster,
             Recipe recipe,
             Collection<Release> releases,
-            List<Note> notes,
+            NoteSource notes,
             String notesDigest,
             Map<String, NodeObservation> observations,
             Map<Phase, Duration> measured,

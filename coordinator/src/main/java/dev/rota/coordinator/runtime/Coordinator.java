@@ -8,7 +8,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactPeers;
@@ -352,7 +352,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Builds the catalogue; {@code spread} copies bytes to a majority before they are recorded. */
     public Catalogue newCatalogue(ArtifactStore store, ArtifactReplication spread) {
-        return new Catalogue(state, proposer, post, clock, store, spread);
+        return new Catalogue(state, proposer, post, clock, store, spread, config::recipes);
     }
 
     /** Builds the reconciler of the artifact store; {@code forget} removes unreferenced bytes. */
@@ -361,7 +361,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Builds plan creation; a product's {@code notes} are read on {@code planning}. */
-    public PlanCreation newOperations(ArtifactStore store, Function<String, List<Note>> notes, Executor planning) {
+    public PlanCreation newOperations(ArtifactStore store, Function<String, NoteSource> notes, Executor planning) {
         return new PlanCreation(
                 state,
                 config,

@@ -53,7 +53,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
         try {
             switch (message.getBodyCase()) {
                 case HEADER -> begin(message.getHeader());
-                case NOTE -> begin(message.getNote());
+                case NOTE -> begin(message.getNote(), message.getNamed());
                 case DATA -> add(message.getData());
                 case BODY_NOT_SET -> throw Requests.usage("the message is empty");
             }
@@ -71,13 +71,20 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
         header = h;
     }
 
-    private void begin(NoteFile file) throws Refusal {
+    private void begin(NoteFile sent, boolean named) throws Refusal {
         if (header == null) {
             throw Requests.usage("the header must come before the notes");
         }
         if (note != null) {
             throw Requests.usage("note " + note.getPath() + " is incomplete");
         }
+        boolean marked = named
+                && recipes.find(header.getProduct())
+                        .filter(recipe -> !recipe.notes().includes(sent.getPath()))
+                        .isPresent();
+        NoteFile file = marked
+                ? sent.toBuilder().setPath(NoteRef.NAMED + sent.getPath()).build()
+                : sent;
         NoteRequests.check(file);
         if (received.containsKey(file.getPath())) {
             throw Requests.usage("note " + file.getPath() + " was sent twice");

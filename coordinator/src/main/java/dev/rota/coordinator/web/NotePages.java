@@ -45,6 +45,7 @@ final class NotePages {
                         .setProduct(visit.segment(1))
                         .setVersion(visit.field("to"))
                         .setFrom(visit.field("from"))
+                        .addAllAssume(facts(visit))
                         .build());
         Stream<Citation> cited = Stream.concat(
                 review.getPassagesList().stream(),
@@ -62,6 +63,7 @@ final class NotePages {
                         .setProduct(visit.segment(1))
                         .setVersion(visit.field("to"))
                         .setFrom(visit.field("from"))
+                        .addAllAssume(facts(visit))
                         .setDigest(visit.field("digest"))
                         .setVerdict(visit.field("verdict"))
                         .setReason(visit.field("reason"))
@@ -74,5 +76,11 @@ final class NotePages {
         String product = visit.segment(1);
         Set<String> files = cited.map(Citation::getFile).collect(Collectors.toSet());
         return new Excerpts(product, visit.read(caller -> services.queries().notes(caller, product, files)));
+    }
+
+    private static List<String> facts(Visit visit) {
+        return Stream.of(visit.field("assume").split(" ", -1))
+                .filter(pair -> !pair.isEmpty())
+                .toList();
     }
 }

@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Registry;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.StepLogs;
@@ -258,7 +259,7 @@ class ReleasedInstallationTest {
         DirectoryArtifactStore store = DirectoryArtifactStore.open(DataLayout.artifacts(config.data()));
         OperatorApi api = OperatorWiring.create(
                 coordinator,
-                coordinator.newOperations(store, product -> List.of(), Runnable::run),
+                coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run),
                 coordinator.newCatalogue(store, ArtifactReplication.ALONE),
                 store,
                 Runnable::run,

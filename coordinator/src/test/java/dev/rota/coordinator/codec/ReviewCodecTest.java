@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.ledger.Registry;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ReviewCodecTest {
@@ -20,7 +22,8 @@ final class ReviewCodecTest {
                 "why",
                 "ada",
                 true,
-                Instant.ofEpochSecond(second));
+                Instant.ofEpochSecond(second),
+                ReviewFacts.parse(List.of("storage=sql")));
     }
 
     @Test
@@ -41,7 +44,10 @@ final class ReviewCodecTest {
         for (int i = 1; i <= 2_000; i++) {
             reviews = reviews.with(review("2.0", "2." + i, NotesReview.Verdict.ACCEPT, i));
         }
-        assertThat(reviews.all()).hasSize(2_000).containsKey("shop/1.0/2.0").doesNotContainKey("shop/2.0/2.1");
+        assertThat(reviews.all())
+                .hasSize(2_000)
+                .containsKey("shop/1.0/2.0/storage=sql")
+                .doesNotContainKey("shop/2.0/2.1/storage=sql");
         assertThat(reviews.ban("shop", Version.parse("0.9"), Version.parse("2.1")))
                 .isPresent();
         assertThat(reviews.ban("shop", Version.parse("1.1"), Version.parse("2.0")))

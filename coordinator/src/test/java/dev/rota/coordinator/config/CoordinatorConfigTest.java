@@ -11,6 +11,7 @@ import dev.rota.coordinator.config.CoordinatorConfig.Tls;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.inventory.Inventory.Node;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -157,16 +158,16 @@ class CoordinatorConfigTest {
         String head = "name: c1\ndata: data\nlisten: 127.0.0.1:7443\n";
         String clusters = "clusters: {chat: {}, lab: {review: optional}, shop: {review: required}}\n";
 
-        assertThat(load(head).review()).isFalse();
-        assertThat(load(head + "review: required\n").review()).isTrue();
+        assertThat(load(head).review()).isEqualTo(ReviewRule.OPTIONAL);
+        assertThat(load(head + "review: always\n").review()).isEqualTo(ReviewRule.ALWAYS);
         assertThat(load(head + clusters).checks())
                 .extractingByKeys("chat", "lab", "shop")
                 .extracting(ClusterChecks::review)
-                .containsExactly(false, false, true);
+                .containsExactly(ReviewRule.OPTIONAL, ReviewRule.OPTIONAL, ReviewRule.REQUIRED);
         assertThat(load(head + "review: required\n" + clusters).checks())
                 .extractingByKeys("chat", "lab", "shop")
                 .extracting(ClusterChecks::review)
-                .containsExactly(true, false, true);
+                .containsExactly(ReviewRule.REQUIRED, ReviewRule.OPTIONAL, ReviewRule.REQUIRED);
     }
 
     @Test

@@ -60,8 +60,30 @@ final class NoteFormsTest {
     }
 
     @Test
+    void aStepOfAGuideIsNoRelease() {
+        assertThat(
+                        targets(
+                                "upgrade_2_0.md",
+                                "---\ntitle: Upgrade shop from 1.9 to 2.0\n---\n\nText.\n\n## 3. Drop-in shop v2.0 binary\n\nText.\n"))
+                .containsExactly("2.0");
+    }
+
+    @Test
+    void onlyTheOpenEndedSectionOfAnEarlierGuideCounts() {
+        String guide = "A rolling upgrade is possible.\n\n## Upgrades to >= v1.8.4\n\n";
+
+        assertThat(read("upgrade_1_8.md", guide + "Text.").verdict().outcome()).isEqualTo(NotesVerdict.Outcome.SILENT);
+        assertThat(read("upgrade_1_8.md", guide + "All nodes must be stopped.")
+                        .verdict()
+                        .forbidsSoft())
+                .isTrue();
+    }
+
+    @Test
     void anApiVersionIsNoOldNode() {
-        assertThat(read("2.0.md", "Unless `--v1` is specified, shop v2.0 server would not serve v1 API requests.")
+        assertThat(read(
+                                "2.0.md",
+                                "A rolling upgrade is possible.\n\nUnless `--v1` is specified, shop v2.0 server would not serve v1 API requests.")
                         .verdict()
                         .forbidsSoft())
                 .isFalse();

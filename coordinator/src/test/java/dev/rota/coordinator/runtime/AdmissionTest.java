@@ -10,6 +10,8 @@ import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.calendar.Scope;
 import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.domain.review.NotesReview;
+import dev.rota.coordinator.domain.review.ReviewFacts;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
@@ -428,7 +430,8 @@ final class AdmissionTest {
                 "corrupts",
                 "bob",
                 false,
-                Shop.NOON);
+                Shop.NOON,
+                ReviewFacts.NONE);
         c.proposer()
                 .submit(() -> {
                     Registry before = c.stateReader().get().registry();
@@ -441,8 +444,13 @@ final class AdmissionTest {
 
     private void configure(boolean approval, boolean review) {
         ClusterConfig config = site.coordinator().config();
-        ClusterChecks checks =
-                new ClusterChecks(Optional.empty(), List.of(), false, PlanDefaults.NONE, approval, review);
+        ClusterChecks checks = new ClusterChecks(
+                Optional.empty(),
+                List.of(),
+                false,
+                PlanDefaults.NONE,
+                approval,
+                review ? ReviewRule.REQUIRED : ReviewRule.OPTIONAL);
         config.use(new ClusterConfig.Settings(
                 config.settings().inventory(),
                 config.recipes(),

@@ -18,6 +18,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
@@ -134,7 +135,7 @@ public final class CoordinatorTest {
         coordinator = coordinator(1);
         agents = new FakeAgents(ARTIFACT, RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
-        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run);
         agents.connectAll(coordinator);
         catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
         catalogue.add("add", release("2.0")).join();
@@ -312,7 +313,7 @@ public final class CoordinatorTest {
         Plan plan = plan("plan");
         coordinator.close();
         coordinator = coordinator(2, new TreeMap<>(Map.of("storage", "sql")));
-        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run);
         agents.connectAll(coordinator);
 
         refused(
@@ -422,7 +423,7 @@ public final class CoordinatorTest {
 
         agents.answer(s -> StepOutcome.STEP_OUTCOME_DONE);
         coordinator = coordinator(2);
-        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run);
         agents.connectAll(coordinator);
 
         awaitState(id, RolloutStatus.Succeeded.class);

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notification.NotificationRules;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
@@ -183,7 +184,7 @@ final class RehearsalSite implements AgentLinks, AutoCloseable {
     }
 
     OperatorApi api() {
-        PlanCreation plans = coordinator.newOperations(store, product -> List.of(), Runnable::run);
+        PlanCreation plans = coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run);
         return OperatorWiring.create(coordinator, plans, catalogue(), store, Runnable::run, Duration.ofSeconds(5), "1");
     }
 

@@ -5,6 +5,7 @@ import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.Journal;
@@ -143,7 +144,7 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
         runtime.start();
         OperatorApi api = OperatorWiring.create(
                 runtime,
-                runtime.newOperations(store, product -> List.of(), Runnable::run),
+                runtime.newOperations(store, product -> NoteSource.NONE, Runnable::run),
                 runtime.newCatalogue(store, ArtifactReplication.ALONE),
                 store,
                 Runnable::run,

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.contract.Digest;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.fixture.Golden;
 import dev.rota.coordinator.grpc.operator.OperatorHarness;
 import dev.rota.coordinator.grpc.transport.GrpcCalls;
-import dev.rota.coordinator.notes.text.Note;
-import dev.rota.coordinator.notes.text.SourceText;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
@@ -182,12 +181,13 @@ class CatalogueServiceTest {
     void anotherImportMendsWhatTheDiskHasLost() throws IOException {
         operators.importNotes("q1", "sample", false, Map.of("2.1.md", text("A"), "2.2.md", text("B")));
         operators.damage(Digest.sha256(text("A")));
-        assertThat(operators.catalogue().notes("sample").get(0)).isInstanceOf(Note.Unreadable.class);
+        NoteRef damaged = operators.catalogue().index("sample").refs().get(0);
+        assertThat(operators.catalogue().holds(damaged)).isFalse();
 
         NotesImport again = operators.importNotes("q2", "sample", false, Map.of("2.1.md", text("A")));
 
         assertThat(again.getUnchanged()).isEqualTo(1);
-        assertThat(operators.catalogue().notes("sample").get(0)).isInstanceOf(SourceText.class);
+        assertThat(operators.catalogue().holds(damaged)).isTrue();
     }
 
     @Test
@@ -390,7 +390,7 @@ class CatalogueServiceTest {
 
             assertThat(done.getAddedCount()).as(product).isEqualTo(notes.size());
             assertThat(done.getHopCount()).as(product).isGreaterThan(5);
-            assertThat(operators.catalogue().notes(product)).hasSize(notes.size());
+            assertThat(operators.catalogue().index(product).refs()).hasSize(notes.size());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -193,7 +194,7 @@ final class Host {
     /** Makes a plan and applies it. */
     CompletableFuture<RolloutState> planAndApply(PlanRequest request) {
         return coordinator
-                .newOperations(new MemoryArtifacts(), product -> List.of(), Runnable::run)
+                .newOperations(new MemoryArtifacts(), product -> NoteSource.NONE, Runnable::run)
                 .plan("", request, "ann")
                 .thenCompose(plan -> operations().apply("", plan.id(), "ann"));
     }

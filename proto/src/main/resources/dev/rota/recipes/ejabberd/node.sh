@@ -127,6 +127,7 @@ case $1 in
     status warnings
     sh "$ROTA_PREFLIGHT" survey
     unit_problem | sed 's/^/warning=/'
+    if in_compose; then echo container=yes; else echo container=no; fi
     sh "$ROTA_DATABASE" facts
     ;;
   secure)

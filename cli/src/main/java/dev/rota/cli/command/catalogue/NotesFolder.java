@@ -134,7 +134,9 @@ record NotesFolder(List<LocalNote> notes, List<UnreadNote> unread, List<String> 
                 throw usage("--notes " + file + ": another note has the same name");
             }
         }
-        return describe(named);
+        return describe(named).stream()
+                .map(note -> new LocalNote(note.description(), note.content(), true))
+                .toList();
     }
 
     private static List<LocalNote> describe(SortedMap<String, Path> files) throws IOException {

@@ -10,6 +10,8 @@ import dev.rota.wire.operator.v1.GetReviewRequest;
 import dev.rota.wire.operator.v1.NotesReviewsGrpc;
 import dev.rota.wire.operator.v1.RecordReviewRequest;
 import dev.rota.wire.operator.v1.ReleaseReview;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List the passages that concern the upgrade and that no rule explains, and the missing and skipped"
                     + " notes. With --accept, --soft or --full-stop, also record a verdict for all clusters of the"
-                    + " product. A cluster with 'review: required' needs one before its plan can be applied.",
+                    + " product. A cluster with 'review: required' or 'always' needs one before its plan can be applied.",
             "",
             "A verdict covers one hop and lapses when its notes change, except that --full-stop keeps forbidding"
                     + " a soft upgrade. Only an admin can override a definite ban or an earlier --full-stop."
@@ -45,6 +47,14 @@ public final class ReviewCommand extends RemoteCommand {
             paramLabel = "VERSION",
             description = "Where the hop starts; default: as for the cluster that is furthest behind.")
     String from = "";
+
+    @Option(
+            names = "--assume",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "Leave out the passages that cannot concern a cluster with this storage, or with container=no."
+                            + " The verdict then covers only such clusters.")
+    List<String> assume = new ArrayList<>();
 
     @Option(names = "--accept", description = "Record that the passages do not change the reader's conclusion.")
     boolean accept;
@@ -89,6 +99,7 @@ public final class ReviewCommand extends RemoteCommand {
                                 .setProduct(product)
                                 .setVersion(version)
                                 .setFrom(from)
+                                .addAllAssume(assume)
                                 .setVerdict(verdict())
                                 .setReason(reason)
                                 .setDigest(digest)
@@ -99,6 +110,7 @@ public final class ReviewCommand extends RemoteCommand {
                                 .setProduct(product)
                                 .setVersion(version)
                                 .setFrom(from)
+                                .addAllAssume(assume)
                                 .build());
         return context().show(review, ReviewView::text);
     }

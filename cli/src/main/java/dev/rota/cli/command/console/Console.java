@@ -48,12 +48,17 @@ public final class Console {
 
     /** Asks a question on standard error. Only "yes" or "y", in any case, confirms. */
     public boolean confirm(String question, Input input) throws InterruptedException {
-        err.print(question + " [y/N] ");
+        return ask(question + " [y/N]", input).matches("(?i)y|yes");
+    }
+
+    /** Asks a question on standard error. The answer is stripped, and empty at the end of the input. */
+    public String ask(String question, Input input) throws InterruptedException {
+        err.print(question + " ");
         err.flush();
         Optional<String> answer = Optional.empty();
         try {
             answer = input.readLine();
-            return answer.filter(line -> line.strip().matches("(?i)y|yes")).isPresent();
+            return answer.orElse("").strip();
         } finally {
             if (answer.isEmpty()) {
                 // The terminal echoed no newline.

@@ -4,6 +4,7 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.ArtifactOptions;
+import dev.rota.cli.command.catalogue.ReviewPrompt;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.rehearsal.RehearseOption;
@@ -63,7 +64,8 @@ public final class UpgradeCommand extends RemoteCommand {
     boolean yes;
 
     @ArgGroup
-    @Nullable ArtifactOptions source;
+    @Nullable
+    ArtifactOptions source;
 
     @Mixin
     UploadOptions upload = new UploadOptions();
@@ -103,6 +105,9 @@ public final class UpgradeCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         upload.ensure(context(), client, source, product(client), to);
         return rehearse.plan(context(), client, upgrade.request(cluster, to))
+                .flatMap(plan -> yes
+                        ? Optional.of(plan)
+                        : new ReviewPrompt(context(), client).review(plan, upgrade.request(cluster, to)))
                 .flatMap(plan -> offerRehearsal(client, plan))
                 .map(plan -> apply(client, plan))
                 .orElse(ExitCode.INTERRUPTED);

@@ -10,24 +10,37 @@ import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.ReleaseReview;
 import dev.rota.wire.operator.v1.ReviewVerdict;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Renders the passages of release notes that an operator should read, and the verdict on them. */
 public final class ReviewView {
     private static final int SHOWN_IN_PLANS = 3;
     private static final int DIGEST_SHOWN = 12;
+    private static final int MAX_INDENT = 12;
+
+    /** The end of a long line within a sentence. */
+    private static final Pattern WRAPPED = Pattern.compile("(?<=.{50}[a-z,])\\R *+(?=[a-z`])");
+
+    private static final Pattern LINK = Pattern.compile("\\[([^\\[\\]]++)]\\([^()\\s]++\\)|<a name=\"[\\w-]++\"></a>");
 
     private ReviewView() {}
 
     /** The commands that must be run before the plan can be applied. */
     public static List<String> pending(Plan plan) {
         return plan.getReviewList().stream()
-                .filter(review -> plan.getReviewRequired() && open(review))
+                .filter(review -> needsVerdict(plan, review))
                 .map(ReviewView::command)
                 .toList();
     }
 
-    /** The whole list, with the commands that record a verdict. */
-    public static String text(ReleaseReview review, Page page) {
+    /** Whether the plan cannot be applied without a verdict on this hop. Older coordinators do not set {@code verdict_needed}. */
+    public static boolean needsVerdict(Plan plan, ReleaseReview review) {
+        return review.getVerdictNeeded() || (plan.getReviewRequired() && open(review));
+    }
+
+    /** The whole list. */
+    public static Text passages(ReleaseReview review, Page page) {
         Text text = new Text(page)
                 .line(page.paint(
                         Tone.STRONG,
@@ -43,10 +56,45 @@ public final class ReviewView {
         }
         if (review.getPassageCount() > 0) {
             text.heading("To review, most suspicious first");
-            review.getPassagesList().forEach(passage -> text.item(passage(passage)));
+            for (int i = 0; i < review.getPassageCount(); i++) {
+                String whole = i < review.getTextsCount() ? review.getTexts(i) : "";
+                if (whole.isEmpty()) {
+                    text.item(passage(review.getPassages(i)));
+                } else {
+                    excerpt(text, review.getPassages(i), whole);
+                }
+            }
         } else {
             text.line("").line("No passage is left to review.");
         }
+        if (review.getOtherNotesCount() > 0) {
+            text.heading("Other notes of this hop");
+            review.getOtherNotesList().forEach(note -> excerpt(text, note, note.getQuote()));
+        }
+        if (review.getOmittedCount() > 0) {
+            text.heading("Left out");
+            review.getOmittedList().forEach(sentence -> text.item(TextWidth.printable(sentence)));
+        }
+        return text;
+    }
+
+    /** Omits the targets of Markdown links, which would take more room than the text. */
+    private static void excerpt(Text text, Citation place, String lines) {
+        text.item(ReasonView.place(place));
+        (lines.contains("```") ? lines : WRAPPED.matcher(lines).replaceAll(" "))
+                .lines()
+                .filter(line -> !line.isBlank())
+                .forEach(line -> text.paragraph(
+                        6
+                                + Math.min(
+                                        MAX_INDENT,
+                                        line.length() - line.stripLeading().length()),
+                        TextWidth.printable(LINK.matcher(line.strip()).replaceAll("$1"))));
+    }
+
+    /** The whole list, with the commands that record a verdict. */
+    public static String text(ReleaseReview review, Page page) {
+        Text text = passages(review, page);
         if (!review.getReviewed()) {
             if (review.getPassagesList().stream().anyMatch(p -> p.getFile().isEmpty())) {
                 text.line("")
@@ -97,8 +145,11 @@ public final class ReviewView {
         return review.getPassageCount() > 0 && !review.getReviewed();
     }
 
-    private static String command(ReleaseReview review) {
-        return "rota releases review " + review.getProduct() + " " + review.getTo() + " --from " + review.getFrom();
+    public static String command(ReleaseReview review) {
+        return "rota releases review " + review.getProduct() + " " + review.getTo() + " --from " + review.getFrom()
+                + review.getAssumeList().stream()
+                        .map(pair -> " --assume " + pair)
+                        .collect(Collectors.joining());
     }
 
     private static String digest(ReleaseReview review) {

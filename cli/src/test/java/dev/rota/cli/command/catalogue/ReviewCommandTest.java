@@ -3,18 +3,25 @@ package dev.rota.cli.command.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.Golden;
+import dev.rota.cli.PlanSamples;
+import dev.rota.cli.Samples;
 import dev.rota.cli.client.InProcess;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Rota;
 import dev.rota.cli.command.base.Session;
+import dev.rota.cli.command.console.Input;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.plan.PlanView;
+import dev.rota.wire.operator.v1.ApplyPlanRequest;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetReviewRequest;
 import dev.rota.wire.operator.v1.NotesReviewsGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.RecordReviewRequest;
 import dev.rota.wire.operator.v1.ReleaseReview;
 import io.grpc.stub.StreamObserver;
+import java.io.BufferedReader;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -27,7 +34,7 @@ import org.junit.jupiter.api.Test;
 final class ReviewCommandTest {
     private final List<RecordReviewRequest> recorded = new ArrayList<>();
     private final Harness rota = new Harness();
-    private final InProcess coordinators = new InProcess().serve("c1:1", new Reviews());
+    private final InProcess coordinators = new InProcess().serve("c1:1", new Reviews(), rota.operator);
 
     @AfterEach
     void close() {
@@ -64,7 +71,9 @@ final class ReviewCommandTest {
     private final class Reviews extends NotesReviewsGrpc.NotesReviewsImplBase {
         @Override
         public void getReview(GetReviewRequest q, StreamObserver<ReleaseReview> to) {
-            to.onNext(review().build());
+            to.onNext(review().addAllAssume(q.getAssumeList())
+                    .addAllTexts(List.of("", "", "Mind the [format](a.md). It is new."))
+                    .build());
             to.onCompleted();
         }
 
@@ -124,7 +133,47 @@ final class ReviewCommandTest {
                 .doesNotContain("2.0.md:20");
     }
 
+    @Test
+    void upgradeShowsThePassagesAsksAndPlansAgain() {
+        Harness.Result result = upgrade("", "yes\nfull-stop\nnew protocol\nyes\n");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out()).contains("Mind the format. It is new.");
+        assertThat(recorded).singleElement().satisfies(q -> {
+            assertThat(List.of(q.getVerdict(), q.getReason(), q.getDigest()))
+                    .containsExactly("full-stop", "new protocol", review().getDigest());
+            assertThat(q.getAssumeList()).containsExactly("storage=mnesia");
+        });
+        assertThat(rota.operator.requests())
+                .filteredOn(CreatePlanRequest.class::isInstance)
+                .hasSize(2);
+    }
+
+    @Test
+    void upgradeRecordsNothingWithoutAnAnswerOrWithYes() {
+        for (String typed : List.of("", "y\n", "no\naccept\n", "soft\n\n")) {
+            assertThat(upgrade("", typed).exitCode()).isEqualTo(3);
+        }
+        assertThat(rota.operator.requests()).noneMatch(ApplyPlanRequest.class::isInstance);
+        upgrade(" --yes", "accept\n");
+
+        assertThat(recorded).isEmpty();
+    }
+
+    private Harness.Result upgrade(String options, String typed) {
+        rota.operator.plan(PlanSamples.softPlan().toBuilder()
+                .addReview(review().setVerdictNeeded(true).addAssume("storage=mnesia"))
+                .build());
+        rota.operator.watchEnds(Samples.running(), Samples.succeeded());
+        rota.input = new Input(new BufferedReader(new StringReader(typed)), true);
+        return line("upgrade chat --to 24.02" + options);
+    }
+
     private Harness.Result run(String arguments) {
+        return line("releases review " + arguments);
+    }
+
+    private Harness.Result line(String arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Session base = rota.session(out, err);
@@ -140,7 +189,7 @@ final class ReviewCommandTest {
                 base.pacer(),
                 base.requestIds(),
                 base.interrupts());
-        int exitCode = Rota.run(session, "1.2.3", ("releases review " + arguments).split(" ", -1));
+        int exitCode = Rota.run(session, "1.2.3", arguments.split(" ", -1));
         return new Harness.Result(exitCode, out.toString(), err.toString());
     }
 }

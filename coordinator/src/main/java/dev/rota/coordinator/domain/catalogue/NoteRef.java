@@ -11,4 +11,7 @@ public record NoteRef(String path, String sha256, long sizeBytes) {
     public static final int MAX_BYTES = 10 << 20;
     /** Longest path, in characters. */
     public static final int MAX_PATH = 300;
+
+    /** Starts the path of a note that an operator named, and that the recipe would otherwise ignore. */
+    public static final String NAMED = "named/";
 }

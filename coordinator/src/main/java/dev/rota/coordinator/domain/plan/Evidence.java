@@ -2,6 +2,7 @@ package dev.rota.coordinator.domain.plan;
 
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -69,5 +70,12 @@ public record Evidence(
         List<String> all = new ArrayList<>(warnings);
         all.addAll(more);
         return new Evidence(findings, manual, assumed, override, again, detected, all, sql, review);
+    }
+
+    /** The facts by which the review lists are filtered. */
+    public ReviewFacts reviewFacts() {
+        SortedMap<String, String> facts = new TreeMap<>(detected);
+        facts.putAll(assumed);
+        return new ReviewFacts(facts);
     }
 }

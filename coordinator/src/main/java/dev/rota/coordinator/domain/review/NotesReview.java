@@ -4,6 +4,7 @@ import dev.rota.contract.Version;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * An operator's verdict on the release notes of one hop.
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param digest of the notes and passages that were shown
  * @param reason not empty unless the verdict is {@code ACCEPT}
  * @param admin the reviewer may override a definite ban
+ * @param facts of the list that was shown; it counts as reviewed only for clusters with these facts
  */
 public record NotesReview(
         String product,
@@ -21,7 +23,8 @@ public record NotesReview(
         String reason,
         String by,
         boolean admin,
-        Instant at) {
+        Instant at,
+        ReviewFacts facts) {
 
     /** What the reviewer concluded. */
     public enum Verdict {
@@ -47,8 +50,9 @@ public record NotesReview(
         }
     }
 
-    /** Identifies the hop. */
+    /** Identifies the hop and the facts. */
     public String key() {
-        return product + "/" + from.text() + "/" + to.text();
+        return product + "/" + from.text() + "/" + to.text()
+                + facts.pairs().stream().map(pair -> "/" + pair).collect(Collectors.joining());
     }
 }

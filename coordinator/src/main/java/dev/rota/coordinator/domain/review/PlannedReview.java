@@ -44,7 +44,7 @@ public record PlannedReview(
     }
 
     /** The command that shows all passages. */
-    public String command(String product) {
-        return "rota releases review " + product + " " + to + " --from " + from;
+    public String command(String product, ReviewFacts facts) {
+        return "rota releases review " + product + " " + to + " --from " + from + facts.options();
     }
 }

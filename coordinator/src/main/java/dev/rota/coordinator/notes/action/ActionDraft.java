@@ -27,12 +27,14 @@ final class ActionDraft {
     private final List<String> conditions;
     private final List<String> lines = new ArrayList<>();
     private final List<String> commands = new ArrayList<>();
+    private final List<String> sections = new ArrayList<>();
     private Wording title;
     private Topic topic;
     private int lastLine;
     private boolean onlyCommands = true;
     private int characters;
     private boolean cut;
+    private boolean spansSections;
 
     ActionDraft(Wording first, Cue cue, Due due, List<String> conditions) {
         this.title = first;
@@ -41,6 +43,11 @@ final class ActionDraft {
         this.binding = cue.binding();
         this.firstLine = line(first.sentence(), first.sentence().start());
         this.conditions = new ArrayList<>(conditions);
+    }
+
+    /** If several sections then call for the action, their headings are its title. */
+    void spanSections() {
+        spansSections = true;
     }
 
     Due due() {
@@ -63,6 +70,10 @@ final class ActionDraft {
         characters += w.sentence().text().length();
         if (characters <= MAX_CHARACTERS) {
             lines.add(Whitespace.fold(w.sentence().text()));
+            w.sentence().block().headings().stream()
+                    .reduce((outer, inner) -> inner)
+                    .filter(h -> !sections.contains(h))
+                    .ifPresent(sections::add);
         } else {
             cut = true;
         }
@@ -110,9 +121,21 @@ final class ActionDraft {
         if (cut) {
             shown.add("(incomplete: read the whole section in the notes)");
         }
-        OperatorAction action =
-                new OperatorAction(topic, due, summary(), shown, onlyCommands && !cut ? commands : List.of());
-        return new FoundAction(action, title.sentence(), title.focus(), firstLine, lastLine, conditions, binding);
+        boolean several = spansSections && sections.size() > 1;
+        OperatorAction action = new OperatorAction(
+                topic,
+                due,
+                shortened(several ? String.join("; ", sections).replaceAll("</?a\\b[^<>]*+>", "") : summary()),
+                shown,
+                onlyCommands && !cut ? commands : List.of());
+        return new FoundAction(
+                action,
+                title.sentence(),
+                title.focus(),
+                firstLine,
+                lastLine,
+                several ? List.of() : conditions,
+                binding);
     }
 
     /** The title's sentence; of a long one, the part with the request. */
@@ -122,6 +145,10 @@ final class ActionDraft {
         if (text.length() > MAX_SUMMARY && title.focus() - sentence.start() > MAX_SUMMARY / 2) {
             text = "... " + Whitespace.fold(sentence.block().text().substring(title.focus(), sentence.end()));
         }
+        return text;
+    }
+
+    private static String shortened(String text) {
         if (text.length() <= MAX_SUMMARY) {
             return text;
         }

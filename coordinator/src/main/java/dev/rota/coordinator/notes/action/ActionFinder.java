@@ -145,7 +145,12 @@ public final class ActionFinder {
         boolean sameSubject = !next.subject().isEmpty() && next.subject().equals(section.subject());
         boolean announced =
                 lead != null && lead.draft() != null && section.subject().isEmpty() && awaited;
-        open = sameSubject || announced ? open : null;
+        // Neighbouring sections for programmers are one task: to adapt the code that uses the product.
+        boolean sameTask = section.programming() && next.programming() && !facts.excludes(block);
+        open = sameSubject || announced || sameTask ? open : null;
+        if (open != null && !sameSubject && !announced) {
+            open.spanSections();
+        }
         section = next;
         unit = block.unit();
         lead = null;
@@ -314,6 +319,7 @@ public final class ActionFinder {
                 && section.genre() != Genre.ASIDE
                 && (!routine || namesRelease(w) || pressing || cue.topic() == Topic.REQUIREMENT)
                 && !section.spared()
+                && !facts.excludes(w.sentence().block())
                 && !(section.automated() && cue.topic() == Topic.COMMAND)
                 && !(section.programming()
                         && !cue.request()

@@ -3,6 +3,9 @@ package dev.rota.coordinator.notes.action;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.Condition;
 import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells when an action certainly does not concern a cluster. It is stricter than {@link Assumptions}: a cluster that stores
+ * Tells when an action or a passage certainly does not concern a cluster. It is stricter than {@link Assumptions}: a cluster that stores
  * its data in PostgreSQL may still use LDAP or Redis.
  */
-final class ClusterFacts {
+public final class ClusterFacts {
     private static final String SQL = "sql";
     private static final Map<String, String> DATABASES = Map.of(
             "mysql", "mysql",
@@ -36,10 +39,58 @@ final class ClusterFacts {
     private static final Set<String> NO = Lexicon.set("no|false|off|disabled");
     private static final Set<String> YES = Lexicon.set("yes|true|on|enabled");
 
+    /** Words that leave a heading about nothing but the databases or containers that it names. */
+    private static final Set<String> NEUTRAL =
+            Lexicon.set("the|in|for|and|or|users|change|changes|update|updates|upgrade|upgrading|`");
+
+    private static final Set<String> DATABASE_WORDS = Lexicon.set("database|databases|schema|schemas|tables|ms");
+    private static final Set<String> SCHEMAS = Lexicon.set("default|new|old");
+    private static final Set<String> CONTAINER_WORDS = Lexicon.set("docker|compose|container|containers|image|images");
+
     private final Map<String, String> facts;
 
-    ClusterFacts(Assumptions assumptions) {
+    public ClusterFacts(Assumptions assumptions) {
         this.facts = assumptions.values();
+    }
+
+    /** Whether a block is under a heading, or is a label, for a database or a container image that the cluster does not use. */
+    public boolean excludes(Block block) {
+        List<String> own = words(block.text());
+        boolean label = block.kind() == BlockKind.HEADING || block.text().endsWith(":");
+        boolean namesOwnStorage = own.stream()
+                .anyMatch(w -> DATABASES.containsKey(w)
+                        && facts.getOrDefault("storage", "").contains(w));
+        return (label && isForOthers(own))
+                || block.headings().stream()
+                        .map(ClusterFacts::words)
+                        .anyMatch(heading -> isForContainers(heading) || (isForOthers(heading) && !namesOwnStorage));
+    }
+
+    private static List<String> words(String text) {
+        return Tokenizer.of(text).stream().map(Token::word).toList();
+    }
+
+    /** A cluster with an SQL database may still keep tables in Mnesia. */
+    private boolean isForOthers(List<String> title) {
+        return isForContainers(title)
+                || (!title.contains("mnesia")
+                        && otherDatabase(title)
+                        && title.stream()
+                                .allMatch(w -> DATABASES.containsKey(w)
+                                        || NEUTRAL.contains(w)
+                                        || DATABASE_WORDS.contains(w)
+                                        || (SCHEMAS.contains(w) && title.contains("schema"))));
+    }
+
+    /** "Docker", or "New paths in the container image". */
+    private boolean isForContainers(List<String> title) {
+        List<String> place = title.subList(title.indexOf("in") + 1, title.size());
+        return NO.contains(facts.getOrDefault("container", ""))
+                && (place.contains("docker") || String.join(" ", place).contains("container image"))
+                && place.stream().allMatch(w -> CONTAINER_WORDS.contains(w) || NEUTRAL.contains(w))
+                && title.stream()
+                        .noneMatch(w ->
+                                w.equals("and") || w.equals("only") || NEGATIONS.contains(w) || EXCEPTIONS.contains(w));
     }
 
     /** Whether a condition is certainly false. */

@@ -132,7 +132,9 @@ final class MixedVersionWording {
                 || ((sides > 1 || (aged && sides > 0)) && meeting && (sides > 1 || ageIsOfNodes(words)));
         boolean bothSides = pair || sides > 1 || (words.has(OLD) && words.has(NEW));
         boolean exchanged = (sides > 1 || aged || (sides > 0 && group)) && deniedBefore(words, EXCHANGE);
-        if ((mixed && (denies(words) || (bothSides && fails(words))))
+        // That one release does not serve an API is only a caveat.
+        boolean api = !bothSides && !words.has(OLD) && words.has(Set.of("api"));
+        if ((mixed && !api && (denies(words) || (bothSides && fails(words))))
                 || words.match(ALL_OR_NO_CONTACT)
                 || (exchanged && (sides > 1 || group || words.has(FORMAT)))
                 || incompatible(words, sides > 0 || aged, mentions)

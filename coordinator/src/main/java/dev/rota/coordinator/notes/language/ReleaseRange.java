@@ -95,7 +95,7 @@ public record ReleaseRange(String text, Version low, Version high) {
     }
 
     /** Whether it holds all releases from some release on. */
-    boolean openAbove() {
+    public boolean openAbove() {
         return text.endsWith("+");
     }
 

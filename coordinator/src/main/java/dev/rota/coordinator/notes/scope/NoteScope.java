@@ -161,8 +161,13 @@ public final class NoteScope {
 
     /** Whether the file name, the title or the directory certainly names another release, and no label the hop. */
     public boolean namedForOther() {
+        // "2.3 or later" in the guide to 2.3 does not make the rest of it a guide to every later release.
         return !namedForHop()
-                && !ownSection
+                && labels.stream()
+                        .filter(this::certain)
+                        .map(Label::heading)
+                        .noneMatch(
+                                h -> !h.open() && h.isFor(hop) && !(h.to().openAbove() && h.to().contains(hop.from())))
                 && name.filter(heading -> !heading.isPartlyFor(hop) && isCertainName(heading))
                         .isPresent();
     }

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.PlannedReview.Alarm;
 import dev.rota.coordinator.domain.review.PlannedReview.Effect;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.notes.NotesVerdict;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.path.Hop;
@@ -29,11 +30,12 @@ public record HopReview(Optional<PlannedReview> list, Optional<NotesReview> verd
         }
         NotesReviews reviews = in.reviews().get();
         String product = in.recipe().name();
+        ReviewFacts facts = new ReviewFacts(read.assumed());
         PlannedReview list =
-                ReviewReading.of(in.recipe(), in.releases(), notes, hop).list(alarm(in, hop, read));
+                ReviewReading.of(in.recipe(), in.releases(), notes, hop, facts).list(alarm(in, hop, read));
         return new HopReview(
-                Optional.of(list.with(reviews.effect(product, list))),
-                reviews.ban(product, hop.from(), hop.to()).or(() -> reviews.current(product, list)));
+                Optional.of(list.with(reviews.effect(product, list, facts))),
+                reviews.ban(product, hop.from(), hop.to()).or(() -> reviews.current(product, list, facts)));
     }
 
     private static Alarm alarm(PlanInputs in, Hop hop, HopNotes read) {

@@ -3,17 +3,18 @@ package dev.rota.coordinator.plan.mode;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.FoundHop;
 import dev.rota.coordinator.notes.HopFinder;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.NotesReader;
 import dev.rota.coordinator.notes.NotesReading;
-import dev.rota.coordinator.notes.ParsedNotes;
 import dev.rota.coordinator.notes.RecipePhrases;
+import dev.rota.coordinator.notes.ReviewSelection;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.sql.SqlConditions;
-import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.plan.path.Hop;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,26 +23,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A product's release notes, parsed once for all hops of a plan. */
+/** A product's release notes, as a recipe reads them. */
 public final class ProductNotes {
-    private final NotesReader reader;
-    private final ParsedNotes notes;
+    private final RecipePhrases phrases;
+    private final NoteSource notes;
     private final List<FoundHop> index;
 
-    public ProductNotes(Recipe recipe, List<Note> all) {
-        this.reader = new NotesReader(RecipePhrases.of(recipe));
-        this.notes = ParsedNotes.of(all);
-        this.index = HopFinder.told(notes.documents());
+    public ProductNotes(Recipe recipe, NoteSource notes) {
+        this.phrases = RecipePhrases.of(recipe);
+        this.notes = notes;
+        this.index = notes.analyse(List.of("hops"), parsed -> HopFinder.told(parsed.documents()));
     }
 
     /** What they say about a hop. */
     NotesReading read(Hop hop, Map<String, String> assumed) {
-        return reader.read(concerning(hop), new VersionHop(hop.from(), hop.to()), new Assumptions(assumed));
+        VersionHop versions = new VersionHop(hop.from(), hop.to());
+        Assumptions facts = new Assumptions(assumed);
+        return notes.analyse(
+                List.of("reading", phrases, hop.from().text(), hop.to().text(), facts),
+                parsed -> new NotesReader(phrases).read(parsed.concerning(versions), versions, facts));
     }
 
-    /** The notes that are read for a hop. */
-    ParsedNotes concerning(Hop hop) {
-        return notes.concerning(new VersionHop(hop.from(), hop.to()));
+    /** What a reviewer is shown for a cluster with these facts. */
+    ReviewSelection select(Hop hop, ReviewFacts facts) {
+        VersionHop versions = new VersionHop(hop.from(), hop.to());
+        return notes.analyse(
+                List.of("review", phrases, hop.from().text(), hop.to().text(), facts),
+                parsed -> ReviewSelection.of(
+                        phrases, parsed.concerning(versions), versions, new Assumptions(facts.values())));
+    }
+
+    Optional<String> ignored() {
+        return notes.ignored();
     }
 
     /** The releases of a hop that no note is about. An operator who added one with --soft or --full-stop has said what its notes say. */
@@ -76,9 +89,11 @@ public final class ProductNotes {
 
     /** A condition of an SQL finding that only a person can answer. */
     Optional<String> openCondition(Finding f) {
-        return notes.documents().stream()
-                .filter(d -> d.source().path().equals(f.file()))
-                .findFirst()
-                .flatMap(d -> f.sql().flatMap(sql -> SqlConditions.unanswered(d, sql)));
+        return notes.analyse(
+                List.of("condition", f),
+                parsed -> parsed.documents().stream()
+                        .filter(d -> d.source().path().equals(f.file()))
+                        .findFirst()
+                        .flatMap(d -> f.sql().flatMap(sql -> SqlConditions.unanswered(d, sql))));
     }
 }

@@ -7,51 +7,73 @@ import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.PlannedReview.Alarm;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.NotesReading;
 import dev.rota.coordinator.notes.NotesVerdict;
-import dev.rota.coordinator.notes.ParsedNotes;
+import dev.rota.coordinator.notes.ReviewSelection;
 import dev.rota.coordinator.plan.path.Hop;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a reviewer of a hop is shown. It is read without the facts of a cluster, so that one review serves all clusters.
+ * What a reviewer of a hop is shown. Facts only remove passages: the digest and the objections are the same for all clusters.
  *
  * @param passages most suspicious first
+ * @param others notes of the hop without a passage
+ * @param facts those that the list depends on; none if they have removed nothing
+ * @param omitted sentences on what is not shown
  * @param objections the reader's reasons against a soft upgrade
  */
 public record ReviewReading(
         Hop hop,
         String digest,
-        List<Citation> passages,
+        List<ReviewSelection.Shown> passages,
+        List<Citation> others,
+        ReviewFacts facts,
+        List<String> omitted,
         List<NotesVerdict.Reason> objections,
         NotesVerdict.Outcome outcome) {
     private static final Set<Finding.Kind> BANS = Set.of(Finding.Kind.BAN, Finding.Kind.CONDITIONAL_BAN);
     private static final int MAX_NAMED = 10;
 
     /** Reads the notes of a hop to a newer release. */
-    public static ReviewReading of(Recipe recipe, Collection<Release> releases, ProductNotes notes, Hop hop) {
-        NotesReading reading = notes.read(hop, Map.of());
+    public static ReviewReading of(
+            Recipe recipe, Collection<Release> releases, ProductNotes notes, Hop hop, ReviewFacts facts) {
+        ReviewSelection selection = notes.select(hop, facts);
+        NotesReading reading = selection.reading();
         List<Citation> passages = new ArrayList<>();
         List<Version> missing = notes.missing(recipe, releases, hop);
         if (!missing.isEmpty()) {
             passages.add(
                     new Citation(PlannedReview.MISSING, "", 0, 0, "there are no release notes for " + named(missing)));
         }
+        List<ReviewSelection.Shown> shown = Stream.concat(
+                        passages.stream().map(p -> new ReviewSelection.Shown(p, "")),
+                        selection.passages().stream()
+                                .filter(p -> !p.cited().kind().equals(PlannedReview.MISSING)))
+                .toList();
+        List<String> omitted = new ArrayList<>();
+        if (selection.hidden() > 0) {
+            omitted.add(selection.hidden() + (selection.hidden() == 1 ? " passage" : " passages")
+                    + " that cannot concern a cluster with " + String.join(" and ", facts.pairs()));
+        }
+        notes.ignored().ifPresent(omitted::add);
         reading.review().stream()
                 .filter(p -> !p.topic().equals(PlannedReview.MISSING))
-                .forEach(p -> passages.add(new Citation(p.topic(), p.file(), p.firstLine(), p.lastLine(), p.quote())));
+                .forEach(p -> passages.add(p.citation()));
         return new ReviewReading(
                 hop,
-                digest(notes.concerning(hop), passages),
-                List.copyOf(passages),
+                digest(selection.sources(), passages),
+                shown,
+                selection.others(),
+                selection.hidden() > 0 ? facts : ReviewFacts.NONE,
+                omitted,
                 objections(recipe, hop, reading),
                 reading.verdict().outcome());
     }
@@ -62,7 +84,10 @@ public record ReviewReading(
                 hop.from(),
                 hop.to(),
                 digest,
-                passages.stream().limit(PlannedReview.MAX_PASSAGES).toList(),
+                passages.stream()
+                        .limit(PlannedReview.MAX_PASSAGES)
+                        .map(ReviewSelection.Shown::cited)
+                        .toList(),
                 passages.size(),
                 alarm,
                 PlannedReview.Effect.NONE);
@@ -98,11 +123,10 @@ public record ReviewReading(
     }
 
     /** The passages count too, because another release of Rota or of the recipe may list others for the same notes. */
-    private static String digest(ParsedNotes notes, List<Citation> passages) {
-        Stream<String> texts = notes.documents().stream()
-                .map(d -> d.source().path() + "\n" + Digest.sha256(d.source().text()))
-                .sorted();
+    private static String digest(List<String> sources, List<Citation> passages) {
+
         Stream<String> listed = passages.stream().map(p -> p.file() + "\n" + p.firstLine() + "\n" + p.quote());
-        return Digest.sha256(Stream.concat(texts, listed).map(Digest::sha256).collect(Collectors.joining()));
+        return Digest.sha256(
+                Stream.concat(sources.stream(), listed).map(Digest::sha256).collect(Collectors.joining()));
     }
 }

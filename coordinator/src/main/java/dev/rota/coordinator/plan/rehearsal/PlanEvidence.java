@@ -52,6 +52,14 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
         return best(hop, HopTrial::rollback, Recipe.HopEvidence::rollback);
     }
 
+    /** Whether the recipe lists the soft upgrade as tested for such a cluster. */
+    public boolean tested(Version from, Version to) {
+        return recipe.stream()
+                .flatMap(r -> r.procedure().evidence().stream())
+                .anyMatch(
+                        e -> e.soft() && applies(e) && Collections.indexOfSubList(e.tested(), List.of(from, to)) >= 0);
+    }
+
     private Source best(PlannedHop hop, Function<HopTrial, Answer> question, Predicate<Recipe.HopEvidence> claim) {
         Optional<Verdict> rehearsed = rehearsals.trials(plan, hop).stream()
                 .map(trial -> question.apply(trial).verdict())

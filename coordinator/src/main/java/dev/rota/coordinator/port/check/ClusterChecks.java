@@ -3,6 +3,7 @@ package dev.rota.coordinator.port.check;
 import dev.rota.coordinator.domain.monitoring.BlockerPlan;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.monitoring.ProbePlan;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param blockers each with a name of its own
  * @param quorum a majority of the members must stay up, whatever the recipe says
  * @param approval a second operator must approve a plan before it is applied
- * @param review a plan cannot be applied while passages of its notes are unreviewed
+ * @param review when a plan needs a verdict on its release notes
  * @param metrics the metric gates, if any
  * @param rehearsal a soft upgrade must be rehearsed first
  */
@@ -26,7 +27,7 @@ public record ClusterChecks(
         boolean quorum,
         PlanDefaults defaults,
         boolean approval,
-        boolean review,
+        ReviewRule review,
         Optional<Metrics> metrics,
         boolean rehearsal) {
     /** Copies the list. */
@@ -41,14 +42,14 @@ public record ClusterChecks(
             boolean quorum,
             PlanDefaults defaults,
             boolean approval,
-            boolean review) {
+            ReviewRule review) {
         this(probe, blockers, quorum, defaults, approval, review, Optional.empty(), false);
     }
 
     /** Without the need for a review. */
     public ClusterChecks(
             Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval) {
-        this(probe, blockers, quorum, defaults, approval, false);
+        this(probe, blockers, quorum, defaults, approval, ReviewRule.OPTIONAL);
     }
 
     /** Without the need for approval. */
@@ -111,8 +112,8 @@ public record ClusterChecks(
         return metrics.map(Metrics::policy);
     }
 
-    public ClusterChecks withReview(boolean required) {
-        return new ClusterChecks(probe, blockers, quorum, defaults, approval, required, metrics, rehearsal);
+    public ClusterChecks withReview(ReviewRule rule) {
+        return new ClusterChecks(probe, blockers, quorum, defaults, approval, rule, metrics, rehearsal);
     }
 
     /** The probe as a plan names it. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.port.check;
 
+import dev.rota.coordinator.domain.review.ReviewRule;
 import java.util.Map;
 
 /**
@@ -7,13 +8,13 @@ import java.util.Map;
  *
  * @param clusters by name; a cluster that is missing is not watched
  * @param commands what scripts may have run, by name
- * @param review whether a cluster that is missing requires a review of release notes
+ * @param review when a cluster that is missing requires a review of release notes
  */
 public record ExternalMonitoring(
         ExternalChecks checks,
         Map<String, ClusterChecks> clusters,
         Map<String, NamedCommand> commands,
-        boolean review) {
+        ReviewRule review) {
     /** Copies the maps. */
     public ExternalMonitoring {
         clusters = Map.copyOf(clusters);
@@ -23,7 +24,7 @@ public record ExternalMonitoring(
     /** Without a required review by default. */
     public ExternalMonitoring(
             ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands) {
-        this(checks, clusters, commands, false);
+        this(checks, clusters, commands, ReviewRule.OPTIONAL);
     }
 
     /** Without commands for scripts. */

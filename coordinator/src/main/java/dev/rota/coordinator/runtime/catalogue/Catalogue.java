@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.catalogue;
 
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
@@ -8,7 +10,9 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.NoteLimits;
-import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.notes.NoteSource;
+import dev.rota.coordinator.notes.text.Document;
+import dev.rota.coordinator.notes.text.SourceText;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
@@ -31,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +47,8 @@ public final class Catalogue {
     private static final Logger LOG = LoggerFactory.getLogger(Catalogue.class);
     private static final int NAMED = 5;
 
-    private final Map<String, NoteIndex> indexes = new ConcurrentHashMap<>();
+    private final NoteCache cache;
+    private final Supplier<Recipes> recipes;
     /** Archives of modules by digest, and when they came. */
     private final Map<String, Instant> offered = new ConcurrentHashMap<>();
 
@@ -59,7 +65,10 @@ public final class Catalogue {
             Executor loop,
             Clock clock,
             ArtifactStore store,
-            ArtifactReplication spread) {
+            ArtifactReplication spread,
+            Supplier<Recipes> recipes) {
+        this.cache = new NoteCache(store);
+        this.recipes = recipes;
         this.state = state;
         this.proposer = proposer;
         this.loop = loop;
@@ -271,17 +280,23 @@ public final class Catalogue {
                 .toList();
     }
 
-    /** The texts of a product's notes, by path; one that is not stored here or not as it was is unreadable. */
-    public List<Note> notes(String product) {
-        return StoredNotes.read(store, state.get().notes(product));
+    /** The files of a product that its recipe counts as notes. One that is missing from the store or damaged is unreadable. */
+    public NoteSource notes(String product) {
+        Optional<Recipe> recipe = recipes.get().find(product);
+        return cache.source(
+                state.get().notes(product),
+                path -> recipe.map(r -> r.notes().includes(path)).orElse(true));
     }
 
-    /** One note of a product. */
-    public Optional<Note> note(String product, String path) {
-        List<NoteRef> refs = state.get().notes(product).stream()
-                .filter(ref -> ref.path().equals(path))
-                .toList();
-        return StoredNotes.read(store, refs).stream().findFirst();
+    /** One note of a product, if it was read. */
+    public Optional<SourceText> note(String product, String path) {
+        return notes(product)
+                .analyse(
+                        List.of("text", path),
+                        notes -> notes.documents().stream()
+                                .map(Document::source)
+                                .filter(text -> text.path().equals(path))
+                                .findFirst());
     }
 
     /** Whether the bytes of a note are in the store as they were. */
@@ -292,16 +307,8 @@ public final class Catalogue {
     /** What the notes of a product are about; read once as long as they stay the same and can all be read. */
     public NoteIndex index(String product) {
         List<NoteRef> refs = state.get().notes(product);
-        NoteIndex known = indexes.get(product);
-        if (known != null && known.refs().equals(refs)) {
-            return known;
-        }
-        List<Note> notes = StoredNotes.read(store, refs);
-        NoteIndex index = NoteIndex.of(refs, notes);
-        if (notes.stream().noneMatch(Note.Unreadable.class::isInstance)) {
-            indexes.put(product, index);
-        }
-        return index;
+        NoteSource notes = notes(product);
+        return notes.analyse(List.of("index", refs), parsed -> NoteIndex.of(refs, parsed, notes.ignored()));
     }
 
     private void stored(String sha256, String name) throws Refusal {

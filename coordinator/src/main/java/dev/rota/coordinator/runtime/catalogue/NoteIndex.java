@@ -5,9 +5,9 @@ import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.notes.FoundHop;
 import dev.rota.coordinator.notes.HopFinder;
 import dev.rota.coordinator.notes.ParsedNotes;
-import dev.rota.coordinator.notes.text.Note;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An index of a product's notes and the hops they cover.
@@ -21,9 +21,9 @@ public record NoteIndex(List<NoteRef> refs, List<FoundHop> hops, int hopCount, L
     /** Hops that are kept; a real product has a few hundred. */
     public static final int MAX_HOPS = 20_000;
 
-    static NoteIndex of(List<NoteRef> refs, List<Note> notes) {
-        ParsedNotes parsed = ParsedNotes.of(notes);
+    static NoteIndex of(List<NoteRef> refs, ParsedNotes parsed, Optional<String> ignored) {
         List<String> problems = new ArrayList<>(parsed.problems());
+        ignored.ifPresent(sentence -> problems.add(0, sentence));
         parsed.skipped().forEach(skipped -> problems.add(skipped.sentence()));
         List<FoundHop> hops = HopFinder.find(parsed.documents());
         return new NoteIndex(

@@ -8,7 +8,6 @@ import dev.rota.coordinator.notes.text.SourceText;
 import dev.rota.coordinator.port.ArtifactStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,16 +17,12 @@ final class StoredNotes {
 
     private StoredNotes() {}
 
-    static List<Note> read(ArtifactStore store, List<NoteRef> refs) {
-        return refs.stream().map(ref -> read(store, ref)).toList();
-    }
-
     /** Whether a note can be read as it was. */
     static boolean intact(ArtifactStore store, NoteRef ref) {
         return store.find(ref.sha256()).isPresent() && read(store, ref) instanceof SourceText;
     }
 
-    private static Note read(ArtifactStore store, NoteRef ref) {
+    static Note read(ArtifactStore store, NoteRef ref) {
         if (ref.sizeBytes() < 1 || ref.sizeBytes() > NoteRef.MAX_BYTES) {
             return new Note.Unreadable(
                     ref.path(), "is " + ref.sizeBytes() + " bytes long, expected 1 to " + NoteRef.MAX_BYTES);

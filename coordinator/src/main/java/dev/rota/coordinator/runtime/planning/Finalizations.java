@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.MonitoringInputs;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult;
@@ -94,7 +95,7 @@ public final class Finalizations {
                 cluster,
                 recipe,
                 state.get().releasesOf(cluster.recipe()),
-                List.of(),
+                NoteSource.NONE,
                 "",
                 view,
                 Map.of(),

@@ -12,7 +12,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.FailedVersions;
-import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.MonitoringInputs;
 import dev.rota.coordinator.plan.PlanBasis;
@@ -56,7 +56,7 @@ public final class PlanCreation {
     private final Forecasts forecasts;
     private final Consumer<Plan> prefetch;
     private final Clock clock;
-    private final Function<String, List<Note>> notes;
+    private final Function<String, NoteSource> notes;
     private final Executor planning;
     private final IntSupplier featureLevel;
 
@@ -72,7 +72,7 @@ public final class PlanCreation {
             Forecasts forecasts,
             Consumer<Plan> prefetch,
             Clock clock,
-            Function<String, List<Note>> notes,
+            Function<String, NoteSource> notes,
             Executor planning,
             IntSupplier featureLevel) {
         this.state = state;
@@ -158,7 +158,7 @@ public final class PlanCreation {
                                 cluster,
                                 recipe,
                                 s.releasesOf(cluster.recipe()),
-                                kind.readsNotes() ? notes.apply(cluster.recipe()) : List.of(),
+                                kind.readsNotes() ? notes.apply(cluster.recipe()) : NoteSource.NONE,
                                 PlanBasis.notes(s.notes(cluster.recipe())),
                                 seen.nodes(),
                                 MeasuredDurations.phases(s, cluster, kind.measured()),

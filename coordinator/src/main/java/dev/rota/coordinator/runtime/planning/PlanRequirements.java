@@ -279,9 +279,7 @@ public final class PlanRequirements {
                 case REVIEW_REQUIRED ->
                     reviews.unreviewed(plan).stream()
                             .map(list -> new Answer(
-                                    "review",
-                                    "review the release notes for " + list.to(),
-                                    list.command(plan.product())))
+                                    "review", "review the release notes for " + list.to(), reviews.command(plan, list)))
                             .toList();
                 case APPROVAL_REQUIRED ->
                     List.of(new Answer(

@@ -7,11 +7,12 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.review.NotesReview;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.NotesVerdict;
-import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.plan.mode.ProductNotes;
 import dev.rota.coordinator.plan.mode.ReviewReading;
 import dev.rota.coordinator.plan.path.Hop;
@@ -39,7 +40,7 @@ public final class ReviewCommands {
     private final ClusterConfig config;
     private final ClusterRecipes revisions;
     private final AgentRegistry agents;
-    private final Function<String, List<Note>> notes;
+    private final Function<String, NoteSource> notes;
     private final Proposer proposer;
 
     public ReviewCommands(
@@ -47,7 +48,7 @@ public final class ReviewCommands {
             ClusterConfig config,
             ClusterRecipes revisions,
             AgentRegistry agents,
-            Function<String, List<Note>> notes,
+            Function<String, NoteSource> notes,
             Proposer proposer) {
         this.state = state;
         this.config = config;
@@ -58,7 +59,8 @@ public final class ReviewCommands {
     }
 
     /** Reads the hop to a release. Without {@code from}, it is the last hop of the cluster that is furthest behind. */
-    public ReviewReading read(String product, Optional<Version> from, Version version) throws Refusal {
+    public ReviewReading read(String product, Optional<Version> from, Version version, ReviewFacts facts)
+            throws Refusal {
         CoordinatorState now = state.get();
         Recipe recipe = recipe(product, version);
         Version to = Catalogue.release(now, product, version).version();
@@ -79,16 +81,27 @@ public final class ReviewCommands {
                     + " hops, and each has its own review; the last one is --from " + before);
         }
         Hop hop = new Hop(before, to, last.change(), last.skipped(), last.migrations());
-        return ReviewReading.of(recipe, releases, new ProductNotes(recipe, notes.apply(product)), hop);
+        return ReviewReading.of(recipe, releases, new ProductNotes(recipe, notes.apply(product)), hop, facts);
     }
 
     /** Records a verdict on what was read. Lifting a definite ban, of the notes or of an earlier review, needs an admin. */
     public CompletableFuture<NotesReview> record(ReviewReading reading, NotesReview review) {
         return proposer.submit(() -> {
             Registry registry = state.get().registry();
-            Optional<NotesReview> lifted = registry.reviews()
-                    .latest(review.product(), review.from(), review.to())
+            List<NotesReview> bans = registry.reviews()
+                    .of(review.product(), review.from(), review.to())
                     .filter(earlier -> earlier.verdict() == NotesReview.Verdict.FULL_STOP)
+                    .toList();
+            for (NotesReview ban : bans) {
+                if (review.verdict() == NotesReview.Verdict.SOFT
+                        && !review.facts().covers(ban.facts())) {
+                    throw usage(ban.by() + " forbade a soft upgrade (" + ban.reason()
+                            + ") after reading other passages; to lift that ban, review the notes without --assume");
+                }
+            }
+            Optional<NotesReview> lifted = bans.stream()
+                    .filter(ban -> review.facts().covers(ban.facts()))
+                    .findFirst()
                     .filter(earlier -> review.verdict() != NotesReview.Verdict.FULL_STOP);
             if (!review.admin() && lifted.isPresent()) {
                 throw denied(lifted.get().by() + " forbade a soft upgrade ("

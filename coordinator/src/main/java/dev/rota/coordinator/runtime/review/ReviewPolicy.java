@@ -3,15 +3,16 @@ package dev.rota.coordinator.runtime.review;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
-import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.domain.review.ReviewFacts;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -35,20 +36,37 @@ public final class ReviewPolicy {
     }
 
     public boolean required(Plan plan) {
-        return RehearsalRules.upgrades(plan) && config.checks(plan.cluster()).review();
+        return RehearsalRules.upgrades(plan) && config.checks(plan.cluster()).review() != ReviewRule.OPTIONAL;
     }
 
-    /** The review of a hop's notes as the plan has them. */
-    public Optional<NotesReview> review(Plan plan, PlannedReview list) {
-        return state.get().registry().reviews().current(plan.product(), list);
-    }
-
-    /** The hops with passages that nobody has reviewed. */
+    /** The hops without a verdict that have passages, or that need one under {@code review: always}. */
     public List<PlannedReview> unreviewed(Plan plan) {
+        NotesReviews reviews = state.get().registry().reviews();
         return upgrade(plan).stream()
-                .flatMap(upgrade -> upgrade.evidence().review().stream())
-                .filter(list -> list.count() > 0 && review(plan, list).isEmpty())
+                .flatMap(upgrade -> upgrade.evidence().review().stream()
+                        .filter(list -> list.count() > 0 || needsVerdict(upgrade, list)))
+                .filter(list ->
+                        reviews.current(plan.product(), list, facts(plan)).isEmpty())
                 .toList();
+    }
+
+    private boolean needsVerdict(Plan plan, PlannedReview list) {
+        return config.checks(plan.cluster()).review() == ReviewRule.ALWAYS
+                && list.to().compareTo(list.from()) > 0
+                && !new PlanEvidence(
+                                plan,
+                                config.recipes().find(plan.product()),
+                                state.get().registry().rehearsals())
+                        .tested(list.from(), list.to());
+    }
+
+    private ReviewFacts facts(Plan plan) {
+        return upgrade(plan).orElse(plan).evidence().reviewFacts();
+    }
+
+    /** The command that shows a list as the plan has it. */
+    public String command(Plan plan, PlannedReview list) {
+        return list.command(plan.product(), facts(plan));
     }
 
     /**
@@ -85,7 +103,7 @@ public final class ReviewPolicy {
                 .or(() -> upgrade.stream()
                         .flatMap(p -> p.evidence().review().stream())
                         .filter(list -> list.effect() == PlannedReview.Effect.CLEARED
-                                && reviews.effect(plan.product(), list) != list.effect())
+                                && reviews.effect(plan.product(), list, facts(plan)) != list.effect())
                         .map(list -> "the review that allowed that for " + list.to() + " was replaced")
                         .findFirst());
     }
@@ -94,7 +112,8 @@ public final class ReviewPolicy {
     public Optional<String> staleness(Plan plan) {
         NotesReviews reviews = state.get().registry().reviews();
         Stream<Version> changed = plan.evidence().review().stream()
-                .filter(list -> !list.digest().isEmpty() && reviews.effect(plan.product(), list) != list.effect())
+                .filter(list ->
+                        !list.digest().isEmpty() && reviews.effect(plan.product(), list, facts(plan)) != list.effect())
                 .map(PlannedReview::to);
         Stream<Version> banned = plan.hops().stream()
                 .filter(hop -> plan.operation() instanceof Operation.Upgrade && hop.mode() == Mode.SOFT)
@@ -105,7 +124,7 @@ public final class ReviewPolicy {
                 .map(to -> "a review of the notes for " + to + " has changed what they allow");
     }
 
-    /** Refuses unreviewed passages in a cluster with {@code review: required}, and a soft repetition of an upgrade against a ban. */
+    /** Refuses a plan without a verdict that its cluster requires, and a soft repetition of an upgrade against a ban. */
     public void check(Plan plan) throws Refusal {
         if (required(plan)) {
             requireReviews(plan);
@@ -144,13 +163,25 @@ public final class ReviewPolicy {
     }
 
     /** What is unreviewed in a hop, with the command that shows it. */
-    public static String sentence(Plan plan, PlannedReview list) {
-        Citation first = list.passages().get(0);
-        String what = list.count() == 1 && first.kind().equals(PlannedReview.MISSING)
-                ? first.quote() + ": import them, or run"
-                : list.count() + (list.count() == 1 ? " passage" : " passages") + " of the notes for " + list.to()
-                        + (list.count() == 1 ? " is" : " are") + " unreviewed: run";
-        return what + " '" + list.command(plan.product()) + "'";
+    public String sentence(Plan plan, PlannedReview list) {
+        String what;
+        if (list.count() == 0) {
+            what = "the untested upgrade from " + list.from() + " to " + list.to() + " has no verdict: run";
+        } else if (list.count() == 1 && list.passages().get(0).kind().equals(PlannedReview.MISSING)) {
+            what = list.passages().get(0).quote() + ": import them, or run";
+        } else {
+            what = list.count() + (list.count() == 1 ? " passage" : " passages") + " of the notes for " + list.to()
+                    + (list.count() == 1 ? " is" : " are") + " unreviewed: run";
+        }
+        boolean outdated = state.get()
+                .registry()
+                .reviews()
+                .latest(plan.product(), list, facts(plan))
+                .filter(review -> review.at().isAfter(plan.createdAt()))
+                .isPresent();
+        return outdated
+                ? "the verdict for " + list.to() + " is about other passages than this plan has: make a new plan"
+                : what + " '" + command(plan, list) + "'";
     }
 
     private static Refusal refusal(Plan plan, String why) {

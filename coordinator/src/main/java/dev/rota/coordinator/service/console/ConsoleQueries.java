@@ -147,7 +147,6 @@ public final class ConsoleQueries {
                 caller,
                 () -> paths.stream()
                         .flatMap(path -> catalogue.note(product, path).stream())
-                        .filter(SourceText.class::isInstance)
-                        .collect(Collectors.toMap(Note::path, SourceText.class::cast)));
+                        .collect(Collectors.toMap(Note::path, text -> text)));
     }
 }

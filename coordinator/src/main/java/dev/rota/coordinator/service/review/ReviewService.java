@@ -2,8 +2,10 @@ package dev.rota.coordinator.service.review;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.plan.mode.ReviewReading;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
@@ -19,6 +21,7 @@ import dev.rota.wire.operator.v1.GetReviewRequest;
 import dev.rota.wire.operator.v1.RecordReviewRequest;
 import dev.rota.wire.operator.v1.ReleaseReview;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -42,7 +45,12 @@ public final class ReviewService {
     }
 
     public CompletableFuture<ReleaseReview> get(Identity caller, GetReviewRequest q) {
-        return gate.read(caller, () -> view(q.getProduct(), read(q.getProduct(), q.getFrom(), q.getVersion())));
+        return gate.read(caller, () -> {
+            ReviewFacts facts = facts(q.getAssumeList());
+            return view(
+                    q.getProduct(),
+                    read(q.getProduct(), q.getFrom(), q.getVersion(), storesFacts() ? facts : ReviewFacts.NONE));
+        });
     }
 
     public CompletableFuture<ReleaseReview> record(Identity caller, RecordReviewRequest q) {
@@ -62,7 +70,8 @@ public final class ReviewService {
                         q.getReason().strip(),
                         by,
                         admin,
-                        clock.now().truncatedTo(ChronoUnit.MICROS));
+                        clock.now().truncatedTo(ChronoUnit.MICROS),
+                        reading.facts());
                 return gate.respond(reviews.record(reading, review), done -> view(q.getProduct(), reading));
             });
         });
@@ -83,23 +92,42 @@ public final class ReviewService {
     }
 
     private ReviewReading unchanged(RecordReviewRequest q) throws Refusal {
-        ReviewReading reading = read(q.getProduct(), q.getFrom(), q.getVersion());
+        ReviewReading reading = read(q.getProduct(), q.getFrom(), q.getVersion(), facts(q.getAssumeList()));
+        if (!storesFacts() && !reading.facts().equals(ReviewFacts.NONE)) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    "a verdict on a filtered list needs feature level " + FeatureLevel.REVIEW_FACTS
+                            + "; review the notes without --assume");
+        }
         if (!reading.digest().startsWith(q.getDigest())) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.REVIEW_REQUIRED,
                     "the notes no longer have that digest; read them again with '"
-                            + reading.list(PlannedReview.Alarm.NONE).command(q.getProduct()) + "'");
+                            + reading.list(PlannedReview.Alarm.NONE).command(q.getProduct(), reading.facts()) + "'");
         }
         return reading;
     }
 
-    private ReviewReading read(String product, String from, String version) throws Refusal {
+    private ReviewReading read(String product, String from, String version, ReviewFacts facts) throws Refusal {
         Optional<Version> start = from.isEmpty() ? Optional.empty() : Optional.of(Requests.version(from));
-        return reviews.read(product, start, Requests.version(version));
+        return reviews.read(product, start, Requests.version(version), facts);
     }
 
     private ReleaseReview view(String product, ReviewReading reading) {
         return ReviewViews.of(product, reading, state.get().registry().reviews());
+    }
+
+    private boolean storesFacts() {
+        return members.featureLevel() >= FeatureLevel.REVIEW_FACTS;
+    }
+
+    private static ReviewFacts facts(List<String> pairs) throws Refusal {
+        ReviewFacts facts = ReviewFacts.parse(pairs);
+        if (facts.values().size() != pairs.size()) {
+            throw Requests.usage("--assume takes storage=NAME[,NAME] and container=yes|no, each once");
+        }
+        return facts;
     }
 }

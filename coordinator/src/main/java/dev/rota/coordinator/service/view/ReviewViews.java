@@ -4,11 +4,13 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.notes.NotesVerdict;
 import dev.rota.coordinator.plan.mode.HopNotes;
 import dev.rota.coordinator.plan.mode.ReviewReading;
 import dev.rota.coordinator.runtime.review.ReviewPolicy;
 import dev.rota.wire.operator.v1.ReleaseReview;
+import java.util.List;
 
 /** Builds review lists and verdicts for operators. */
 public final class ReviewViews {
@@ -16,10 +18,14 @@ public final class ReviewViews {
 
     /** The whole list of a hop. */
     public static ReleaseReview of(String product, ReviewReading reading, NotesReviews reviews) {
-        ReleaseReview.Builder b = summary(product, reading.list(PlannedReview.Alarm.NONE), reviews)
+        ReleaseReview.Builder b = summary(product, reading.list(PlannedReview.Alarm.NONE), reading.facts(), reviews)
+                .addAllOmitted(reading.omitted())
                 .setOutcome(reading.outcome().label())
                 .clearPassages();
-        reading.passages().forEach(passage -> b.addPassages(PlanViews.citation(passage)));
+        reading.passages()
+                .forEach(passage ->
+                        b.addPassages(PlanViews.citation(passage.cited())).addTexts(passage.text()));
+        reading.others().forEach(note -> b.addOtherNotes(PlanViews.citation(note)));
         for (NotesVerdict.Reason objection : reading.objections()) {
             var reason =
                     b.addObjectionsBuilder().setSentence(objection.sentence()).setDecided(objection.decided());
@@ -31,24 +37,28 @@ public final class ReviewViews {
     /** Adds the review lists of a plan, and a warning for each that is unreviewed. */
     public static void add(
             Plan plan, ReviewPolicy policy, NotesReviews reviews, dev.rota.wire.operator.v1.Plan.Builder view) {
+        List<PlannedReview> open = policy.unreviewed(plan);
         plan.evidence().review().stream()
-                .map(list -> summary(plan.product(), list, reviews))
-                .filter(summary -> summary.getPassageCount() > 0 || summary.getReviewed())
+                .map(list -> summary(plan.product(), list, plan.evidence().reviewFacts(), reviews)
+                        .setVerdictNeeded(policy.required(plan) && open.contains(list)))
+                .filter(summary -> summary.getPassageCount() > 0 || summary.getReviewed() || summary.getVerdictNeeded())
                 .forEach(view::addReview);
         view.setReviewRequired(policy.required(plan));
-        policy.unreviewed(plan).forEach(list -> view.addWarnings(ReviewPolicy.sentence(plan, list)));
+        open.forEach(list -> view.addWarnings(policy.sentence(plan, list)));
     }
 
-    private static ReleaseReview.Builder summary(String product, PlannedReview list, NotesReviews reviews) {
+    private static ReleaseReview.Builder summary(
+            String product, PlannedReview list, ReviewFacts facts, NotesReviews reviews) {
         ReleaseReview.Builder b = ReleaseReview.newBuilder()
                 .setProduct(product)
                 .setFrom(list.from().text())
                 .setTo(list.to().text())
                 .setDigest(list.digest())
                 .setPassageCount(list.count())
-                .setReviewed(reviews.current(product, list).isPresent());
+                .addAllAssume(facts.pairs())
+                .setReviewed(reviews.current(product, list, facts).isPresent());
         list.passages().forEach(passage -> b.addPassages(PlanViews.citation(passage)));
-        reviews.latest(product, list.from(), list.to())
+        reviews.latest(product, list, facts)
                 .ifPresent(r -> b.getVerdictBuilder()
                         .setVerdict(r.verdict().label())
                         .setReason(r.reason())

@@ -33,6 +33,8 @@ public final class Links {
                 review.getFrom(),
                 "to",
                 review.getTo(),
+                "assume",
+                String.join(" ", review.getAssumeList()),
                 "plan",
                 plan);
     }

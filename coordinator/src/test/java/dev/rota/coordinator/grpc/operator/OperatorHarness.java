@@ -11,6 +11,7 @@ import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.logs.DirectoryStepLogs;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -105,7 +106,7 @@ public final class OperatorHarness implements AutoCloseable {
         catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
         OperatorEndpoint service = new OperatorEndpoint(OperatorWiring.create(
                 coordinator,
-                coordinator.newOperations(store, product -> List.of(), Runnable::run),
+                coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run),
                 catalogue,
                 store,
                 Runnable::run,

@@ -10,8 +10,8 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.notes.text.Note;
-import dev.rota.coordinator.notes.text.SourceText;
+import dev.rota.coordinator.notes.NoteSource;
+import dev.rota.coordinator.notes.ParsedNotes;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.StepLogs;
@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,9 +123,10 @@ class CatalogueTest {
         stop();
         start();
 
-        assertThat(catalogue.notes(PRODUCT)).extracting(Note::path).containsExactly("2.1/upgrade.md", "index.rst");
-        assertThat(((SourceText) catalogue.notes(PRODUCT).get(0)).text()).isEqualTo("# Upgrade to 2.1\n");
-        assertThat(catalogue.notes("nextcloud")).isEmpty();
+        assertThat(read(PRODUCT)).containsExactly("2.1/upgrade.md", "index.rst");
+        assertThat(catalogue.note(PRODUCT, "2.1/upgrade.md").orElseThrow().text())
+                .isEqualTo("# Upgrade to 2.1\n");
+        assertThat(read("nextcloud")).isEmpty();
     }
 
     @Test
@@ -182,17 +184,14 @@ class CatalogueTest {
         store.with(damaged.sha256(), "TWO".getBytes(StandardCharsets.UTF_8));
         store.with(shorter.sha256(), new byte[0]);
 
-        assertThat(catalogue.notes(PRODUCT))
-                .satisfiesExactly(
-                        note -> assertThat(note)
-                                .isEqualTo(new Note.Unreadable(
-                                        "damaged.md", "is damaged in this coordinator's store; import it again")),
-                        note -> assertThat(note)
-                                .isEqualTo(new Note.Unreadable(
-                                        "gone.md", "is missing from this coordinator's store; import it again")),
-                        note -> assertThat(note).isInstanceOf(Note.Unreadable.class),
-                        note -> assertThat(note).isInstanceOf(SourceText.class));
-        assertThat(catalogue.index(PRODUCT).problems()).hasSize(3);
+        assertThat(read(PRODUCT)).containsExactly("whole.md");
+        assertThat(catalogue.index(PRODUCT).problems())
+                .hasSize(3)
+                .contains(
+                        "damaged.md is damaged in this coordinator's store; import it again",
+                        "gone.md is missing from this coordinator's store; import it again");
+        stored("gone.md", "one");
+        assertThat(read(PRODUCT)).containsExactly("gone.md", "whole.md");
         assertThat(imported("q2", false, gone).unchanged()).isEqualTo(1);
     }
 
@@ -248,5 +247,54 @@ class CatalogueTest {
         catalogue.forget(List.of(used.sha256(), unused.sha256())).join();
 
         assertThat(store.digests()).containsExactly(used.sha256());
+    }
+
+    @Test
+    void notesAreParsedOnce() {
+        NoteRef note = stored("2.1.md", "Text.");
+        imported("q1", false, note);
+        assertThat(catalogue.index(PRODUCT).problems()).isEmpty();
+        store.remove(note.sha256());
+
+        assertThat(read(PRODUCT)).containsExactly("2.1.md");
+    }
+
+    @Test
+    void notesBeyondTheBudgetAreReportedAsUnread() {
+        String half = ("x".repeat(1022) + "\n\n").repeat(NoteCache.BUDGET / 2048);
+        imported(
+                "q1",
+                false,
+                stored("a.txt", half),
+                stored("b.txt", half),
+                stored("items.md", "- a\n".repeat(500_000)),
+                stored("table.md", "|a".repeat(5_000) + "\n" + "|-".repeat(5_000) + "\n|a".repeat(900)),
+                stored("upgrade.md", "Text."));
+
+        assertThat(read(PRODUCT)).containsExactly("a.txt", "upgrade.md");
+        assertThat(catalogue.index(PRODUCT).problems()).hasSize(3).allMatch(p -> p.contains("was not read"));
+    }
+
+    @Test
+    void theRecipeSelectsAmongStoredFilesAndTheRestIsReported() {
+        List<NoteRef> files = Stream.of(
+                        "24.02/upgrade.md", "24.02/api.md", "24.06/own.md", "named/24.02/a.md", "named/24.02/b.md")
+                .map(path -> stored(path, "Text."))
+                .toList();
+        NoteSource notes = new NoteCache(store)
+                .source(files, Recipes.load(null).find("ejabberd").orElseThrow().notes()::includes);
+
+        assertThat(notes.analyse(List.of("documents"), ParsedNotes::documents)).hasSize(4);
+        assertThat(notes.ignored().orElseThrow()).endsWith("ignored: 24.02/api.md");
+    }
+
+    private List<String> read(String product) {
+        return catalogue
+                .notes(product)
+                .analyse(
+                        List.of("paths"),
+                        notes -> notes.documents().stream()
+                                .map(d -> d.source().path())
+                                .toList());
     }
 }

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Reloads;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -97,7 +98,7 @@ class StayingPlansTest {
         coordinator.start();
         agents = new FakeAgents("", RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
-        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run);
         agents.connectAll(coordinator);
         catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
     }

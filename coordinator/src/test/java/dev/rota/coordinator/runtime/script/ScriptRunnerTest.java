@@ -23,6 +23,7 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
@@ -156,7 +157,8 @@ class ScriptRunnerTest {
             relay.to(agents);
         }
         agents.connectAll(coordinator);
-        PlanCreation operations = coordinator.newOperations(new MemoryArtifacts(), product -> List.of(), Runnable::run);
+        PlanCreation operations =
+                coordinator.newOperations(new MemoryArtifacts(), product -> NoteSource.NONE, Runnable::run);
 
         scripts = coordinator.newScripts(operations);
         coordinator.startScripts(operations);

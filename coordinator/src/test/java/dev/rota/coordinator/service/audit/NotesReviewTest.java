@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
@@ -40,12 +41,16 @@ final class NotesReviewTest {
     private static final String DOUBT = HEAD + "If you use gossip, all nodes must be stopped.\n";
     private static final String BAN = HEAD + "A rolling upgrade is not possible.\n";
 
+    private static final String BY_STORAGE =
+            ODD + "\n## MySQL\n\nMind the compatibility of the row format when you upgrade.\n"
+                    + "\n## PostgreSQL\n\nMind the compatibility of the page format when you upgrade.\n";
+
     private AuditedShop site;
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         site = new AuditedShop(
-                directory, UnaryOperator.identity(), ClusterChecks.none().withReview(true));
+                directory, UnaryOperator.identity(), ClusterChecks.none().withReview(ReviewRule.REQUIRED));
     }
 
     @AfterEach
@@ -60,7 +65,7 @@ final class NotesReviewTest {
         assertThat(plan.getMode()).isEqualTo("soft");
         assertThat(plan.getReview(0).getPassagesList())
                 .extracting(Citation::getFirstLine)
-                .containsExactly(5);
+                .containsExactly(1);
         assertThat(refusal(() -> site.apply(ADA, plan.getId())))
                 .isEqualTo("REVIEW_REQUIRED: cluster chat requires a review of release notes, and 1 passage of the"
                         + " notes for 2.0 is unreviewed: run 'rota releases review shop 2.0 --from 1.0'");
@@ -179,6 +184,73 @@ final class NotesReviewTest {
         assertThat(refusal(() -> record(BOB, request("accept").setVersion("9"))))
                 .startsWith("NO_RELEASE");
         assertThat(show().hasVerdict()).isFalse();
+    }
+
+    @Test
+    void silentNotesNeedAVerdictOnlyWithAlways(@TempDir Path directory) throws Exception {
+        notes("2.0.md", "# 2.0\n\nFaster.\n");
+        assertThat(plan().getReviewList()).isEmpty();
+
+        site.close();
+        site = new AuditedShop(
+                directory, UnaryOperator.identity(), ClusterChecks.none().withReview(ReviewRule.ALWAYS));
+        notes("2.0.md", "# 2.0\n\nFaster.\n");
+        Plan plan = plan();
+
+        assertThat(plan.getReview(0).getVerdictNeeded()).isTrue();
+        assertThat(refusal(() -> site.apply(ADA, plan.getId()))).contains("REVIEW_REQUIRED", "has no verdict");
+        assertThat(record(BOB, "accept").getOtherNotes(0).getQuote()).endsWith("Faster.");
+        site.reached(site.apply(ADA, plan.getId()), "succeeded");
+    }
+
+    @Test
+    void aTestedHopNeedsAVerdictOnlyForItsPassages(@TempDir Path directory) throws Exception {
+        site.close();
+        site = new AuditedShop(
+                directory,
+                recipe -> recipe + "evidence: [{tested: ['1.0', '2.0'], for: [soft]}]\n",
+                ClusterChecks.none().withReview(ReviewRule.ALWAYS));
+        notes("2.0.md", ODD);
+        assertThat(plan().getReview(0).getVerdictNeeded()).isTrue();
+
+        notes("2.0.md", "# 2.0\n\nFaster.\n");
+        site.reached(site.apply(ADA, plan().getId()), "succeeded");
+    }
+
+    @Test
+    void aVerdictOnAFilteredListCoversOnlyClustersWithThoseFacts() {
+        notes("2.0.md", BY_STORAGE);
+        assertThat(list("mnesia").getPassageCount()).isEqualTo(1);
+        assertThat(list("mysql").getPassageCount()).isEqualTo(2);
+
+        record(BOB, request("accept").addAssume("storage=mnesia"));
+        assertThat(list("mysql").getReviewed()).isFalse();
+        assertThat(plan().getReview(0).getReviewed()).isFalse();
+
+        record(BOB, request("accept").addAssume("storage=mysql"));
+        assertThat(List.of(list("mnesia"), list("mysql"))).allMatch(ReleaseReview::getReviewed);
+        assertThat(list("postgresql").getReviewed()).isFalse();
+
+        record(BOB, "accept");
+        assertThat(list("postgresql").getReviewed()).isTrue();
+    }
+
+    @Test
+    void aBanOnAFilteredListHoldsForEveryCluster() {
+        notes("2.0.md", BY_STORAGE);
+        record(BOB, request("full-stop").addAssume("storage=mnesia"));
+        record(BOB, request("accept").addAssume("storage=mysql"));
+
+        assertThat(plan().getMode()).isEqualTo("full-stop");
+        assertThat(refusal(() -> record(CAT, request("soft").addAssume("storage=mysql"))))
+                .contains("without --assume");
+        assertThat(refusal(() -> record(BOB, "accept"))).contains("only an admin");
+    }
+
+    private ReleaseReview list(String storage) {
+        return site.as(ADA)
+                .createPlan(site.upgrade().putAssume("storage", storage).build())
+                .getReview(0);
     }
 
     private void notes(String path, String text) {

@@ -93,10 +93,12 @@ final class Generator {
         switch (random.nextInt(12)) {
             case 0, 1 -> line("rota releases withdraw " + release);
             case 2 -> line(review + " --full-stop");
-            case 3 -> line(pick(review, "rota releases import shop"));
+            case 3 -> line(pick(review, "rota releases import shop", "rota releases import shop silent"));
             case 4, 5 -> line("rota identities revoke approver");
             case 6 -> line("config approval" + pick("", "", " off"));
-            case 7 -> line("config " + pick(Requirements.REVIEW, Requirements.REHEARSAL) + pick("", "", " off"));
+            case 7 ->
+                line("config " + pick(Requirements.REVIEW, Requirements.ALWAYS_REVIEW, Requirements.REHEARSAL)
+                        + pick("", "", " off"));
             case 8, 9 -> {
                 line("rehearsals " + pick("fail", "fail", "pass", "apart", "rewrite", "unanswered"));
                 line("rota rehearse PLAN --wait");

@@ -56,7 +56,7 @@ final class GuardCommands {
     void run(Arguments a) throws Refusal {
         switch (a.at(1) + " " + a.at(2)) {
             case "releases add" -> addRelease(a.at(4));
-            case "releases import" -> importNotes();
+            case "releases import" -> importNotes(a.has("silent"));
             case "releases withdraw" -> {
                 var q = WithdrawReleaseRequest.newBuilder()
                         .setProduct(world.product())
@@ -209,8 +209,11 @@ final class GuardCommands {
     }
 
     /** Imports notes that forbid a soft upgrade from 1.0 to 2.0. */
-    private void importNotes() throws Refusal {
-        ByteString text = ByteString.copyFromUtf8("""
+    private void importNotes(boolean silent) throws Refusal {
+        if (silent) {
+            requirements.silentNotes("3.0");
+        }
+        ByteString text = ByteString.copyFromUtf8(silent ? "# 3.0\n\nFaster.\n" : """
                 # Upgrade to shop 2.0
 
                 A rolling upgrade is not supported. All nodes must be stopped.
@@ -218,7 +221,7 @@ final class GuardCommands {
                 The nodes use a new protocol, and the format of the session table is different.
                 """);
         NoteFile file = NoteFile.newBuilder()
-                .setPath("2.0.md")
+                .setPath(silent ? "3.0.md" : "2.0.md")
                 .setSizeBytes(text.size())
                 .setSha256(Digest.sha256(text.toByteArray()))
                 .build();
@@ -231,7 +234,9 @@ final class GuardCommands {
             upload.accept(ImportNotesRequest.newBuilder().setData(text).build());
             return upload.finish();
         });
-        requirements.impose(Requirements.banned("1.0", "2.0"));
+        if (!silent) {
+            requirements.impose(Requirements.banned("1.0", "2.0"));
+        }
     }
 
     private void review(String from, String to, boolean ban) throws Refusal {

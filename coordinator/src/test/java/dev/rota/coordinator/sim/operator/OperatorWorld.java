@@ -6,6 +6,7 @@ import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
@@ -54,6 +55,7 @@ final class OperatorWorld extends Site {
     private int revision;
     private boolean approval;
     private boolean review;
+    private boolean alwaysReview;
     private boolean rehearsal;
     private String rehearsals = "pass";
 
@@ -98,7 +100,14 @@ final class OperatorWorld extends Site {
     @Override
     protected ClusterConfig.Settings settings(Executor process) {
         ClusterChecks checks = new ClusterChecks(
-                Optional.empty(), List.of(), false, PlanDefaults.NONE, approval, review, Optional.empty(), rehearsal);
+                Optional.empty(),
+                List.of(),
+                false,
+                PlanDefaults.NONE,
+                approval,
+                alwaysReview ? ReviewRule.ALWAYS : review ? ReviewRule.REQUIRED : ReviewRule.OPTIONAL,
+                Optional.empty(),
+                rehearsal);
         return new ClusterConfig.Settings(
                 inventory,
                 ShopRecipe.of(traits, revision),
@@ -186,6 +195,7 @@ final class OperatorWorld extends Site {
         switch (setting) {
             case Requirements.APPROVAL -> approval = on;
             case Requirements.REVIEW -> review = on;
+            case Requirements.ALWAYS_REVIEW -> alwaysReview = on;
             case Requirements.REHEARSAL -> rehearsal = on;
             case "recipe" -> {
                 revision = 1;

@@ -21,12 +21,14 @@ final class Requirements {
     static final String HOLD = "hold";
     static final String APPROVAL = "approval";
     static final String REVIEW = "review";
+    static final String ALWAYS_REVIEW = "always-review";
     static final String REHEARSAL = "required-rehearsal";
 
     private final Schedule schedule;
     private final Map<String, Long> since = new HashMap<>();
     private final Map<String, Set<String>> approvers = new HashMap<>();
     private final Set<String> reviewed = new HashSet<>();
+    private final Set<String> silent = new HashSet<>();
     private final Set<String> proven = new HashSet<>();
     private long windowOpensMs;
 
@@ -73,6 +75,10 @@ final class Requirements {
         reviewed.add(to);
     }
 
+    void silentNotes(String to) {
+        silent.add(to);
+    }
+
     void prove(String to) {
         proven.add(to);
     }
@@ -105,7 +111,8 @@ final class Requirements {
             if (hop.to().compareTo(hop.from()) > 0 && kind != OperationKind.FINALIZE) {
                 require(!inForce(withdrawn(to)), "for a withdrawn release");
                 require(hop.mode() != Mode.SOFT || !inForce(banned(from, to)), "against a ban");
-                require(!inForce(REVIEW) || reviewed.contains(to), "without a review");
+                require(!inForce(REVIEW) || reviewed.contains(to) || silent.contains(to), "without a review");
+                require(!inForce(ALWAYS_REVIEW) || reviewed.contains(to), "without a verdict on an untested hop");
                 require(!inForce(failedRehearsal(from, to)), "after a failed rehearsal");
                 if (hop.mode() == Mode.SOFT) {
                     require(!inForce(disproved("together", from, to)), "with releases that do not work together");
