@@ -6,12 +6,17 @@ import dev.rota.coordinator.notes.RecipePhrases;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.NoteBytes;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
-/** Reading notes, beside bare decoding of the same bytes. */
+/** Reading notes, beside bare decoding of the same bytes, and planning with and without notes. */
 final class Notes implements Benchmark {
     private static final int MB = 1 << 20;
+    private static final int PLANS = 40;
+    private static final String DEMO_NOTES = "deploy/src/main/resources/dev/rota/demo/ejabberd/notes";
     private static final String PARAGRAPH = """
             ## Upgrade to 2.1
 
@@ -41,6 +46,29 @@ final class Notes implements Benchmark {
                     Rates.best(() -> reading(note)),
                     Rates.best(() -> decoding(note)));
         }
+        try (LargeCluster cluster = new LargeCluster(ground, 10, Map.of())) {
+            Operator operator = cluster.operator();
+            operator.addRelease(LargeCluster.PRODUCT, "23.01");
+            operator.upgrade(LargeCluster.upgradeTo("23.01"), Duration.ofMinutes(2));
+            operator.addRelease(LargeCluster.PRODUCT, "24.12");
+            double without = Rates.best(() -> planning(operator));
+            operator.importNotes(
+                    LargeCluster.PRODUCT,
+                    ground.repository().resolve(System.getenv().getOrDefault("ROTA_BENCH_NOTES", DEMO_NOTES)));
+            Rates.print(
+                    "repeated plans a second, with ejabberd's notes", Rates.best(() -> planning(operator)), without);
+        }
+    }
+
+    private static double planning(Operator operator) {
+        long start = System.nanoTime();
+        for (int i = 0; i < PLANS; i++) {
+            operator.plan(CreatePlanRequest.newBuilder()
+                    .setCluster(LargeCluster.NAME)
+                    .setTo("24.12")
+                    .setMode("full-stop"));
+        }
+        return Rates.perSecond(PLANS, start);
     }
 
     private static double reading(byte[] note) {

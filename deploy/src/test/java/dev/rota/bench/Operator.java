@@ -11,7 +11,11 @@ import dev.rota.wire.operator.v1.CoordinatorList;
 import dev.rota.wire.operator.v1.CreateConsoleLinkRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.ImportNotesRequest;
 import dev.rota.wire.operator.v1.ListCoordinatorsRequest;
+import dev.rota.wire.operator.v1.NoteFile;
+import dev.rota.wire.operator.v1.NotesHeader;
+import dev.rota.wire.operator.v1.NotesImport;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
@@ -24,6 +28,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** What an operator asks of one coordinator. */
@@ -95,15 +101,39 @@ final class Operator implements AutoCloseable {
         added.get(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Imports the Markdown files below a directory. */
+    void importNotes(String product, Path directory) throws IOException {
+        CompletableFuture<NotesImport> done = new CompletableFuture<>();
+        var to = OperatorGrpc.newStub(channel).withDeadlineAfter(ANSWER_WITHIN).importNotes(new Into<>(done));
+        var message = ImportNotesRequest.newBuilder();
+        to.onNext(message.setHeader(
+                        NotesHeader.newBuilder().setRequestId(requestId()).setProduct(product))
+                .build());
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(f -> f.toString().endsWith(".md")).toList()) {
+                byte[] bytes = Files.readAllBytes(file);
+                to.onNext(message.setNote(NoteFile.newBuilder()
+                                .setPath(directory.relativize(file).toString())
+                                .setSizeBytes(bytes.length)
+                                .setSha256(Digest.sha256(bytes)))
+                        .build());
+                to.onNext(message.setData(ByteString.copyFrom(bytes)).build());
+            }
+        }
+        to.onCompleted();
+        done.join();
+    }
+
     /** Plans and applies a soft upgrade with the request's options, and fails unless it succeeds in time. */
     Rollout upgrade(CreatePlanRequest.Builder request, Duration timeout) throws IOException, InterruptedException {
         return awaitSuccess(apply(plan(request)), timeout);
     }
 
-    /** Plans a soft upgrade, and returns the plan's id. */
+    /** Plans an upgrade, soft unless the request has a mode, and returns the plan's id. */
     String plan(CreatePlanRequest.Builder request) {
-        return stub().createPlan(
-                        request.setRequestId(requestId()).setMode("soft").build())
+        return stub().createPlan(request.setRequestId(requestId())
+                        .setMode(request.getMode().isEmpty() ? "soft" : request.getMode())
+                        .build())
                 .getId();
     }
 
