@@ -1,5 +1,7 @@
 package dev.rota.coordinator.notes;
 
+import dev.rota.coordinator.domain.Citation;
+
 /**
  * A passage of the notes that concerns the upgrade and that no rule explains, or a note that was not read.
  *
@@ -7,7 +9,7 @@ package dev.rota.coordinator.notes;
  * @param firstLine counted from 1; 0 if the whole file is meant
  * @param quote the most suspicious sentence, at most {@value Quotes#MAX_LENGTH} characters of it; for a skipped or
  *     missing note, why it was not read
- * @param topic why it is listed: upgrading, compatibility, data-format, stopping, skipped-note or missing-notes
+ * @param topic why it is listed: upgrading, compatibility, data-format, stopping, unreadable, skipped-note or missing-notes
  * @param suspicion higher for a passage that is more likely to forbid a soft upgrade
  */
 public record ReviewPassage(String file, int firstLine, int lastLine, String quote, String topic, int suspicion) {
@@ -25,5 +27,9 @@ public record ReviewPassage(String file, int firstLine, int lastLine, String quo
     /** The file and lines, as far as there are any. */
     public String place() {
         return firstLine == 0 ? file : file + ":" + firstLine + (lastLine > firstLine ? "-" + lastLine : "");
+    }
+
+    public Citation citation() {
+        return new Citation(topic, file, firstLine, lastLine, quote);
     }
 }

@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.ArtifactOptions;
 import dev.rota.cli.command.catalogue.SourceCommands;
+import dev.rota.cli.command.catalogue.ReviewPrompt;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.rehearsal.RehearseOption;
@@ -116,6 +117,9 @@ public final class UpgradeCommand extends RemoteCommand {
         }
         upload.ensure(context(), client, source, product, to);
         return rehearse.plan(context(), client, upgrade.request(cluster, to))
+                .flatMap(plan -> yes
+                        ? Optional.of(plan)
+                        : new ReviewPrompt(context(), client).review(plan, upgrade.request(cluster, to)))
                 .flatMap(plan -> offerRehearsal(client, plan))
                 .map(plan -> apply(client, plan))
                 .orElse(ExitCode.INTERRUPTED);
