@@ -1,5 +1,10 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
+import java.util.List;
+import dev.rota.wire.operator.v1.RolloutControl;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -166,11 +171,28 @@ public final class UpgradeCommand extends RemoteCommand {
                 ? ExitCode.DONE
                 : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE
-                ? context().follow(client, ApplyCommand.start(context(), client, plan.getId(), false))
+                ? follow(client, ApplyCommand.start(context(), client, plan.getId(), false))
                 : answer;
     }
 
-    private String product(OperatorClient client) {
+    /** Follows the rollout, and asks about each manual step when it is due. {@code --yes} confirms none. */
+private ExitCode follow(OperatorClient client, Rollout started) {
+ExitCode result = context().follow(client, started);
+while (result == ExitCode.HELD && !yes) {
+Rollout rollout = client.rollout(GetRolloutRequest.newBuilder().setRollout(started.getId()).build());
+List<String> due = rollout.getHold().getStepsList();
+if (due.isEmpty()) { return result; }
+for (String step : due) {
+ExitCode answer = context().session().interrupts().guard(() -> ask("Is manual step " + step + " done, or not needed?"));
+if (answer != ExitCode.DONE) { return answer == ExitCode.INTERRUPTED ? answer : result; }
+rollout = client.control(ControlRolloutRequest.newBuilder().setRequestId(context().requestId()).setRollout(started.getId()).setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM).addSteps(step).build());
+}
+result = context().follow(client, rollout);
+}
+return result;
+}
+
+private String product(OperatorClient client) {
         Status status = client.status();
         for (Cluster known : status.getClustersList()) {
             if (known.getName().equals(cluster)) {

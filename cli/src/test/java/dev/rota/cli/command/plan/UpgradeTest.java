@@ -1,5 +1,7 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.PlanSamples;
@@ -171,7 +173,21 @@ class UpgradeTest {
         assertThat(result.out()).startsWith("{");
     }
 
-    @Test
+    @ParameterizedTest
+@CsvSource({"'', y y y, 0, 2", "'', y y n, 7, 1", "'', y, 7, 0", "--yes, y y y, 7, 0"})
+void eachManualStepNeedsItsOwnYes(String option, String answers, int exit, int confirmed) {
+Rollout.Builder held = Samples.held().toBuilder();
+held.getHoldBuilder().setCode("MANUAL_STEP").addSteps("m1").addSteps("m2");
+rota.operator.rollout(held.build());
+rota.operator.watchStays(held.build());
+succeeds();
+type(answers.replace(' ', '\n') + "\n");
+
+assertThat(rota.line((UPGRADE + " " + option).strip()).exitCode()).isEqualTo(exit);
+assertThat(sent()).filteredOn(ControlRolloutRequest.class::equals).hasSize(confirmed);
+}
+
+@Test
     void aHoldExitsWith7() {
         rota.operator.watchStays(Samples.held());
 
