@@ -1,6 +1,5 @@
 package dev.rota.e2e;
 
-import org.apache.commons.io.file.PathUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,10 +44,12 @@ class FreshHostsIT {
                 hosts.sh(host, "cd /shared; " + readme("apt-get install") + " </dev/null");
             }
 
-            Path notes = REPOSITORY.resolve(System.getenv().getOrDefault("ROTA_EJABBERD_NOTES", "deploy/src/main/resources/dev/rota/demo/ejabberd/notes"));
-PathUtils.copyDirectory(notes.toRealPath(), Files.createDirectory(hosts.shared().resolve("notes")));
-hosts.sh("c1", "mkdir -p /srv/rota/ejabberd; cp -r /shared/notes /srv/rota/ejabberd");
-assertThat(hosts.sh("c1", readme("rota-coordinator init")))
+            Path notes = REPOSITORY.resolve(System.getenv()
+                    .getOrDefault("ROTA_EJABBERD_NOTES", "deploy/src/main/resources/dev/rota/demo/ejabberd/notes"));
+            PathUtils.copyDirectory(
+                    notes.toRealPath(), Files.createDirectory(hosts.shared().resolve("notes")));
+            hosts.sh("c1", "mkdir -p /srv/rota/ejabberd; cp -r /shared/notes /srv/rota/ejabberd");
+            assertThat(hosts.sh("c1", readme("rota-coordinator init")))
                     .contains("Enabled and started rota-coordinator.service");
             for (String node : NODES) {
                 String join = hosts.sh("c1", readme("rota tokens create") + " 2>/dev/null");
@@ -60,11 +62,15 @@ assertThat(hosts.sh("c1", readme("rota-coordinator init")))
                             .allMatch(node ->
                                     node.getAsJsonObject().get("connected").getAsBoolean()));
             // On a terminal: the verdict, the plan, and at most three manual steps.
-Processes.Outcome upgrade = hosts.run("c1", "printf '%s\\n' accept y y y y | NO_COLOR=1 TERM=dumb script -qec \"$1\" /dev/null", readme("rota upgrade"));
-Files.writeString(directory.resolve("upgrade.txt"), upgrade.output());
-assertThat(upgrade.exit()).as(upgrade.output()).isZero();
-assertThat(upgrade.output()).contains("package ejabberd=24.12", "Verdict on these notes?", "23.10/upgrade.md");
-assertThat(hosts.sh("c1", "rota releases check")).contains("nothing newer");
+            Processes.Outcome upgrade = hosts.run(
+                    "c1",
+                    "printf '%s\\n' accept y y y y | NO_COLOR=1 TERM=dumb script -qec \"$1\" /dev/null",
+                    readme("rota upgrade"));
+            Files.writeString(directory.resolve("upgrade.txt"), upgrade.output());
+            assertThat(upgrade.exit()).as(upgrade.output()).isZero();
+            assertThat(upgrade.output())
+                    .contains("package ejabberd=24.12", "Verdict on these notes?", "23.10/upgrade.md");
+            assertThat(hosts.sh("c1", "rota releases check")).contains("nothing newer");
             for (String node : NODES) {
                 assertThat(hosts.sh(
                                 node,

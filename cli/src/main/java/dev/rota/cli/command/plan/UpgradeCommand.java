@@ -1,16 +1,11 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.wire.operator.v1.ControlRolloutRequest;
-import dev.rota.wire.operator.v1.Rollout;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
-import java.util.List;
-import dev.rota.wire.operator.v1.RolloutControl;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.ArtifactOptions;
-import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.catalogue.ReviewPrompt;
+import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.rehearsal.RehearseOption;
@@ -19,11 +14,16 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Requirement;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RolloutControl;
 import dev.rota.wire.operator.v1.Status;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -72,8 +72,7 @@ public final class UpgradeCommand extends RemoteCommand {
     boolean yes;
 
     @ArgGroup
-    @Nullable
-    ArtifactOptions source;
+    @Nullable ArtifactOptions source;
 
     @Mixin
     UploadOptions upload = new UploadOptions();
@@ -176,23 +175,36 @@ public final class UpgradeCommand extends RemoteCommand {
     }
 
     /** Follows the rollout, and asks about each manual step when it is due. {@code --yes} confirms none. */
-private ExitCode follow(OperatorClient client, Rollout started) {
-ExitCode result = context().follow(client, started);
-while (result == ExitCode.HELD && !yes) {
-Rollout rollout = client.rollout(GetRolloutRequest.newBuilder().setRollout(started.getId()).build());
-List<String> due = rollout.getHold().getStepsList();
-if (due.isEmpty()) { return result; }
-for (String step : due) {
-ExitCode answer = context().session().interrupts().guard(() -> ask("Is manual step " + step + " done, or not needed?"));
-if (answer != ExitCode.DONE) { return answer == ExitCode.INTERRUPTED ? answer : result; }
-rollout = client.control(ControlRolloutRequest.newBuilder().setRequestId(context().requestId()).setRollout(started.getId()).setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM).addSteps(step).build());
-}
-result = context().follow(client, rollout);
-}
-return result;
-}
+    private ExitCode follow(OperatorClient client, Rollout started) {
+        ExitCode result = context().follow(client, started);
+        while (result == ExitCode.HELD && !yes) {
+            Rollout rollout = client.rollout(
+                    GetRolloutRequest.newBuilder().setRollout(started.getId()).build());
+            List<String> due = rollout.getHold().getStepsList();
+            if (due.isEmpty()) {
+                return result;
+            }
+            for (String step : due) {
+                ExitCode answer = context()
+                        .session()
+                        .interrupts()
+                        .guard(() -> ask("Is manual step " + step + " done, or not needed?"));
+                if (answer != ExitCode.DONE) {
+                    return answer == ExitCode.INTERRUPTED ? answer : result;
+                }
+                rollout = client.control(ControlRolloutRequest.newBuilder()
+                        .setRequestId(context().requestId())
+                        .setRollout(started.getId())
+                        .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
+                        .addSteps(step)
+                        .build());
+            }
+            result = context().follow(client, rollout);
+        }
+        return result;
+    }
 
-private String product(OperatorClient client) {
+    private String product(OperatorClient client) {
         Status status = client.status();
         for (Cluster known : status.getClustersList()) {
             if (known.getName().equals(cluster)) {

@@ -1,7 +1,5 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.wire.operator.v1.Rollout;
-import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.PlanSamples;
@@ -12,11 +10,13 @@ import dev.rota.cli.command.catalogue.FileDigest;
 import dev.rota.cli.command.console.Input;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
+import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.NoteFile;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.ReleaseHeader;
+import dev.rota.wire.operator.v1.Rollout;
 import io.grpc.Status;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -174,20 +174,20 @@ class UpgradeTest {
     }
 
     @ParameterizedTest
-@CsvSource({"'', y y y, 0, 2", "'', y y n, 7, 1", "'', y, 7, 0", "--yes, y y y, 7, 0"})
-void eachManualStepNeedsItsOwnYes(String option, String answers, int exit, int confirmed) {
-Rollout.Builder held = Samples.held().toBuilder();
-held.getHoldBuilder().setCode("MANUAL_STEP").addSteps("m1").addSteps("m2");
-rota.operator.rollout(held.build());
-rota.operator.watchStays(held.build());
-succeeds();
-type(answers.replace(' ', '\n') + "\n");
+    @CsvSource({"'', y y y, 0, 2", "'', y y n, 7, 1", "'', y, 7, 0", "--yes, y y y, 7, 0"})
+    void eachManualStepNeedsItsOwnYes(String option, String answers, int exit, int confirmed) {
+        Rollout.Builder held = Samples.held().toBuilder();
+        held.getHoldBuilder().setCode("MANUAL_STEP").addSteps("m1").addSteps("m2");
+        rota.operator.rollout(held.build());
+        rota.operator.watchStays(held.build());
+        succeeds();
+        type(answers.replace(' ', '\n') + "\n");
 
-assertThat(rota.line((UPGRADE + " " + option).strip()).exitCode()).isEqualTo(exit);
-assertThat(sent()).filteredOn(ControlRolloutRequest.class::equals).hasSize(confirmed);
-}
+        assertThat(rota.line((UPGRADE + " " + option).strip()).exitCode()).isEqualTo(exit);
+        assertThat(sent()).filteredOn(ControlRolloutRequest.class::equals).hasSize(confirmed);
+    }
 
-@Test
+    @Test
     void aHoldExitsWith7() {
         rota.operator.watchStays(Samples.held());
 

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.agents;
 
-import dev.rota.wire.agent.v1.Observe;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
 import dev.rota.coordinator.runtime.monitoring.MetricQueries;
+import dev.rota.wire.agent.v1.Observe;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,11 +46,11 @@ public final class ClusterObserver {
 
     /** The same, and optionally with the checks that the recipe lists for the doctor. */
     public CompletableFuture<Report> survey(Inventory.Cluster cluster, boolean withChecks) {
-return survey(cluster, Observe.newBuilder().setChecks(withChecks).build());
-}
+        return survey(cluster, Observe.newBuilder().setChecks(withChecks).build());
+    }
 
-/** The same with further questions. */
-public CompletableFuture<Report> survey(Inventory.Cluster cluster, Observe also) {
+    /** The same with further questions. */
+    public CompletableFuture<Report> survey(Inventory.Cluster cluster, Observe also) {
         CompletableFuture<Report> result = new CompletableFuture<>();
         Consumer<Optional<String>> survey = failure ->
                 looks.survey(cluster.nodeNames(), also, nodes -> result.complete(new Report(nodes, failure)));

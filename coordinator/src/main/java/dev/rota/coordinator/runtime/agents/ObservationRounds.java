@@ -67,10 +67,7 @@ public final class ObservationRounds {
     void survey(Collection<String> nodes, Observe also, Consumer<SortedMap<String, NodeObservation>> done) {
         start(
                 nodes,
-                also.toBuilder().setMaster(true).setVoters(true)
-                        .setSurvey(true)
-                        .setSmoke(true)
-                        ,
+                also.toBuilder().setMaster(true).setVoters(true).setSurvey(true).setSmoke(true),
                 "",
                 done);
     }

@@ -199,11 +199,11 @@ public final class PlanRequirements {
             requireFresh(staleness.nodes(plan, awaited, view, rollout.isPresent()));
             requireFresh(survey.flatMap(s -> staleness.surveyed(plan, awaited, s, rollout.isPresent())));
             Optional<String> lock = survey.flatMap(s -> rollout.flatMap(s::packageLock));
-if (lock.isPresent()) {
-// With this code the survey is repeated.
-throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_CHECKED, lock.get());
-}
-if (rollout.isEmpty() && !plan.restoresBackups()) {
+            if (lock.isPresent()) {
+                // With this code the survey is repeated.
+                throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_CHECKED, lock.get());
+            }
+            if (rollout.isEmpty() && !plan.restoresBackups()) {
                 // The nodes are recorded only when a rollout ends, so its own changes would look like drift.
                 if (state.get().active(plan.cluster()).isPresent()) {
                     throw new Refusal(

@@ -1,9 +1,8 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.wire.agent.v1.Observe;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reload;
@@ -13,6 +12,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.wire.agent.v1.Observe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -77,9 +77,12 @@ public final class PlanSurveys {
                 .map(node -> new Inventory.Node(node, ""))
                 .toList();
         // A soft turn asks about package locks at its own gate.
-boolean fullStop = plan.mode() == Mode.FULL_STOP && !plan.operation().recovers();
-Observe locks = Observe.newBuilder().setPatches(fullStop && plan.patch().isPresent()).setInstalls(fullStop && !plan.operation().keepsReleaseAndData()).build();
-return observer.survey(new Inventory.Cluster(plan.cluster(), plan.product(), nodes), locks)
+        boolean fullStop = plan.mode() == Mode.FULL_STOP && !plan.operation().recovers();
+        Observe locks = Observe.newBuilder()
+                .setPatches(fullStop && plan.patch().isPresent())
+                .setInstalls(fullStop && !plan.operation().keepsReleaseAndData())
+                .build();
+        return observer.survey(new Inventory.Cluster(plan.cluster(), plan.product(), nodes), locks)
                 .thenCompose(report -> modules(plan).thenApply(modules -> new PlanSurvey(report, modules)));
     }
 
@@ -121,7 +124,8 @@ return observer.survey(new Inventory.Cluster(plan.cluster(), plan.product(), nod
             var unused = renew(r).whenComplete((survey, failure) -> {
                 running.remove(r.id());
                 // After an incomplete survey or a lock, the next tick asks again.
-                if (failure == null && survey.packageLock(r).isEmpty()
+                if (failure == null
+                        && survey.packageLock(r).isEmpty()
                         && (r.plan().upgradesRota()
                                 || survey.report().nodes().keySet().containsAll(awaited))) {
                     answered.run();

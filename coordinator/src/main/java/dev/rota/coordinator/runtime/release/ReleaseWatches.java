@@ -54,7 +54,10 @@ public final class ReleaseWatches {
 
     /** Checks the cluster's source. Fails only if the result cannot be committed. */
     public CompletableFuture<ReleaseWatch> check(Inventory.Cluster cluster) {
-        return finder.list(cluster).<Futures.Refusable<ReleaseWatch>>handle((listing, failure) -> () -> failure == null ? found(cluster, listing) : failed(cluster, Futures.reason(failure))).thenCompose(proposer::submit);
+        return finder.list(cluster)
+                .<Futures.Refusable<ReleaseWatch>>handle((listing, failure) ->
+                        () -> failure == null ? found(cluster, listing) : failed(cluster, Futures.reason(failure)))
+                .thenCompose(proposer::submit);
     }
 
     private ReleaseWatch found(Inventory.Cluster cluster, Listing listing) throws Refusal {

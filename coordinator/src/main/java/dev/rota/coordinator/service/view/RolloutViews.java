@@ -91,7 +91,8 @@ public final class RolloutViews {
         if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             b.setHold(Hold.newBuilder()
                     .setCode(DiagnosticCode.MANUAL_STEP.name())
-                    .setSentence(WaitExplanation.manual(u)).addAllSteps(u.open())
+                    .setSentence(WaitExplanation.manual(u))
+                    .addAllSteps(u.open())
                     .addAllEvidence(WaitExplanation.toDo(s))
                     .setSince(TimeCodec.timestamp(u.since()))
                     .addAllAnswers(answers(WaitExplanation.answers(s))));

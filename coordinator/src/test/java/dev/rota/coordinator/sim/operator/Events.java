@@ -55,7 +55,7 @@ final class Events {
                         .filter(r -> r.plan().batches().stream().skip(r.batch()).anyMatch(b -> b.has(Phase.VERIFY)))
                         .ifPresent(r -> s.brokenIn = r.id());
             case "lock" -> s.locked = true;
-case "mute" -> s.mute = s.runs();
+            case "mute" -> s.mute = s.runs();
             case "crash" -> crash(s);
             case "power-off" -> {
                 crash(s);
@@ -82,7 +82,7 @@ case "mute" -> s.mute = s.runs();
         for (Server s : shop.servers()) {
             s.sick = false;
             s.mute = false;
-s.locked = false;
+            s.locked = false;
             s.fragile = false;
             s.brokenIn = "";
             if (!s.destroyed) {

@@ -37,9 +37,9 @@ final class Server {
     String brokenIn = "";
 
     /** Another process holds its package lock. */
-boolean locked;
+    boolean locked;
 
-boolean moduleLoaded;
+    boolean moduleLoaded;
 
     Server(String name, int release, Store store) {
         this.name = name;

@@ -74,8 +74,10 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (ask.getSurvey()) {
             b.setSurveyKnown(true).setInstalledVersion(version(server.installed));
         }
-        if (server.locked && (ask.getInstalls() || ask.getPatches())) { b.setStopObjection("apt-get holds the package lock"); }
-if (ask.getSmoke()) {
+        if (server.locked && (ask.getInstalls() || ask.getPatches())) {
+            b.setStopObjection("apt-get holds the package lock");
+        }
+        if (ask.getSmoke()) {
             b.getSmokeBuilder().addTests("checkout");
         }
         if (ask.getSmoke() && answers && !server.brokenIn.isEmpty()) {
