@@ -24,7 +24,7 @@ public final class Main {
 
     public static void main(String[] arguments) {
         if (!List.of(arguments).contains("--verbose")) {
-            // Libraries log what the command reports in its own words.
+            // Silence library logging: the command reports failures itself.
             System.setProperty("java.util.logging.config.class", SilentLogging.class.getName());
         }
         Preloader preloader = Preloader.start(arguments);

@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 
 /** Initializes what a call to a coordinator needs on a second thread, while the main thread parses the command line. */
 final class Preloader implements Runnable {
-    /** They need no Netty, or use it without {@link NettyClientFactory} and so would not wait for this thread. */
+    /** Commands that need no Netty, or use it without {@link NettyClientFactory} and so would not wait for this thread. */
     private static final Set<String> OTHER_COMMANDS = Set.of("help", "completion", "recipes", "join");
 
     /** The JDK parses its public CAs in the middle of the first handshake, although it trusts only the identity's CA. */

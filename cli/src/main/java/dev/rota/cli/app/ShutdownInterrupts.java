@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * with code 130.
  */
 final class ShutdownInterrupts implements Interrupts {
-    /** Longest the exit is held up. */
+    /** The longest that the hook delays the exit. */
     private static final Duration LAST_WORD = Duration.ofSeconds(2);
 
     private final Runtime runtime;
@@ -48,7 +48,7 @@ final class ShutdownInterrupts implements Interrupts {
         try {
             runtime.removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // the program is ending already, and the hook with it
+            // The JVM is already shutting down, so the hook cannot be removed.
         }
     }
 }

@@ -12,8 +12,9 @@ final class Terminals {
     private Terminals() {}
 
     /**
-     * @param announced what the launcher found: {@code ROWS COLUMNS} of the terminal, {@code no} if standard output is none; null if the
-     *     program was started without it, which then counts as no terminal, since Java alone cannot tell on every version
+     * Describes standard output from the launcher's report, since Java cannot detect a terminal on every version.
+     *
+     * @param announced {@code ROWS COLUMNS}, or {@code no} if it is not a terminal; null (no launcher) is treated as {@code no}
      */
     static Terminal standardOutput(@Nullable String announced) {
         return announced == null || announced.equals("no") ? Terminal.NONE : sized(announced);

@@ -29,10 +29,10 @@ public final class CallFailures {
     /** Trailer that carries the coordinator's own code. */
     static final Metadata.Key<String> ROTA_CODE = Metadata.Key.of("rota-code", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Trailer that says where the leader is, {@code host:port}. */
+    /** Trailer that carries the leader's address, {@code host:port}. */
     static final Metadata.Key<String> ROTA_LEADER = Metadata.Key.of("rota-leader", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Broken connections and servers that go down surface as any of these; the same call may succeed elsewhere or later. */
+    /** Transient statuses, as caused by a broken connection or a stopping server. The call may succeed elsewhere or later. */
     private static final Set<Status.Code> PASSING = Set.of(
             Status.Code.UNAVAILABLE,
             Status.Code.DEADLINE_EXCEEDED,
@@ -42,15 +42,14 @@ public final class CallFailures {
             Status.Code.INTERNAL,
             Status.Code.UNKNOWN);
 
-    /** Some causes quote all they received. */
+    /** Limits a message, since some exceptions quote the whole response. */
     private static final int LONGEST_SENTENCE = 1000;
 
-    /** How the TLS library calls a key that is not the certificate's. */
+    /** The TLS library's error for a key that does not match the certificate. */
     private static final String KEY_MISMATCH = "KEY_VALUES_MISMATCH";
 
     private CallFailures() {}
 
-    /** The failure of one call to one coordinator. */
     static CommandFailure of(Throwable thrown) {
         Status status = Status.fromThrowable(thrown);
         String rotaCode = rotaCode(Status.trailersFromThrowable(thrown));
@@ -64,17 +63,17 @@ public final class CallFailures {
                 : CommandFailure.refused(exitCode, sentence, rotaCode, thrown);
     }
 
-    /** Whether another coordinator should be asked: this one is not there, does not answer, or has no leader. */
+    /** Whether to try another coordinator: this one is unreachable, unresponsive or has no leader. */
     static boolean elsewhere(CommandFailure failure) {
         return failure.passing() && failure.exitCode() == ExitCode.NO_COORDINATOR;
     }
 
-    /** Whether the coordinator is there and does not lead. */
+    /** Whether the coordinator responded but is not the leader. */
     static boolean notLeader(CommandFailure failure) {
         return RefusalCode.NOT_LEADER.matches(failure.rotaCode());
     }
 
-    /** Where the coordinator that failed says the leader is. */
+    /** The leader's address from the failure's trailers. */
     static Optional<String> leader(CommandFailure failure) {
         Metadata trailers = failure.getCause() == null ? null : Status.trailersFromThrowable(failure.getCause());
         return Optional.ofNullable(trailers).map(t -> t.get(ROTA_LEADER)).filter(CallFailures::address);
@@ -88,7 +87,7 @@ public final class CallFailures {
         }
     }
 
-    /** No coordinator answered: one line with what each of them said, and where to look. */
+    /** Combines the failures of all coordinators into one message with hints. */
     static CommandFailure unreachable(List<CommandFailure> failures, List<String> addresses, String identity) {
         CommandFailure last = failures.get(failures.size() - 1);
         if (last.sentence().contains(KEY_MISMATCH)) {
@@ -191,7 +190,7 @@ public final class CallFailures {
                 : oneLine(description);
     }
 
-    /** Why a connection was not made or broke, empty if the causes say nothing about it. */
+    /** Describes why a connection failed; empty if the causes are not transport errors. */
     private static String transport(List<Throwable> causes) {
         Throwable root = causes.get(causes.size() - 1);
         String message = root.getMessage() == null ? "" : oneLine(root.getMessage());

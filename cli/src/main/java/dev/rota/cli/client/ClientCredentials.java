@@ -24,7 +24,7 @@ record ClientCredentials(Path ca, Path cert, Path key) {
     private static final Set<PosixFilePermission> OWNER_ONLY =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
-    /** The identity in a directory; fails with what is missing, or with the command that closes an open key. */
+    /** Locates the identity in a directory. A failure names the missing file, or the command that fixes the key's permissions. */
     static ClientCredentials in(Path directory) {
         ClientCredentials identity = new ClientCredentials(
                 readable(directory, "ca.pem"), readable(directory, "cert.pem"), readable(directory, "key.pem"));
@@ -41,7 +41,7 @@ record ClientCredentials(Path ca, Path cert, Path key) {
         return identity;
     }
 
-    /** By the host's real clock, which the handshake uses too. */
+    /** Reads the files. Validity is checked against the host's real clock, as in the handshake. */
     TlsCredentials read() throws TlsFileException {
         return new TlsCredentials(ca, cert, key, Clock.systemUTC().instant());
     }
@@ -70,7 +70,6 @@ record ClientCredentials(Path ca, Path cert, Path key) {
         }
     }
 
-    /** The identity cannot be used. */
     static CommandFailure unusable(Path directory, String why) {
         return CommandFailure.of(
                 ExitCode.USAGE,

@@ -24,18 +24,18 @@ import org.jspecify.annotations.Nullable;
 final class Endpoints implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(1);
 
-    /** How often one call follows a coordinator to another one. More than this is no election, it is a circle. */
+    /** The most redirects that one call follows per round. More indicate a redirect loop, not an election. */
     private static final int MAX_HOPS = 5;
 
-    /** Leaders that were in nobody's list. */
+    /** The size beyond which redirects no longer extend the address list. */
     private static final int MAX_FOUND = 16;
 
-    /** How long one call waits for a leader to be elected: longer than it takes to notice that the last one hangs. */
+    /** How long one call waits for an election. It exceeds the time needed to detect a hung leader. */
     private static final Duration ELECTION = Duration.ofSeconds(10);
 
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    /** How long a coordinator may take to accept a connection before another one is asked: one that hangs does not refuse it either. */
+    /** The connect timeout before trying the next coordinator. A hung coordinator neither accepts nor refuses connections. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final List<String> addresses;
@@ -46,9 +46,10 @@ final class Endpoints implements AutoCloseable {
     private int current;
 
     /**
+     * Creates the endpoints without connecting.
+     *
      * @param addresses in the order they are tried
-     * @param identity where the identity comes from, for messages
-     * @param connector makes the channel to an address
+     * @param identity the identity's location, for messages
      * @param pacer waits for elections
      */
     Endpoints(List<String> addresses, String identity, Function<String, ManagedChannel> connector, Pacer pacer) {
@@ -60,14 +61,13 @@ final class Endpoints implements AutoCloseable {
 
     /** A call to one coordinator. */
     interface Attempt<T, E extends Exception, F extends Exception> {
-        /** Calls it; a {@link CommandFailure} makes the next coordinator be asked when that may help. */
+        /** Makes the call. After a {@link CommandFailure}, the next coordinator is tried if that may help. */
         T on(Channel channel) throws E, F;
     }
 
     /**
-     * Calls one coordinator after the other until one answers, and the leader as soon as one names it. Goes round again, for a bounded
-     * time, while coordinators answer and wait for a leader. Those that do not accept a connection soon get their full time only when no
-     * other one has answered.
+     * Tries the coordinators in order until one responds, following leader redirects. Repeats for a bounded time while they report no
+     * leader. A coordinator that is slow to accept a connection gets its full timeout only if no other one has responded.
      */
     <T, E extends Exception, F extends Exception> T first(Attempt<T, E, F> attempt) throws E, F {
         Duration end = pacer.uptime().plus(ELECTION);
@@ -87,7 +87,7 @@ final class Endpoints implements AutoCloseable {
         }
     }
 
-    /** An answer, or why there was none from each that was tried. */
+    /** The response, or the failure of each coordinator that was tried. */
     private record Round<T>(@Nullable T answer, List<CommandFailure> failures, List<String> tried) {}
 
     private <T, E extends Exception, F extends Exception> Round<T> round(Attempt<T, E, F> attempt, boolean patient)
@@ -129,7 +129,7 @@ final class Endpoints implements AutoCloseable {
         }
     }
 
-    /** Makes the leader that a failure names the current one; false when it names none, the same again, or one that is silent. */
+    /** Switches to the leader that a failure names. Returns false if it names none, the current one or an unresponsive one. */
     private boolean follow(CommandFailure failure, Set<String> silent) {
         String leader = CallFailures.leader(failure).orElse("");
         if (leader.isEmpty() || leader.equals(addresses.get(current)) || silent.contains(leader)) {
@@ -145,7 +145,7 @@ final class Endpoints implements AutoCloseable {
         return true;
     }
 
-    /** The channel to the coordinator that is asked first now. */
+    /** The channel to the current coordinator. */
     Channel channel() {
         return managed();
     }
@@ -158,7 +158,7 @@ final class Endpoints implements AutoCloseable {
         throw CommandFailure.passing(ExitCode.NO_COORDINATOR, "the connection timed out", "", null);
     }
 
-    /** Whether a connection is made, or fails, soon. */
+    /** Whether the connection attempt succeeds or fails within {@link #PATIENCE}. */
     private static boolean connects(ManagedChannel channel) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         ConnectivityState state = channel.getState(true);
@@ -180,19 +180,19 @@ final class Endpoints implements AutoCloseable {
 
     private ManagedChannel managed() {
         ManagedChannel channel = channels.computeIfAbsent(addresses.get(current), connector);
-        // gRPC's own pause after a failed connection grows to minutes; whoever calls here has waited long enough
+        // gRPC's reconnect backoff grows to minutes, and callers already apply their own.
         channel.resetConnectBackoff();
         return channel;
     }
 
-    /** Goes on with the next coordinator that was not tried, or just the next one. */
+    /** Advances to the next untried coordinator, or to the next one if all were tried. */
     private void skip(List<String> tried) {
         do {
             current = (current + 1) % addresses.size();
         } while (tried.contains(addresses.get(current)) && !tried.containsAll(addresses));
     }
 
-    /** A stream of the current coordinator has failed: goes to the leader, if it was named, or else to the next one. */
+    /** Handles a failed stream: switches to the leader if the failure names it, otherwise to the next coordinator. */
     CommandFailure left(CommandFailure failure) {
         CommandFailure located = CallFailures.elsewhere(failure)
                 ? CallFailures.unreachable(List.of(failure), List.of(addresses.get(current)), identity)

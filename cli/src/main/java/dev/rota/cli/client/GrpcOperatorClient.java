@@ -87,14 +87,16 @@ import java.util.function.Function;
 
 /** Implements {@link OperatorClient} over gRPC, with a deadline on each call. */
 final class GrpcOperatorClient implements OperatorClient {
-    /** A coordinator that makes a plan waits for agents that do not answer: for what could be loaded or updated, then for what runs. */
+    /**
+     * Extra time for calls in which the coordinator waits for unresponsive agents: first for modules or packages, then for observations.
+     */
     private static final Duration AGENTS_ASKED = Duration.ofSeconds(20);
 
     private final Endpoints endpoints;
     private final Duration timeout;
     private final Runnable afterClose;
 
-    /** @param afterClose gives back what the channels ran on */
+    /** Creates a client. {@code afterClose} releases the channels' event loop. */
     GrpcOperatorClient(Endpoints endpoints, Duration timeout, Runnable afterClose) {
         this.endpoints = endpoints;
         this.timeout = timeout;

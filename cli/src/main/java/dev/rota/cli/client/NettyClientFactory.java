@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** Creates clients that use mutual TLS 1.3, and never a proxy. */
 public final class NettyClientFactory implements ClientFactory {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    /** A coordinator that is gone without a word is noticed within about this time and the next constant together. */
+    /** A dead connection is detected within about this time plus the next constant. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     private static final Duration KEEP_ALIVE_ANSWER = Duration.ofSeconds(5);

@@ -77,10 +77,10 @@ import java.util.List;
  * makes this safe. Every call has a time limit and reports errors as {@code CommandFailure}.
  */
 public interface OperatorClient extends AutoCloseable {
-    /** Calls a unary method of any of the coordinator's services. */
+    /** Calls a unary method of any coordinator service. */
     <Q, A> A call(MethodDescriptor<Q, A> method, Q request);
 
-    /** The same, with this much time beyond the usual limit. */
+    /** Calls a unary method, adding {@code longer} to the usual timeout. */
     <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration longer);
 
     Status status();
@@ -91,11 +91,11 @@ public interface OperatorClient extends AutoCloseable {
 
     NodeModuleList modules(ListModulesRequest request);
 
-    /** Sends an archive of modules; answers when the coordinator has stored and verified it. */
+    /** Uploads a module archive. Returns when the coordinator has stored and verified it. */
     UploadedModules uploadModules(ModulesHeader header, Path archive, TransferListener listener)
             throws IOException, InterruptedException;
 
-    /** Sends a release and its artifact; answers when the coordinator has stored, verified and recorded it. */
+    /** Uploads a release and its artifact. Returns when the coordinator has stored, verified and recorded it. */
     Release addRelease(ReleaseHeader header, Path artifact, TransferListener listener)
             throws IOException, InterruptedException;
 
@@ -107,7 +107,7 @@ public interface OperatorClient extends AutoCloseable {
 
     RemovedRelease remove(RemoveReleaseRequest request);
 
-    /** Sends notes of a product; answers when all are stored and recorded. */
+    /** Uploads a product's notes. Returns when all are stored and recorded. */
     NotesImport importNotes(NotesHeader header, List<LocalNote> notes) throws IOException, InterruptedException;
 
     Plan createPlan(CreatePlanRequest request);
@@ -129,22 +129,22 @@ public interface OperatorClient extends AutoCloseable {
 
     Explanation explain(ExplainRequest request);
 
-    /** What a person should look at. */
+    /** Lists the problems that need an operator. */
     Diagnosis diagnose(DiagnoseRequest request);
 
-    /** Who is told what happens, and what became of the newest notifications. */
+    /** Lists the notification targets and recent deliveries. */
     NotificationList notifications(ListNotificationsRequest request);
 
-    /** Sends one of them a test; answers with what became of it. */
+    /** Sends a test notification to one target and returns the delivery result. */
     Notification testNotification(TestNotificationRequest request);
 
-    /** Undoes what rollouts left over. */
+    /** Undoes the leftovers of ended rollouts. */
     RepairResult repair(RepairRequest request);
 
-    /** Takes what nodes run for what they should run. */
+    /** Records the current state of nodes as their expected state. */
     NodeList acceptNodes(AcceptNodesRequest request);
 
-    /** Windows with their next openings, freezes, and whether everything is held. */
+    /** Returns the windows with their next openings, the freezes and the global pause. */
     Calendar calendar(GetCalendarRequest request);
 
     Window addWindow(AddWindowRequest request);
@@ -157,7 +157,7 @@ public interface OperatorClient extends AutoCloseable {
 
     Freeze removeFreeze(RemoveFromCalendarRequest request);
 
-    /** Makes windows or freezes of a calendar file. */
+    /** Imports a calendar file as windows or freezes. */
     CalendarImport importCalendar(ImportCalendarRequest request);
 
     /** Stops every rollout at its next safe point. */
@@ -171,23 +171,23 @@ public interface OperatorClient extends AutoCloseable {
 
     CoordinatorList removeCoordinator(ChangeCoordinatorRequest request);
 
-    /** Answers when the leader has given up its place; who takes it may not be known yet. */
+    /** Returns when the leader has stepped down. Its successor may not be known yet. */
     CoordinatorList stepDown(StepDownRequest request);
 
-    /** The rollout now and after every change, from one coordinator, until it breaks off. {@link ReconnectingFeed} subscribes again. */
+    /** Streams the rollout's current state and every change from one coordinator. {@link ReconnectingFeed} resubscribes after a failure. */
     Subscription<Rollout> watch(GetRolloutRequest request);
 
-    /** Has a script checked, and, unless that is all that was asked for, run. */
+    /** Checks a script and, unless only a check was requested, runs it. */
     ScriptAnswer runScript(RunScriptRequest request);
 
-    /** Runs of scripts, oldest first. */
+    /** Lists script runs, oldest first. */
     RunList runs(ListRunsRequest request);
 
     Run run(GetRunRequest request);
 
     Run control(ControlRunRequest request);
 
-    /** The run of a script, as {@link #watch(GetRolloutRequest)} has rollouts. */
+    /** Streams a script run, like {@link #watch(GetRolloutRequest)}. */
     Subscription<Run> watch(GetRunRequest request);
 
     /** Output of steps, oldest first, from one coordinator. */

@@ -4,9 +4,8 @@ import java.time.Duration;
 
 /** A monotonic clock and sleep function that tests can replace. */
 public interface Pacer {
-    /** Time since some fixed moment. */
+    /** The time since an arbitrary fixed origin. */
     Duration uptime();
 
-    /** Waits that long. */
     void sleep(Duration time) throws InterruptedException;
 }

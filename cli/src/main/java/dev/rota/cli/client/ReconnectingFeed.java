@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what is followed
  */
 public final class ReconnectingFeed<T> implements AutoCloseable {
-    /** After this long without any coordinator the feed gives up: longer than a restart or an election takes. */
+    /** The feed gives up after this long without a coordinator. It is longer than a restart or an election. */
     public static final Duration LONGEST_OUTAGE = Duration.ofMinutes(2);
 
     private static final Duration FIRST_DELAY = Duration.ofMillis(250);
@@ -32,22 +32,22 @@ public final class ReconnectingFeed<T> implements AutoCloseable {
     private Duration nextTry = Duration.ZERO;
 
     /**
-     * What the feed has to tell.
+     * An event of the feed.
      *
      * @param <T> what is followed
      */
     public sealed interface Event<T> {}
 
-    /** What is followed, perhaps changed. */
+    /** The current state, possibly unchanged. */
     public record Seen<T>(T now) implements Event<T> {}
 
-    /** The connection is gone; the feed goes on trying. Told once for each outage. */
+    /** The connection was lost and the feed is retrying. Reported once per outage. */
     public record Lost<T>(CommandFailure failure) implements Event<T> {}
 
-    /** A coordinator answers again. */
+    /** The connection was restored. */
     public record Regained<T>() implements Event<T> {}
 
-    /** Nothing happened within the time. */
+    /** No event arrived before the timeout. */
     public record Quiet<T>() implements Event<T> {}
 
     /** Creates a feed. {@code subscribe} must use the full id, so that it finds the same subject after an outage. */
@@ -57,7 +57,7 @@ public final class ReconnectingFeed<T> implements AutoCloseable {
     }
 
     /**
-     * The next event, waiting for it at most that long.
+     * Waits up to {@code atMost} for the next event.
      *
      * @throws CommandFailure if the coordinator refuses, or none has answered for {@link #LONGEST_OUTAGE}
      */
@@ -87,7 +87,7 @@ public final class ReconnectingFeed<T> implements AutoCloseable {
         }
     }
 
-    /** Waits for the time of the next try; false if that is further away than the caller wants to wait. */
+    /** Waits for the next reconnect attempt. Returns false if it is not due within {@code atMost}. */
     private boolean waited(Duration atMost) throws InterruptedException {
         Duration left = nextTry.minus(pacer.uptime());
         if (lostAt == null || left.isNegative() || left.isZero()) {

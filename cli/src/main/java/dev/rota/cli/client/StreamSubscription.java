@@ -19,7 +19,7 @@ final class StreamSubscription<Q, T> implements Subscription<T>, ClientResponseO
     /** A message, the end (neither message nor error), or an error. */
     private record Arrival<T>(@Nullable T message, @Nullable Throwable error) {}
 
-    /** @param onFailure called on the reader's thread with the failure of the stream; returns what the reader is told */
+    /** Creates a subscription. {@code onFailure} runs on the reader's thread and maps a stream failure to the one that the reader gets. */
     StreamSubscription(UnaryOperator<CommandFailure> onFailure) {
         this.onFailure = onFailure;
     }

@@ -9,29 +9,28 @@ import java.time.Duration;
  */
 public interface Subscription<T> extends AutoCloseable {
     /**
-     * The next message, waiting for it at most that long.
+     * Waits up to {@code atMost} for the next message.
      *
-     * @throws dev.rota.cli.exit.CommandFailure if the stream broke off
+     * @throws dev.rota.cli.exit.CommandFailure if the stream failed
      */
     Received<T> next(Duration atMost) throws InterruptedException;
 
-    /** Wants no more messages. */
+    /** Cancels the stream. */
     @Override
     void close();
 
     /**
-     * What came.
+     * The result of one poll.
      *
      * @param <T> the message
      */
     sealed interface Received<T> {}
 
-    /** A message. */
     record Message<T>(T value) implements Received<T> {}
 
-    /** Nothing within the time. */
+    /** No message arrived before the timeout. */
     record Quiet<T>() implements Received<T> {}
 
-    /** The other side has said all it had to say. */
+    /** The server ended the stream normally. */
     record Completed<T>() implements Received<T> {}
 }

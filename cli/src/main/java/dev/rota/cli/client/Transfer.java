@@ -12,10 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A client-streaming call with flow control. The caller's thread sends the messages; gRPC's thread only wakes it. */
 final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
-    /** The contract's limit for one piece of a file. */
+    /** The API's maximum chunk size, in bytes. */
     static final int PIECE = 262_144;
 
-    /** The coordinator works while it receives, so that only syncing, replication and the record remain. */
+    /**
+     * The wait for the response after the last chunk. The coordinator processes chunks on arrival, so only fsync, replication and the
+     * commit remain.
+     */
     private static final Duration ANSWER_LIMIT = Duration.ofMinutes(5);
 
     private final Duration stall;
@@ -24,7 +27,7 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
     private volatile @Nullable A answer;
     private volatile @Nullable Throwable error;
 
-    /** @param stall how long the connection may refuse to take more */
+    /** Creates a transfer that fails if flow control blocks it for longer than {@code stall}. */
     Transfer(Duration stall) {
         this.stall = stall;
     }
@@ -52,12 +55,12 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
         changed.release();
     }
 
-    /** Sends a message without waiting: for the first one. */
+    /** Sends the first message, without waiting for flow control. */
     void begin(Q message) {
         call().onNext(message);
     }
 
-    /** Sends a message as soon as the connection takes more; false if the coordinator has already answered or refused. */
+    /** Sends a message when flow control allows. Returns false if the coordinator has already responded or failed. */
     boolean put(Q message) throws InterruptedException {
         while (error == null && answer == null) {
             if (call().isReady()) {
@@ -69,7 +72,7 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
         return false;
     }
 
-    /** Says that this was all and waits for the answer. */
+    /** Completes the request stream and waits for the response. */
     A finish() throws InterruptedException {
         if (error == null && answer == null) {
             call().onCompleted();
@@ -87,7 +90,6 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
         }
     }
 
-    /** Gives up. */
     void cancel() {
         call().cancel("upload cancelled", null);
     }

@@ -3,6 +3,6 @@ package dev.rota.cli.client;
 /** Receives transfer progress. */
 @FunctionalInterface
 public interface TransferListener {
-    /** That many bytes of the file have been handed over; starts again from zero with another coordinator. */
+    /** Reports the total bytes sent so far. The count restarts from zero after a failover. */
     void sent(long bytes);
 }

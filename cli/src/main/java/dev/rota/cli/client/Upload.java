@@ -102,7 +102,7 @@ final class Upload {
         }
     }
 
-    /** Takes a piece; false when no more is wanted. */
+    /** Accepts a chunk; returns false to stop the upload. */
     private interface Sink {
         boolean put(ByteString piece) throws InterruptedException;
     }

@@ -56,7 +56,7 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
         return ExitCode.USAGE.code();
     }
 
-    /** The name of a window may be left out, so that whatever stands in its place is taken for it. */
+    /** A hint for {@code --in-window}, whose optional value consumes the next argument. */
     private static Optional<String> swallowed(String... arguments) {
         int option = List.of(arguments).indexOf("--in-window");
         return option < 0 || option + 1 >= arguments.length || arguments[option + 1].startsWith("-")

@@ -109,7 +109,6 @@ public final class Rota {
                 : COMMANDS;
     }
 
-    /** The tree of commands. */
     static CommandLine commandLine(Session session, String version) {
         return commandLine(session, version, COMMANDS);
     }

@@ -27,17 +27,17 @@ public final class CommandFailure extends RuntimeException {
         this.passing = passing;
     }
 
-    /** A failure that trying again does not cure. */
+    /** A permanent failure. */
     public static CommandFailure of(ExitCode exitCode, String sentence, String... hints) {
         return new CommandFailure(exitCode, sentence, "", List.of(hints), false, null);
     }
 
-    /** The coordinator refused: its sentence and, unless empty, its code. */
+    /** A refusal with the coordinator's message and code. The code may be empty. */
     public static CommandFailure refused(ExitCode exitCode, String sentence, String rotaCode, Throwable cause) {
         return new CommandFailure(exitCode, sentence, rotaCode, List.of(), false, cause);
     }
 
-    /** The coordinator could not be reached or broke off: another one, or the same one later, may answer. */
+    /** A transient connection failure. A retry, or another coordinator, may succeed. */
     public static CommandFailure passing(
             ExitCode exitCode, String sentence, String rotaCode, @Nullable Throwable cause) {
         return new CommandFailure(exitCode, sentence, rotaCode, List.of(), true, cause);
@@ -51,12 +51,11 @@ public final class CommandFailure extends RuntimeException {
                 exitCode, sentence(), rotaCode, more, passing, getCause() == null ? this : getCause());
     }
 
-    /** The exit code of the command. */
     public ExitCode exitCode() {
         return exitCode;
     }
 
-    /** What happened, without a full stop. */
+    /** The message, without a final period. */
     public String sentence() {
         return String.valueOf(getMessage());
     }
@@ -66,12 +65,12 @@ public final class CommandFailure extends RuntimeException {
         return rotaCode;
     }
 
-    /** What to look at or do next, one line each. */
+    /** Suggested next steps, one line each. */
     public List<String> hints() {
         return hints;
     }
 
-    /** Whether the same call may succeed elsewhere or later. */
+    /** Whether the failure is transient: the call may succeed elsewhere or later. */
     public boolean passing() {
         return passing;
     }

@@ -24,7 +24,6 @@ public enum ExitCode {
         this.meaning = meaning;
     }
 
-    /** The number the process ends with. */
     public int code() {
         return code;
     }
@@ -58,7 +57,7 @@ public enum ExitCode {
     }
 
     /**
-     * The exit code for whoever waits for a rollout, empty while there is something to wait for.
+     * The exit code of a command that waits for a rollout; empty while it must keep waiting.
      *
      * @param state the rollout's state
      * @param ended whether the rollout has an end time; decides for states this version does not know

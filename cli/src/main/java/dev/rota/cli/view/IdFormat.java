@@ -10,7 +10,7 @@ public final class IdFormat {
 
     private IdFormat() {}
 
-    /** The first 12 characters of a long hexadecimal id, any other id as it is, a dash for none. Accepted wherever an id is asked for. */
+    /** Abbreviates a long hexadecimal id to 12 characters, which every command accepts. Other ids are unchanged; an empty one is a dash. */
     public static String shown(String id) {
         return DIGEST.matcher(id).matches() ? id.substring(0, SHOWN) : TextWidth.orDash(id);
     }

@@ -21,7 +21,7 @@ public final class TimeFormat {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ssX", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE yyyy-MM-dd ", Locale.ENGLISH);
-    /** An instant as the coordinator writes it into its sentences: to the microsecond. */
+    /** A timestamp in a coordinator's message, which has microsecond precision. */
     private static final Pattern EXACT =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)(?:\\.\\d{1,9})?Z");
 
@@ -46,7 +46,7 @@ public final class TimeFormat {
         return full(time) + " (" + age(time, page) + " ago)";
     }
 
-    /** How long ago. */
+    /** The time elapsed since the timestamp. */
     public static String age(Timestamp time, Page page) {
         return Units.elapsed(Duration.between(instant(time), page.now()));
     }
@@ -55,18 +55,18 @@ public final class TimeFormat {
         return Duration.between(instant(from), instant(to));
     }
 
-    /** {@code Sun 2027-03-28 03:00+02:00 (01:00Z)}: the reader's time, and UTC behind it where that is another. */
+    /** {@code Sun 2027-03-28 03:00+02:00 (01:00Z)}: the reader's time, followed by UTC if that differs. */
     public static String planned(Timestamp time, Page page) {
         return withUtc(instant(time).atZone(page.zone()).toOffsetDateTime());
     }
 
-    /** {@code Sun 2027-03-28 03:00+02:00 (01:00Z), in 3h05m}; without the last part once it is over. */
+    /** {@code Sun 2027-03-28 03:00+02:00 (01:00Z), in 3h05m}; without the last part for a past time. */
     public static String ahead(Timestamp time, Page page) {
         Duration left = Duration.between(page.now(), instant(time));
         return planned(time, page) + (left.isNegative() ? "" : ", in " + Units.elapsed(left));
     }
 
-    /** The same of a time that has its own offset. */
+    /** Like {@link #planned}, for a time with its own offset. */
     public static String withUtc(OffsetDateTime time) {
         if (time.getOffset().equals(ZoneOffset.UTC)) {
             return withOffset(time);
@@ -82,18 +82,18 @@ public final class TimeFormat {
         return DAY.format(time) + clock(time);
     }
 
-    /** {@code 03:00+02:00}, with seconds where there are any. */
+    /** {@code 03:00+02:00}, with seconds unless they are zero. */
     public static String clock(OffsetDateTime time) {
         return time.toLocalTime().truncatedTo(ChronoUnit.SECONDS)
                 + time.getOffset().getId();
     }
 
-    /** A sentence of the coordinator's about what has happened, with its instants as people read them. */
+    /** Shortens the timestamps in a coordinator's message about past events. */
     public static String readable(String sentence) {
         return EXACT.matcher(sentence).replaceAll("$1 $2Z");
     }
 
-    /** One about what is planned, with its instants in the reader's time, and in UTC. */
+    /** Shows the timestamps in a message about scheduled events in the reader's zone and in UTC. */
     public static String readable(String sentence, Page page) {
         return EXACT.matcher(sentence).replaceAll(found -> {
             try {

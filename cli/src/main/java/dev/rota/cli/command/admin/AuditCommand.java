@@ -77,7 +77,7 @@ public final class AuditCommand extends RemoteCommand {
     @Option(names = "--all", description = "List all matching events.")
     boolean all;
 
-    /** Reads an age as that long ago, and other times as the calendar's options do. */
+    /** Parses a duration as that long ago, and other times like the calendar options. */
     static final class PastTime implements ITypeConverter<TimeArgument> {
         @Override
         public TimeArgument convert(String text) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         description = "Manage the coordinators that share one journal. Three coordinators tolerate the loss of one,"
                 + " five the loss of two.")
 public final class CoordinatorsCommand extends CommandGroup {
-    /** An election takes less than this many looks, also when a candidate just hangs. */
+    /** The most polls for a new leader; enough for an election even if a candidate hangs. */
     private static final int LOOKS = 40;
 
     private static final Duration PAUSE = Duration.ofMillis(250);

@@ -31,7 +31,6 @@ public final class NotificationsCommand extends RemoteCommand {
     @Mixin
     final Which which = new Which();
 
-    /** Which notifications are shown. */
     static final class Which {
         private static final int MAX_COUNT = 1000;
 

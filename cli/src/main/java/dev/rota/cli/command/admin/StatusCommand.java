@@ -26,7 +26,7 @@ public final class StatusCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) {
         Status status = client.status();
-        // while nobody leads, nobody would answer a question about windows
+        // Without a leader, the calendar request for the time zone would fail.
         boolean waits =
                 !status.getMayBeOld() && status.getClustersList().stream().anyMatch(Cluster::hasBarred);
         return context()

@@ -56,45 +56,44 @@ public final class CommandContext {
         return session.clients().open(new ConnectionSettings(coordinators(), identity(), options.timeout));
     }
 
-    /** Shows an answer in the format that was asked for. */
+    /** Prints a response in the requested format. */
     public <M extends Message> ExitCode show(M answer, BiFunction<M, Page, String> view) {
         console.print(json() ? Json.document(answer) : view.apply(answer, console.page()));
         return ExitCode.DONE;
     }
 
-    /** Shows a plan, in the time of its window. */
+    /** Shows a plan in its window's time zone. */
     public ExitCode show(OperatorClient client, Plan plan, BiFunction<Plan, Page, String> view) {
         return show(plan, (shown, page) -> view.apply(shown, page.in(clocks(client, plan.getBinding()))));
     }
 
-    /** Shows a rollout, in the time of its window. */
+    /** Shows a rollout in its window's time zone. */
     public ExitCode show(OperatorClient client, Rollout rollout, BiFunction<Rollout, Page, String> view) {
         return show(rollout, (shown, page) -> view.apply(shown, page.in(clocks(client, rollout.getBinding()))));
     }
 
-    /** Follows a rollout to its end, in the time of its window. */
+    /** Follows a rollout to its end, in its window's time zone. */
     public ExitCode follow(OperatorClient client, Rollout rollout) {
         Console shown = json() ? console : console.in(clocks(client, rollout.getBinding()));
         return new RolloutWatch(shown, session.interrupts(), session.pacer(), json()).follow(client, rollout);
     }
 
-    /** The zone of the window something is bound to, else that of whoever asks. */
+    /** The time zone of the bound window, otherwise the local one. */
     public ZoneId clocks(OperatorClient client, Binding binding) {
         return WindowZones.of(binding, client, session.clock().getZone());
     }
 
-    /** Shows the run of a script, in the time of its window. */
+    /** Shows a script run in its window's time zone. */
     public ExitCode show(OperatorClient client, Run run, BiFunction<Run, Page, String> view) {
         return show(run, (shown, page) -> view.apply(shown, page.in(clocks(client, WindowZones.binding(run)))));
     }
 
-    /** Follows the run of a script to its end, in the time of its window. */
+    /** Follows a script run to its end, in its window's time zone. */
     public ExitCode follow(OperatorClient client, Run run) {
         Console shown = json() ? console : console.in(clocks(client, WindowZones.binding(run)));
         return new RunWatch(shown, session.interrupts(), session.pacer(), json()).follow(client, run);
     }
 
-    /** A fresh request id. */
     public String requestId() {
         return session.requestIds().get();
     }
@@ -114,7 +113,7 @@ public final class CommandContext {
                 session.clock().getZone());
     }
 
-    /** From the options, else the environment, else the identity directory. */
+    /** The coordinator addresses from the options, otherwise the environment, otherwise the identity directory. */
     public List<Address> coordinators() {
         if (!options.coordinators.isEmpty()) {
             return options.coordinators;

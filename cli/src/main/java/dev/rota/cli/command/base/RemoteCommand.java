@@ -17,10 +17,9 @@ public abstract class RemoteCommand implements Callable<Integer> {
         return context;
     }
 
-    /** Checks what was given before anything is opened. */
+    /** Validates the arguments before connecting. */
     public void validate() throws IOException {}
 
-    /** Asks and shows. */
     protected abstract ExitCode run(OperatorClient client) throws IOException, InterruptedException;
 
     @Override

@@ -17,12 +17,12 @@ import java.util.function.Supplier;
  * @param input standard input
  * @param out standard output
  * @param err standard error
- * @param terminal what standard output is
+ * @param terminal the size and kind of standard output
  * @param environment environment variables
  * @param home the user's home directory
- * @param clients makes the connection
- * @param clock the time of day, in the zone of whoever runs it
- * @param pacer time that goes forward, and waiting
+ * @param clients creates the client
+ * @param clock the wall clock, in the user's time zone
+ * @param pacer the monotonic clock and sleep function
  * @param requestIds a fresh id for every request that changes something
  * @param interrupts delivers Ctrl-C
  */

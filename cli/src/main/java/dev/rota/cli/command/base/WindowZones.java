@@ -12,12 +12,12 @@ import java.util.List;
 
 /** Finds the time zone of a plan's or rollout's window, in which its schedule is displayed. */
 public final class WindowZones {
-    /** Stands for whatever keeps to any window. */
+    /** A binding to any window. */
     public static final Binding ANY = Binding.newBuilder().setAtClose("finish").build();
 
     private WindowZones() {}
 
-    /** What the plans of a script's run are bound to; unset where that is nothing. */
+    /** The binding of a run's plans; the default instance if they have none. */
     static Binding binding(Run run) {
         return switch (run.getInWindow()) {
             case "" -> Binding.getDefaultInstance();
@@ -27,10 +27,10 @@ public final class WindowZones {
     }
 
     /**
-     * The zone of the window, or of all there are where any will do.
+     * The time zone of the bound window. For a binding to any window, the zone that all windows share.
      *
-     * @param binding unset where there is none: nothing is asked then
-     * @param otherwise where there is no such zone, or nobody knows it
+     * @param binding if unset, the coordinator is not called
+     * @param otherwise returned if there is no single zone, or it cannot be determined
      */
     static ZoneId of(Binding binding, OperatorClient client, ZoneId otherwise) {
         if (binding.equals(Binding.getDefaultInstance())) {

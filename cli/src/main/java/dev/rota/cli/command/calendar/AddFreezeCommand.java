@@ -60,7 +60,6 @@ public final class AddFreezeCommand extends RemoteCommand {
     @ArgGroup(multiplicity = "1")
     End end = new End();
 
-    /** One of the two. */
     static final class End {
         @Option(
                 names = "--to",
@@ -141,7 +140,7 @@ public final class AddFreezeCommand extends RemoteCommand {
                         (added, page) -> FreezesView.added(added, page.in(clocks)));
     }
 
-    /** The leader's clock, by which freezes go, where it is needed: the one here may be off. */
+    /** The current time. Relative times use the leader's clock, which governs freezes, because the local one may be wrong. */
     private Instant now(OperatorClient client) {
         Instant here = context().session().clock().instant();
         if (!from.relative() && (end.to == null || !end.to.relative())) {

@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "      --except 2027-12-26"
         })
 public final class AddWindowCommand extends RemoteCommand {
-    /** Openings that are shown of a window that is not added. */
+    /** How many openings the preview of an unsaved window shows. */
     private static final int SHOWN = 5;
 
     private static final Duration SHORTEST = Duration.ofMinutes(1);

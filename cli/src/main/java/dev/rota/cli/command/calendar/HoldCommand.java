@@ -37,7 +37,6 @@ public final class HoldCommand extends RemoteCommand {
     @ArgGroup
     @Nullable Change change;
 
-    /** At most one of the two. */
     static final class Change {
         @Option(names = "--all", paramLabel = "REASON", description = "Pause all rollouts, with this reason.")
         @Nullable String reason;
@@ -74,7 +73,7 @@ public final class HoldCommand extends RemoteCommand {
                 .build());
     }
 
-    /** Those that have not ended. What was asked for is done by then, and counts, whether they can be listed or not. */
+    /** The active rollouts. A failure is only reported, because the requested change has already taken effect. */
     private List<Rollout> underWay(OperatorClient client) {
         try {
             return client.rollouts(

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** Atomically imports an iCalendar file as windows or freezes. */
 public abstract class ImportCalendarCommand extends RemoteCommand {
     private static final int MAX_BYTES = 1 << 20;
-    /** Problems that are told one by one. */
+    /** The most problems that are listed individually. */
     private static final int MAX_TOLD = 20;
 
     @Parameters(paramLabel = "FILE", description = "The file (.ics), at most 1 MiB; /dev/stdin for standard input.")

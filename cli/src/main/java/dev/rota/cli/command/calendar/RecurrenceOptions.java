@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Options that set a window's recurrence, by common keywords or an RFC 5545 rule. */
 final class RecurrenceOptions {
-    /** Every day of a month comes again within these. */
+    /** Every day of the month recurs within this many days. */
     private static final int TWO_MONTHS = 62;
 
     private static final int MOST = 1000;
@@ -22,7 +22,6 @@ final class RecurrenceOptions {
     @ArgGroup
     @Nullable How how;
 
-    /** At most one of these. */
     static final class How {
         @Option(names = "--daily", description = "Every day.")
         boolean daily;
@@ -69,12 +68,12 @@ final class RecurrenceOptions {
             description = "With --daily, --weekly or --monthly: the last day on which it opens. Default: no end.")
     @Nullable LocalDate until;
 
-    /** Whether it recurs by words, so that its first day can be found. */
+    /** Whether the recurrence is given by keywords rather than a rule, so that its first day can be computed. */
     boolean common() {
         return how != null && how.rule.isEmpty();
     }
 
-    /** What is wrong with the options; empty if nothing is. */
+    /** The first usage error, or an empty string. */
     String problem() {
         if (!common()) {
             return every != 1 || until != null
@@ -92,7 +91,7 @@ final class RecurrenceOptions {
                 : "";
     }
 
-    /** The first day on which it opens: that one, or the next that fits. */
+    /** The first day on or after {@code from} that matches the recurrence. */
     LocalDate first(LocalDate from) {
         Predicate<LocalDate> fits = day -> how == null || how.is(day);
         return from.datesUntil(from.plusDays(TWO_MONTHS))
@@ -101,7 +100,7 @@ final class RecurrenceOptions {
                 .orElse(from);
     }
 
-    /** As RFC 5545 writes it; empty: it does not recur. */
+    /** The RFC 5545 rule; empty if the window does not recur. */
     String rule() {
         if (how == null) {
             return "";

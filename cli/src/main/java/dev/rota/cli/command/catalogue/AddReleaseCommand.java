@@ -78,7 +78,6 @@ public final class AddReleaseCommand extends RemoteCommand {
     @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "The release date.")
     @Nullable LocalDate date;
 
-    /** At most one of the two. */
     static final class Judgement {
         @Option(names = "--soft", description = "Allow node-by-node upgrades to this release. Needs --reason.")
         boolean soft;

@@ -57,7 +57,7 @@ public final class ArtifactOptions {
         return source;
     }
 
-    /** Finds what cannot be sent before anything is. */
+    /** Validates the options before anything is uploaded. */
     void check() throws IOException {
         try {
             checkValues();
@@ -98,7 +98,7 @@ public final class ArtifactOptions {
         return bundle != null || image != null;
     }
 
-    /** What is wrong with a local file, as the end of a sentence; empty if nothing is. */
+    /** Why a local file is unusable, as the end of a sentence; empty if it is usable. */
     static String wrong(Path file) throws IOException {
         if (!Files.exists(file)) {
             return "does not exist";
@@ -110,12 +110,11 @@ public final class ArtifactOptions {
         return Files.size(file) == 0 ? "is empty" : "";
     }
 
-    /** Something done with a local file. */
     interface Use<T> {
         T of(Path file, String name) throws IOException, InterruptedException;
     }
 
-    /** Has the artifact as a local file for as long as it is used; what was fetched is removed afterwards. */
+    /** Passes the artifact to {@code use} as a local file. A temporary file is deleted afterwards. */
     <T> T with(String release, Map<String, String> environment, TransferProgress progress, Use<T> use)
             throws IOException, InterruptedException {
         if (url == null && !isBundle()) {

@@ -24,7 +24,6 @@ public final class ModuleArchive {
         return name == null ? "" : name.toString();
     }
 
-    /** Writes the archive. */
     public static void write(List<Path> files, Path to) throws IOException {
         List<Path> sorted =
                 files.stream().sorted(Comparator.comparing(ModuleArchive::name)).toList();

@@ -24,23 +24,23 @@ import java.util.stream.Stream;
 /**
  * Collects local release note files for upload.
  *
- * @param notes by the path they get
+ * @param notes sorted by their catalogue path
  * @param unread files that may be notes but cannot be imported, sorted
- * @param skipped paths of files that are no notes, sorted
+ * @param skipped paths of files that are not notes, sorted
  */
 record NotesFolder(List<LocalNote> notes, List<UnreadNote> unread, List<String> skipped) {
-    /** The contract's limits. */
+    /** The API's limits. */
     static final int MAX_NOTES = 2000;
 
     static final long MAX_BYTES = 10 << 20;
     /** A fault in a file with one of these extensions fails the import; any other file is skipped instead. */
     private static final Set<String> STRICT = Set.of("md", "rst", "txt");
-    /** Files a folder may have before it is taken for the wrong one. */
+    /** A directory with more files is assumed to be the wrong one. */
     private static final int MAX_FILES = 100_000;
     /** More would only use up the product's limit of notes. */
     private static final int MAX_MARKERS = 100;
 
-    /** All files of a folder and the folders in it, but for hidden ones and links. */
+    /** Reads a directory recursively, except for hidden files and links. */
     static NotesFolder read(Path folder) throws IOException {
         SortedMap<String, Path> found = new TreeMap<>();
         List<UnreadNote> unread = new ArrayList<>();
@@ -116,7 +116,7 @@ record NotesFolder(List<LocalNote> notes, List<UnreadNote> unread, List<String> 
         return !Files.exists(link) || !link.toRealPath().startsWith(folder.toRealPath());
     }
 
-    /** Notes that came with a release: they are kept under its version, so that those of another one do not take their place. */
+    /** Notes given with a release. They are stored under its version, so that another release's notes do not replace them. */
     static List<LocalNote> of(String version, List<Path> files) throws IOException {
         SortedMap<String, Path> named = new TreeMap<>();
         for (Path file : files) {

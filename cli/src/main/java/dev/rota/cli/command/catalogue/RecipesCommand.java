@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {"  rota recipes list", "  rota recipes new shop", "  rota recipes lint shop.yaml"})
 public final class RecipesCommand extends CommandGroup {
-    /** Where recipes are beside the built-in ones. */
+    /** The option that adds a recipe directory. */
     static final class Directory {
         @Option(
                 names = "--recipes",

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code rota releases check} and {@code fetch}. */
 public final class SourceCommands {
-    /** Stands for the newest release of a source. */
+    /** The keyword for a source's newest release. */
     public static final String LATEST = "latest";
 
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
@@ -104,7 +104,7 @@ public final class SourceCommands {
             }
             return fetched.getVersion();
         } catch (CommandFailure e) {
-            // An older coordinator has no sources, and goes on to refuse the unknown release.
+            // An older coordinator has no sources; it refuses the unknown release later.
             if (CallFailures.unimplemented(e) && !version.equals(LATEST)) {
                 return version;
             }

@@ -18,7 +18,7 @@ import java.util.Optional;
 record UnreadNote(String path, String reason) {
     private static final int MAX_PATH = 300;
 
-    /** Why the coordinator would refuse a file; nothing if it is a note. */
+    /** Why the coordinator would refuse a file; empty if it is a valid note. */
     static Optional<UnreadNote> check(String path, Path file) throws IOException {
         String reason;
         if (!NoteNames.note(path)) {

@@ -20,12 +20,11 @@ public final class Console {
         this.page = page;
     }
 
-    /** The same for a reader who plans by other clocks. */
+    /** A console that shows scheduled times in another zone. */
     public Console in(ZoneId zone) {
         return new Console(out, err, terminal, () -> page.get().in(zone));
     }
 
-    /** The page as it is at this moment. */
     public Page page() {
         return page.get();
     }
@@ -34,13 +33,13 @@ public final class Console {
         return terminal;
     }
 
-    /** Writes an answer, at once. */
+    /** Writes to standard output and flushes. */
     public void print(String text) {
         out.print(text);
         out.flush();
     }
 
-    /** Writes one line about the command itself rather than its answer. */
+    /** Writes a diagnostic line to standard error. */
     public void note(String line) {
         err.println(line);
         err.flush();
@@ -67,12 +66,12 @@ public final class Console {
         }
     }
 
-    /** Whether nobody reads the answers any more, as when the output was piped into {@code head}. */
+    /** Whether standard output is closed, as when it was piped into {@code head}. */
     public boolean abandoned() {
         return out.checkError();
     }
 
-    /** A line that is overwritten while something goes on; writes nothing unless a person looks. */
+    /** A progress line on standard error. */
     public ProgressLine progressLine() {
         return new ProgressLine(err, terminal);
     }

@@ -5,6 +5,6 @@ import java.util.function.Supplier;
 
 /** Delivers Ctrl-C to the running command so that it can reset the terminal and print a final message. */
 public interface Interrupts {
-    /** Does the work; an interruption meanwhile interrupts the thread that does it and waits a moment for the work to return. */
+    /** Runs the work. Ctrl-C interrupts its thread and waits briefly for it to return. */
     ExitCode guard(Supplier<ExitCode> work);
 }

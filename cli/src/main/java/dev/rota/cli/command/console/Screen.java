@@ -22,7 +22,7 @@ public final class Screen implements AutoCloseable {
         this.out = out;
     }
 
-    /** Replaces the lines of the last call by these. */
+    /** Replaces the previous frame. */
     public void draw(List<String> lines) {
         StringBuilder frame = new StringBuilder();
         if (!open) {
@@ -40,7 +40,7 @@ public final class Screen implements AutoCloseable {
         out.flush();
     }
 
-    /** Leaves the last lines where they are and gives the terminal back as it was. */
+    /** Keeps the last frame visible and resets the terminal. */
     @Override
     public void close() {
         if (open) {

@@ -8,6 +8,5 @@ package dev.rota.cli.command.console;
  * @param rows its height
  */
 public record Terminal(boolean interactive, int columns, int rows) {
-    /** Not a terminal. */
     public static final Terminal NONE = new Terminal(false, 80, 24);
 }

@@ -1,4 +1,4 @@
-/** Where output goes: streams, terminal, progress line, screen that is redrawn in place, interruption. */
+/** Console I/O: streams, terminal, progress line, live screen and Ctrl-C. */
 @NullMarked
 package dev.rota.cli.command.console;
 

@@ -12,45 +12,42 @@ import picocli.CommandLine.TypeConversionException;
 public final class Choices {
     private Choices() {}
 
-    /** How answers are written. */
     public enum Output {
         TABLE,
         JSON
     }
 
-    /** When colours are used. */
     public enum Color {
         AUTO,
         ALWAYS,
         NEVER
     }
 
-    /** How nodes take their turns. */
+    /** The upgrade mode. */
     public enum Mode {
         SOFT,
         FULL_STOP
     }
 
-    /** What a step that fails for good leads to. */
+    /** What happens when a step fails and no retry is left. */
     public enum OnFailure {
         HOLD,
         ROLLBACK_NODE,
         ROLLBACK_ALL
     }
 
-    /** Where a rollout pauses by itself. */
+    /** Where a rollout pauses automatically. */
     public enum Pause {
         CANARY
     }
 
-    /** Whether a host is started anew when its packages are installed. */
+    /** Whether a host is rebooted after its packages are installed. */
     public enum Reboot {
         WHEN_NEEDED,
         ALWAYS,
         NEVER
     }
 
-    /** Completion candidates of {@link Reboot}. */
     public static final class Reboots implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -58,7 +55,7 @@ public final class Choices {
         }
     }
 
-    /** What becomes of a node whose turn is not over when its window closes. */
+    /** What happens to a node whose turn is in progress when its window closes. */
     public enum AtClose {
         FINISH,
         ROLLBACK,
@@ -72,7 +69,6 @@ public final class Choices {
                 .toArray(OperationKind[]::new);
     }
 
-    /** Completion candidates of {@link #schedulable}. */
     public static final class Operations implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -80,7 +76,6 @@ public final class Choices {
         }
     }
 
-    /** Completion candidates of {@link AtClose}. */
     public static final class AtCloses implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -88,7 +83,6 @@ public final class Choices {
         }
     }
 
-    /** Completion candidates of {@link Pause}. */
     public static final class Pauses implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -96,7 +90,6 @@ public final class Choices {
         }
     }
 
-    /** Completion candidates of {@link OnFailure}. */
     public static final class OnFailures implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -104,7 +97,6 @@ public final class Choices {
         }
     }
 
-    /** Completion candidates of {@link Mode}. */
     public static final class Modes implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

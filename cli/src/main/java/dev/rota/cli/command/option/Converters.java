@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class Converters {
     private Converters() {}
 
-    /** The same command, which can read all that options may be. */
+    /** Registers the converters on a command and returns it. */
     public static CommandLine register(CommandLine command) {
         return command.registerConverter(Output.class, Choices.converter(Output.values()))
                 .registerConverter(Color.class, Choices.converter(Color.values()))

@@ -11,7 +11,7 @@ final class DateParser {
 
     private DateParser() {}
 
-    /** {@code 2027-03-28T02:30} of {@code 2027-03-28 2:30}. */
+    /** Normalizes {@code 2027-03-28 2:30} to {@code 2027-03-28T02:30}. */
     static String iso(String text) {
         return ONE_DIGIT_HOUR.matcher(text.strip().replace(' ', 'T')).replaceFirst("$10$2");
     }
@@ -26,10 +26,10 @@ final class DateParser {
     }
 
     /**
-     * What is wrong with a text.
+     * The usage error for an unparsable date or time.
      *
-     * @param thrown has a cause where the text has the right form, and no calendar or clock shows it
-     * @param expected what it should have been
+     * @param thrown has a cause if the text is well-formed but the date or time does not exist
+     * @param expected describes the expected format
      */
     static TypeConversionException wrong(String text, DateTimeParseException thrown, String expected) {
         return new TypeConversionException(

@@ -13,14 +13,14 @@ import picocli.CommandLine.TypeConversionException;
 /**
  * The day of the month in a monthly recurrence.
  *
- * @param place of the month's days, or of those weekdays in it, counted from 1; -1: the last one
- * @param weekday empty: whichever it is
+ * @param place the position among the month's days, or among its occurrences of the weekday, from 1; -1 for the last
+ * @param weekday empty for any weekday
  */
 public record MonthDay(int place, Optional<DayOfWeek> weekday) {
     private static final List<String> PLACES = List.of("first", "second", "third", "fourth");
     private static final int LAST = -1;
 
-    /** Whether it is that day. */
+    /** Whether the date is this day of its month. */
     public boolean is(LocalDate date) {
         if (weekday.isPresent()) {
             return date.equals(date.with(TemporalAdjusters.dayOfWeekInMonth(place, weekday.get())));
@@ -28,12 +28,12 @@ public record MonthDay(int place, Optional<DayOfWeek> weekday) {
         return date.getDayOfMonth() == (place == LAST ? date.lengthOfMonth() : place);
     }
 
-    /** As RFC 5545 writes it: {@code 2TU}, {@code 15}, {@code -1}. */
+    /** The RFC 5545 form: {@code 2TU}, {@code 15}, {@code -1}. */
     public String word() {
         return place + weekday.map(MonthDay::word).orElse("");
     }
 
-    /** {@code SU}. */
+    /** The RFC 5545 form, such as {@code SU}. */
     public static String word(DayOfWeek day) {
         return day.name().substring(0, 2);
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 /**
  * A number of nodes, or a percentage of all.
  *
- * @param percent 1 to 100; 0: {@code count} counts
+ * @param percent 1 to 100; 0 if {@code count} applies
  */
 public record NodeCount(int count, int percent) {
     private static final Pattern FORM = Pattern.compile("(\\d{1,6})(%?)");

@@ -14,13 +14,13 @@ import picocli.CommandLine.ITypeConverter;
  * saving ends.
  */
 public sealed interface TimeArgument {
-    /** The first instant that is meant. */
+    /** The earliest instant that it denotes. */
     Instant first(Instant now, ZoneId zone);
 
-    /** The end of what is meant. */
+    /** The end of the period that it denotes. */
     Instant end(Instant now, ZoneId zone);
 
-    /** Whether it is counted from now. */
+    /** Whether it is relative to the current time. */
     default boolean relative() {
         return false;
     }
@@ -82,7 +82,7 @@ public sealed interface TimeArgument {
         }
     }
 
-    /** Reads all of these; a space may stand for the T. */
+    /** Parses all of these forms; a space may replace the T. */
     final class Converter implements ITypeConverter<TimeArgument> {
         @Override
         public TimeArgument convert(String text) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.ITypeConverter;
 
 /** A local date, a local time, or both. */
 public record WallClockTime(Optional<LocalDate> date, Optional<LocalTime> time) {
-    /** Both, with what is not given taken from elsewhere. */
+    /** The date and time, with the arguments as defaults for missing parts. */
     public LocalDateTime or(LocalDate otherDate, LocalTime otherTime) {
         return date.orElse(otherDate).atTime(time.orElse(otherTime));
     }

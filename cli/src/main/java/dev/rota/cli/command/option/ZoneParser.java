@@ -10,10 +10,10 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses time zone names and suggests corrections. */
 public final class ZoneParser {
-    /** Shorter names are like too many others. */
+    /** Shorter names get no fuzzy match, because they resemble too many others. */
     private static final int SHORTEST = 5;
 
-    /** Zones that are places nowhere, and whose signs are the other way round. */
+    /** The prefix of zones that name no place and whose offsets have inverted signs. */
     private static final String OFFSETS = "Etc/";
 
     private ZoneParser() {}
@@ -23,7 +23,7 @@ public final class ZoneParser {
         return find(text).orElseThrow(() -> new TypeConversionException(unknown(text)));
     }
 
-    /** The same; empty where there is no such zone, or it is not known here. */
+    /** Like {@link #read}, but empty for an unknown zone. */
     public static Optional<ZoneId> find(String text) {
         try {
             return Optional.of(ZoneId.of(text.strip()));
@@ -32,7 +32,7 @@ public final class ZoneParser {
         }
     }
 
-    /** That there is no such zone, and which one was most likely meant. */
+    /** The error message for an unknown zone, with a suggestion. */
     public static String unknown(String text) {
         return "'" + text + "' is not a known time zone"
                 + meant(text)
@@ -40,7 +40,7 @@ public final class ZoneParser {
                         .orElse("; use an IANA name such as Europe/Berlin, or UTC");
     }
 
-    /** The zone whose place is written almost like that; empty where there is none, or the text is a zone itself. */
+    /** The zone with the most similar place name; empty if none is close, or the text is a valid zone. */
     public static Optional<String> meant(String text) {
         Set<String> known = ZoneId.getAvailableZoneIds();
         if (known.contains(text)) {
@@ -56,12 +56,12 @@ public final class ZoneParser {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
-    /** {@code berlin} of {@code Europe/Berlin}. */
+    /** The place name in lower case: {@code berlin} for {@code Europe/Berlin}. */
     private static String place(String zone) {
         return zone.substring(zone.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
     }
 
-    /** How many letters are missing, too many, wrong, or in the place of their neighbour. */
+    /** The edit distance, counting insertions, deletions, substitutions and adjacent transpositions. */
     private static int edits(String one, String other) {
         int[][] edits = new int[one.length() + 1][other.length() + 1];
         for (int i = 0; i <= one.length(); i++) {

@@ -73,7 +73,7 @@ public final class ApplyCommand extends RemoteCommand {
     /**
      * Starts the rollout of a plan.
      *
-     * @param noWait it fails where the calendar would let the rollout wait
+     * @param noWait fail instead of waiting for the calendar
      */
     static Rollout start(CommandContext context, OperatorClient client, String plan, boolean noWait) {
         try {

@@ -30,7 +30,7 @@ final class ApplyOptions {
     @Option(names = "--wait", hidden = true, description = "Implied by --apply.")
     boolean wait;
 
-    /** What is wrong with them, empty if nothing is. */
+    /** The first usage error, or an empty string. */
     String problem() {
         if (dryRun && apply) {
             return "use either --dry-run or --apply, not both";
@@ -41,7 +41,7 @@ final class ApplyOptions {
         return wait && !apply ? "--wait needs --apply" : "";
     }
 
-    /** Makes the plan, shows it, and does with it what was asked for. */
+    /** Creates and shows the plan, and applies it if requested. */
     ExitCode run(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request) {
         Plan plan = client.createPlan(request.setDryRun(dryRun).build());
         if (!apply) {

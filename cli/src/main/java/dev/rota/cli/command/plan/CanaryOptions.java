@@ -29,7 +29,7 @@ final class CanaryOptions {
     @Option(names = "--no-canary", description = "Plan without the cluster's default canaries.")
     boolean none;
 
-    /** What is wrong with the options; empty when nothing is. */
+    /** The first usage error, or an empty string. */
     String problem() {
         if (none && !canary.isEmpty()) {
             return "use either --canary or --no-canary, not both";

@@ -35,7 +35,7 @@ final class FailureOptions {
             description = "Delay before the first retry. It doubles each time, up to 10m. Default: 10s.")
     @Nullable Duration backoff;
 
-    /** What is wrong with them, empty if nothing is. */
+    /** The first usage error, or an empty string. */
     String problem() {
         if (retries != null && (retries < 0 || retries > MAX_RETRIES)) {
             return "--retries must be from 0 to " + MAX_RETRIES + ", found " + retries;

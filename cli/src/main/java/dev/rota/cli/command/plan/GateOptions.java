@@ -32,7 +32,6 @@ final class GateOptions {
             description = "Health gate: interval between probes. Default: from the recipe.")
     @Nullable Duration gateEvery;
 
-    /** Puts what was given into a request. */
     void into(CreatePlanRequest.Builder request) {
         ifGiven(gateWait, request::setGateWaitMs);
         ifGiven(stable, request::setGateStableMs);

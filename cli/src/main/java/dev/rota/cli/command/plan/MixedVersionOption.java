@@ -16,7 +16,7 @@ final class MixedVersionOption {
                     + " Default: 24h.")
     @Nullable Duration limit;
 
-    /** What is wrong with it, empty if nothing is. */
+    /** The usage error, or an empty string. */
     String problem() {
         return limit != null && limit.compareTo(SHORTEST) < 0
                 ? "--mixed-limit must be at least 1m, found " + Units.elapsed(limit)

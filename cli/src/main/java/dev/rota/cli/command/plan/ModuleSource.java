@@ -23,21 +23,21 @@ import java.util.stream.Stream;
 /**
  * The source of module files for a reload: an archive, files, a release or an earlier rollout.
  *
- * @param archive a tar.gz that is sent as it is
- * @param files packed first
- * @param release of the catalogue; empty: none
- * @param rollout an earlier reload; empty: none
+ * @param archive a tar.gz that is uploaded unchanged
+ * @param files files to pack before the upload
+ * @param release a release in the catalogue, or empty
+ * @param rollout an earlier reload, or empty
  */
 record ModuleSource(Optional<Path> archive, List<Path> files, String release, String rollout) {
-    /** What is installed already. */
+    /** Uses the files that are already installed. */
     static final ModuleSource NONE = new ModuleSource(Optional.empty(), List.of(), "", "");
 
     private static final Pattern VERSION = Pattern.compile("\\d[0-9A-Za-z.+_-]*");
 
-    /** The name of a cluster and a number. */
+    /** A rollout id: a cluster name and a number. */
     private static final Pattern ROLLOUT = Pattern.compile("[^/\\s]+-\\d+");
 
-    /** Finds out what is meant; a file or directory of that name comes first, then a release. */
+    /** Resolves the argument as an existing file or directory, otherwise as a release, otherwise as a rollout. */
     static ModuleSource of(String from) throws IOException {
         if (from.isEmpty()) {
             return NONE;
@@ -86,7 +86,7 @@ record ModuleSource(Optional<Path> archive, List<Path> files, String release, St
                 : new ModuleSource(Optional.empty(), List.of(path), "", "");
     }
 
-    /** Sends the files, if there are any, and says in the request where they are. */
+    /** Uploads the files, if any, and sets the source in the request. */
     void into(ModuleChoice.Builder choice, OperatorClient client, CommandContext context, String cluster)
             throws IOException, InterruptedException {
         choice.setRelease(release).setRollout(rollout);

@@ -58,7 +58,7 @@ public final class PatchCommand extends SameVersionCommand {
                         .setSecurityOnly(securityOnly));
     }
 
-    /** Nobody wants to be woken by a scheduled job that had nothing to do. */
+    /** Succeeds if the cluster is up to date, so that a scheduled job with nothing to do raises no alert. */
     @Override
     protected ExitCode run(OperatorClient client) {
         try {

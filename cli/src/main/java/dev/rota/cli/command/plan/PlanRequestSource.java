@@ -4,6 +4,6 @@ import dev.rota.wire.operator.v1.CreatePlanRequest;
 
 /** A command that builds a plan request. Scripts use it to accept the same options. */
 public interface PlanRequestSource {
-    /** What the options ask for, without an id. */
+    /** The plan request, without a request id. */
     CreatePlanRequest.Builder request();
 }

@@ -110,7 +110,7 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
         source = ModuleSource.of(from);
     }
 
-    /** Without files that are here: whoever has them sent says where they are. */
+    /** The plan request without local files; the caller uploads those and sets their source. */
     @Override
     public CreatePlanRequest.Builder request() {
         CreatePlanRequest.Builder request = CreatePlanRequest.newBuilder()

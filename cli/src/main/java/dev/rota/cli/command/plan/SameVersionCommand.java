@@ -51,7 +51,7 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
         super(context);
     }
 
-    /** The command's own word. */
+    /** The command's name. */
     abstract String verb();
 
     @Override

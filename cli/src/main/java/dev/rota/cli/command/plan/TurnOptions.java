@@ -28,7 +28,7 @@ final class TurnOptions {
     @Mixin
     CanaryOptions canaries = new CanaryOptions();
 
-    /** What is wrong with the options; empty when nothing is. */
+    /** The first usage error, or an empty string. */
     String problem() {
         if (maxUnavailable != null && maxUnavailable.count() < 1) {
             return "--max-unavailable must be at least 1";

@@ -26,7 +26,7 @@ final class WindowOptions {
                     + " operator.")
     Choices.@Nullable AtClose atClose;
 
-    /** What is wrong with them, empty if nothing is. */
+    /** The usage error, or an empty string. */
     String problem() {
         return atClose != null && window.isEmpty() ? "--at-close needs --in-window" : "";
     }

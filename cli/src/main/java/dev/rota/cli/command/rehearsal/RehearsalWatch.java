@@ -34,7 +34,7 @@ final class RehearsalWatch {
                 : Optional.empty();
     }
 
-    /** Only a failure is a verdict against the upgrade. A state that this version does not know is no pass. */
+    /** Only a failed rehearsal counts against the upgrade. A state that this version does not know is not a pass. */
     static ExitCode exitCode(Rehearsal ended) {
         return switch (ended.getState()) {
             case "passed" -> ExitCode.DONE;

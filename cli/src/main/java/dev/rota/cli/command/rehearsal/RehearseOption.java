@@ -39,7 +39,7 @@ public final class RehearseOption {
         return enabled ? rehearsed(context, client, request, first) : Optional.of(first);
     }
 
-    /** Rehearses the plan that a request has given, and plans again; otherwise as {@link #plan}. */
+    /** Like {@link #plan} with the option set, for a first plan that already exists. */
     public static Optional<Plan> rehearsed(
             CommandContext context, OperatorClient client, CreatePlanRequest.Builder request, Plan first) {
         RehearsalClient rehearsals = new RehearsalClient(client);

@@ -162,7 +162,6 @@ public final class RolloutsCommand extends CommandGroup {
         }
     }
 
-    /** A command about one rollout. */
     abstract static class OneRollout extends RemoteCommand {
         @Parameters(
                 paramLabel = "ROLLOUT",
@@ -177,7 +176,6 @@ public final class RolloutsCommand extends CommandGroup {
             return name;
         }
 
-        /** The rollout as it is now. */
         final Rollout rollout(OperatorClient client) {
             return client.rollout(
                     GetRolloutRequest.newBuilder().setRollout(name).build());

@@ -44,7 +44,7 @@ public final class WhyCommand extends RemoteCommand {
         });
     }
 
-    /** The rollout that waits for the calendar, which knows what comes then; empty where it is about something else. */
+    /** The explained rollout if it waits for the calendar, for its forecast; otherwise the default instance. */
     private static Rollout awaitingCalendar(OperatorClient client, Explanation explanation) {
         if (!explanation.getState().equals("waiting")) {
             return Rollout.getDefaultInstance();

@@ -31,14 +31,14 @@ import picocli.CommandLine.ParseResult;
 
 /** Parses an operation in a script. Its keys are the long options of the matching command, whose parser is reused. */
 final class OperationReader {
-    /** What can be done to a cluster, in the words of scripts. */
+    /** The operation names that scripts accept. */
     static final List<String> OPERATIONS = Arrays.stream(OperationKind.values())
             .filter(OperationKind::scriptable)
             .map(OperationKind::label)
             .sorted()
             .toList();
 
-    /** Options that are about this one call, about all of the script, or only for a person to decide. */
+    /** Options that apply to a single invocation or to the whole script, or that need an operator's decision. */
     private static final Set<String> NOT_IN_SCRIPTS = Set.of(
             "accept-loss",
             "all-changed",
@@ -65,7 +65,7 @@ final class OperationReader {
         this.context = context;
     }
 
-    /** What a plan is to be asked for; problems are recorded with the file. */
+    /** Reads an operation as a plan request. Errors are added to the file's problems. */
     CreatePlanRequest read(OperationKind operation, YamlNode node) {
         YamlMap map = node.map();
         CommandLine command = command(operation);
@@ -165,7 +165,7 @@ final class OperationReader {
         }
     }
 
-    /** Where the key is that the sentence is about. */
+    /** Records a problem at the key that the message refers to. */
     private static void problem(YamlMap map, String sentence, Exception why) {
         Matcher named = OPTION.matcher(sentence);
         String key = why instanceof ParameterException p && p.getArgSpec() instanceof OptionSpec option

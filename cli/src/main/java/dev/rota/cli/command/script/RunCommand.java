@@ -109,7 +109,7 @@ public final class RunCommand extends RemoteCommand {
                 : context().show(client, answer.getRun(), RunView::acknowledged);
     }
 
-    /** What is wrong with the file keeps the coordinators from running it, not from saying what else is wrong. */
+    /** Submits the script. A file with errors is only checked, so that the coordinator still reports its other problems. */
     private ScriptAnswer ask(OperatorClient client, ScriptFile read) {
         boolean sound = read.problems().isEmpty();
         ScriptAnswer answer = client.runScript(RunScriptRequest.newBuilder()
@@ -230,7 +230,6 @@ public final class RunCommand extends RemoteCommand {
         }
     }
 
-    /** A command that tells a run what to do. */
     abstract static class Control extends OneRun {
         private final RunControl control;
 
@@ -250,7 +249,6 @@ public final class RunCommand extends RemoteCommand {
         }
     }
 
-    /** A command about one run. */
     abstract static class OneRun extends RemoteCommand {
         @Parameters(
                 paramLabel = "RUN",

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * A parsed script file, with source positions for error messages.
  *
  * @param script the script; steps that failed to parse have no task
- * @param problems what is wrong with the file itself, in its order
+ * @param problems the file's own errors, in file order
  * @param unread numbers of the steps that failed to parse
  */
 record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unread, YamlMap file) {
@@ -42,7 +42,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
             .toArray(String[]::new);
     private static final Pattern PLACED = Pattern.compile("(?s)(?:.*?:)?(\\d+):(\\d+): (.*)");
 
-    /** Reads a file; what is wrong in it is for the caller to tell. */
+    /** Reads a file. The caller reports its problems. */
     static ScriptFile read(Path path, OperationReader operations) {
         if (!Files.exists(path) || Files.isDirectory(path)) {
             throw CommandFailure.of(
@@ -137,7 +137,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
         return check.setHttp(http).build();
     }
 
-    /** What the coordinators say is wrong, with its place. What they say about steps that were not sent as they are is left out. */
+    /** Adds the coordinator's problems to the file's own, with source positions. Omits those about steps that failed to parse. */
     List<ScriptProblem> placed(List<ScriptProblem> found) {
         List<ScriptProblem> all = new ArrayList<>(problems);
         found.stream()

@@ -23,10 +23,10 @@ import java.util.Set;
 
 /** Follows a rollout. */
 public final class RolloutWatch extends Watch<Rollout> {
-    /** Why a rollout waits for the calendar that no passing of time cures. */
+    /** Calendar wait codes that only an operator can resolve. */
     private static final Set<String> NEED_A_PERSON = Set.of("NO_WINDOW", "STALE_PLAN");
 
-    /** {@code json}: every state is written as a JSON document instead of being shown. */
+    /** With {@code json}, prints each state as a JSON document. */
     public RolloutWatch(Console console, Interrupts interrupts, Pacer pacer, boolean json) {
         super(console, interrupts, pacer, json);
     }
@@ -46,7 +46,7 @@ public final class RolloutWatch extends Watch<Rollout> {
                 : ExitCode.ofRollout(rollout.getState(), rollout.hasEndedAt());
     }
 
-    /** Whether it would wait for the calendar for ever. */
+    /** Whether the calendar wait would never end without an operator. */
     static boolean needsOperator(Barred barred) {
         return NEED_A_PERSON.contains(barred.getCode());
     }
@@ -87,7 +87,7 @@ public final class RolloutWatch extends Watch<Rollout> {
                 return LiveView.lines(now, notice, rows, on);
             }
 
-            /** The hold of a rollout that waits for a person, else the summary of the run. */
+            /** The hold of a held rollout, otherwise its summary. */
             @Override
             public String conclusion(Rollout last, Page on) {
                 return last.hasHold() ? HoldView.text(last.getHold(), on) : RolloutView.summary(last, on);

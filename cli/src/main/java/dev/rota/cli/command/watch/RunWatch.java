@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Follows the run of a script, with its rollouts. */
 public final class RunWatch extends Watch<Run> {
-    /** {@code json}: every state is written as a JSON document instead of being shown. */
+    /** With {@code json}, prints each state as a JSON document. */
     public RunWatch(Console console, Interrupts interrupts, Pacer pacer, boolean json) {
         super(console, interrupts, pacer, json);
     }

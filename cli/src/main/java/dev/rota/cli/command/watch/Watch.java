@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param <T> what is followed
  */
 public abstract class Watch<T extends Message> {
-    /** A live view is redrawn at least this often, so that its clocks run. */
+    /** The longest interval between redraws, which keeps elapsed times current. */
     private static final Duration REDRAW = Duration.ofSeconds(1);
 
     private final Console console;
@@ -27,7 +27,7 @@ public abstract class Watch<T extends Message> {
     private final Pacer pacer;
     private final boolean json;
 
-    /** {@code json}: every state is written as a JSON document instead of being shown. */
+    /** With {@code json}, prints each state as a JSON document. */
     Watch(Console console, Interrupts interrupts, Pacer pacer, boolean json) {
         this.console = console;
         this.interrupts = interrupts;
@@ -39,16 +39,16 @@ public abstract class Watch<T extends Message> {
 
     abstract WatchRenderer<T> renderer(Page page);
 
-    /** What whoever waits is told; empty while there is something to wait for. */
+    /** The exit code; empty while the watch must continue. */
     abstract Optional<ExitCode> end(T now);
 
-    /** That nothing was stopped by stopping to look, and how to look again. */
+    /** The message after Ctrl-C: the work continues, and how to watch it again. */
     abstract String detachMessage(T last, Page page);
 
     /**
-     * Shows it from the state given until its end; the exit code says how that was.
+     * Follows the subject from {@code start} until the watch ends, and returns the exit code.
      *
-     * @throws CommandFailure if the coordinators stay away too long
+     * @throws CommandFailure if the coordinators are unreachable for too long
      */
     public final ExitCode follow(OperatorClient client, T start) {
         return interrupts.guard(() -> {

@@ -8,22 +8,22 @@ import dev.rota.cli.exit.CommandFailure;
  * @param <T> what is followed
  */
 interface WatchOutput<T> extends AutoCloseable {
-    /** It was seen; it may be the same as the last time. */
+    /** Receives the current state, which may be unchanged. */
     void seen(T now);
 
-    /** Time has passed. */
+    /** Called when no message arrived before the timeout. */
     void quiet();
 
-    /** No coordinator answers; the watch goes on trying. */
+    /** Called when the connection is lost. The watch keeps retrying. */
     void lost(CommandFailure failure);
 
-    /** A coordinator answers again. */
+    /** Called when the connection is restored. */
     void regained();
 
-    /** It has ended, or waits for a person. */
+    /** Called when the subject has ended or needs an operator. */
     void concluded(T last);
 
-    /** Puts the terminal right; called in any case, more than once. */
+    /** Resets the terminal. Always called, possibly more than once. */
     @Override
     void close();
 }

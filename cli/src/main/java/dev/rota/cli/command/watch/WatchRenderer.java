@@ -11,10 +11,10 @@ import java.util.List;
  * @param <T> what is followed
  */
 interface WatchRenderer<T extends Message> {
-    /** Counts its changes. */
+    /** The subject's revision, which increases with each change. */
     long revision(T now);
 
-    /** A line for each change that was not told before, each ended by a line feed. */
+    /** One newline-terminated line for each change not yet reported. */
     String changes(T now, Page page);
 
     /** The rollout in progress; the default instance if there is none. */
@@ -23,6 +23,6 @@ interface WatchRenderer<T extends Message> {
     /** The lines of a live view. */
     List<String> screen(T now, String notice, int rows, Page page);
 
-    /** What is left to say once it has ended or waits for a person. */
+    /** The final output, once the subject has ended or needs an operator. */
     String conclusion(T last, Page page);
 }

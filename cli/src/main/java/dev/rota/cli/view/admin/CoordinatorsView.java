@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Renders a table of coordinators, followed by their problems. */
 public final class CoordinatorsView {
-    /** What stands above everything that no majority has confirmed. */
+    /** The warning above output that no majority has confirmed. */
     static final String OLD = "There is no leader, or no majority confirms it: this information may be stale.";
 
     private CoordinatorsView() {}
@@ -81,7 +81,7 @@ public final class CoordinatorsView {
                         : "");
     }
 
-    /** What is not as it should be with coordinators, below a heading of its own. */
+    /** Adds the coordinators' problems under their own heading. */
     static Text problems(Text text, List<Coordinator> coordinators) {
         List<Coordinator> differ = coordinators.stream()
                 .filter(c -> c.hasClustersAgree() && !c.getClustersAgree())
@@ -97,7 +97,7 @@ public final class CoordinatorsView {
         return text;
     }
 
-    /** All of them in one line: {@code c1, c2 (5 behind), c3 (not connected)}. */
+    /** The coordinators in one line: {@code c1, c2 (5 behind), c3 (not connected)}. */
     static String brief(List<Coordinator> coordinators) {
         return coordinators.stream().map(c -> c.getName() + note(c)).collect(Collectors.joining(", "));
     }

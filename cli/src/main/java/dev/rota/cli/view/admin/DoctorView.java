@@ -48,7 +48,7 @@ public final class DoctorView {
         return text.toString();
     }
 
-    /** After a person has said what was undone by hand. */
+    /** The response to recording a manual repair. */
     public static String undone(RepairResult result, Page page) {
         Text text = new Text(page);
         text.line("The manual repair was recorded.");

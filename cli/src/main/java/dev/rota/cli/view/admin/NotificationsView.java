@@ -77,7 +77,7 @@ public final class NotificationsView {
                         n.getResult().equals(FAILED) ? Tone.BAD : Tone.WARN);
     }
 
-    /** What became of a test. */
+    /** The result of a test notification. */
     public static String tested(Notification n, Page page) {
         boolean arrived = n.getResult().equals(DELIVERED);
         return new Text(page)

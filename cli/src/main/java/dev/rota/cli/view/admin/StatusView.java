@@ -83,7 +83,7 @@ public final class StatusView {
         return CoordinatorsView.problems(text, status.getCoordinatorsList()).toString();
     }
 
-    /** What stops more than one cluster. */
+    /** Adds the calendar conditions that can block several clusters. */
     private static void calendar(Status status, Text text) {
         if (status.hasStandstill()) {
             GlobalPauseView.notice(status.getStandstill(), text);
@@ -163,7 +163,7 @@ public final class StatusView {
         return status.getLeaderName() + (status.getLeader() ? " (this one)" : "");
     }
 
-    /** Nobody knows whether a node serves whose agent is silent. */
+    /** The serving count. Nodes with a disconnected agent count as unknown. */
     private static Cell serving(Cluster cluster) {
         int silent = cluster.getNodes() - cluster.getConnected();
         return silent <= 0

@@ -51,7 +51,7 @@ final class CalendarCommandLines {
         }
     }
 
-    /** One word of a shell. */
+    /** Quotes a word for the shell if necessary. */
     private static String quoted(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }

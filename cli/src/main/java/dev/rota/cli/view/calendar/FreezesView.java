@@ -18,7 +18,6 @@ import java.util.List;
 public final class FreezesView {
     private FreezesView() {}
 
-    /** The freezes of a calendar. */
     public static String text(Calendar calendar, Page page) {
         Text text = new Text(page);
         GlobalPauseView.notice(calendar, text);
@@ -51,7 +50,7 @@ public final class FreezesView {
         return table;
     }
 
-    /** In one line, that it is in force. */
+    /** Adds a one-line notice of an active freeze. */
     public static void notice(Freeze freeze, Text text) {
         text.paragraph(
                 0,
@@ -65,7 +64,7 @@ public final class FreezesView {
                 && TimeFormat.instant(freeze.getTo()).isAfter(now);
     }
 
-    /** After it was added: what it stops, and how it is lifted. */
+    /** Describes a new freeze: what it blocks and how to remove it. */
     public static String added(Freeze freeze, Page page) {
         Text text = facts(freeze, page);
         return text.field("blocks", stops(freeze))

@@ -19,9 +19,9 @@ public final class GlobalPauseView {
     private GlobalPauseView() {}
 
     /**
-     * The standstill, if there is one.
+     * Renders the global pause, if any.
      *
-     * @param rollouts those that have not ended
+     * @param rollouts the active rollouts
      */
     public static String text(Calendar calendar, List<Rollout> rollouts, Page page) {
         Text text = new Text(page);
@@ -68,7 +68,7 @@ public final class GlobalPauseView {
                 : "stops after " + TextWidth.printable(rollout.getStopsAfter());
     }
 
-    /** A line at the top of what else is told of the calendar; nothing while nothing is held. */
+    /** Adds a notice of the global pause, if any, at the top of a calendar view. */
     static void notice(Calendar calendar, Text text) {
         if (calendar.hasStandstill()) {
             notice(calendar.getStandstill(), text);

@@ -23,7 +23,7 @@ public final class ImportView {
 
     private ImportView() {}
 
-    /** What was changed; with {@code dryRun}, what would be. */
+    /** Renders the changes; with {@code dryRun}, the changes that would be made. */
     public static String text(CalendarImport done, boolean dryRun, Page page) {
         Text text =
                 new Text(page).line(page.paint(Tone.STRONG, counts(done) + (dryRun ? " (nothing was changed)" : "")));

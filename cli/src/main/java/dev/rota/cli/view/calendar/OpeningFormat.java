@@ -55,7 +55,7 @@ final class OpeningFormat {
         return told(opening.getTo(), opening.getLocalTo());
     }
 
-    /** The instant counts; the local time only says with which offset it is told. */
+    /** Combines the instant with the UTC offset of {@code local}, whose date and time are ignored. */
     private static OffsetDateTime told(Timestamp time, String local) {
         try {
             return TimeFormat.instant(time).atOffset(OffsetDateTime.parse(local).getOffset());

@@ -35,7 +35,7 @@ public final class PreviewView {
         return text.toString();
     }
 
-    /** @param named whether each opening's window is told */
+    /** The table of openings. {@code named} adds a column with each opening's window. */
     static Table table(WindowPreview preview, boolean named) {
         List<Column> columns = new ArrayList<>(named ? List.of(Column.left("WINDOW")) : List.of());
         columns.addAll(OpeningFormat.COLUMNS);

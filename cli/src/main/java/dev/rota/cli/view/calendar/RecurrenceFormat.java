@@ -59,7 +59,7 @@ final class RecurrenceFormat {
         return on(parts, unit, start).map(on -> every + on + time + end(parts));
     }
 
-    /** Which days of the unit; empty where there are no words for them. */
+    /** Describes the days within the rule's unit; empty if they cannot be put in words. */
     private static Optional<String> on(Map<String, String> parts, String unit, String start) {
         boolean weekdays = parts.containsKey("BYDAY");
         boolean dates = parts.containsKey("BYMONTHDAY");
@@ -94,7 +94,7 @@ final class RecurrenceFormat {
                 : Optional.empty();
     }
 
-    /** {@code Sun} of a week, {@code the second Tue} of a month. */
+    /** {@code Sun} for a weekly rule, {@code the second Tue} for a monthly one. */
     private static Optional<String> weekday(String text, String unit) {
         Matcher parts = DAY.matcher(text);
         if (!parts.matches()) {

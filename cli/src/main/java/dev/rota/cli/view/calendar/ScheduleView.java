@@ -23,7 +23,7 @@ import java.util.List;
 public final class ScheduleView {
     private ScheduleView() {}
 
-    /** Fields of a plan; nothing where it is not bound to a window. */
+    /** Adds a plan's schedule fields, if it is bound to a window. */
     public static void add(Plan plan, Text text) {
         if (!plan.hasBinding()) {
             return;
@@ -56,7 +56,7 @@ public final class ScheduleView {
                 + " before the window closes, for the longest turn and its rollback";
     }
 
-    /** What is done while a window is open; all else, such as staging, comes when it can. */
+    /** The forecast work that needs an open window. Other work, such as staging, can run at any time. */
     private static List<Forecast> turns(Binding binding) {
         return binding.getForecastList().stream()
                 .filter(part -> part.getOpening() > 0)
@@ -77,7 +77,7 @@ public final class ScheduleView {
         }
     }
 
-    /** When the work would be done, by openings; nothing where nothing is known. */
+    /** Adds the forecast grouped by opening, if there is one. */
     public static void addForecast(String heading, Binding binding, Text text) {
         if (binding.getForecastCount() == 0) {
             return;
@@ -120,7 +120,7 @@ public final class ScheduleView {
                 : part.get(0).getTitle() + " to " + part.get(part.size() - 1).getTitle() + " (" + part.size() + ")";
     }
 
-    /** Fields of a rollout: its window, and why it waits or until when it may go on. */
+    /** Adds a rollout's window, and either why it waits or when the window closes. */
     public static void add(Rollout rollout, Text text) {
         if (rollout.hasBinding()) {
             text.field("window", window(rollout.getBinding()));
@@ -134,12 +134,12 @@ public final class ScheduleView {
         }
     }
 
-    /** Whether what is left of it cannot be done in the openings that come. */
+    /** Whether the remaining work does not fit into the upcoming openings. */
     public static boolean neverFits(Rollout rollout) {
         return !rollout.hasEndedAt() && !rollout.getBinding().getAlarm().isEmpty();
     }
 
-    /** Why it waits, since when, and when it goes on; nothing for one that does not wait for the calendar. */
+    /** Adds the reason, start and expected end of a calendar wait, if the rollout has one. */
     public static void addWaits(Rollout rollout, Text text) {
         if (!rollout.hasBarred()) {
             return;
@@ -158,7 +158,7 @@ public final class ScheduleView {
                         : "when this clears; the time is unknown");
     }
 
-    /** What comes next, and when all would be over; nothing where nothing is known. */
+    /** Adds the next work and the expected end, if known. */
     public static void addAhead(Rollout rollout, Text text) {
         List<Forecast> turns = turns(rollout.getBinding());
         if (!turns.isEmpty()) {
@@ -174,7 +174,7 @@ public final class ScheduleView {
         }
     }
 
-    /** The fields of an explanation, which says itself why and since when. */
+    /** Adds the schedule to an explanation, which already states the wait's reason and start. */
     public static void explain(Rollout rollout, Text text) {
         if (rollout.hasBarred()) {
             addGoesOn(rollout.getBarred(), text);
@@ -182,7 +182,7 @@ public final class ScheduleView {
         }
     }
 
-    /** In one line, that a rollout waits for the calendar, and until when. */
+    /** One line that states a calendar wait and its expected end. */
     public static String waits(Barred barred, Page page) {
         return "is waiting for the calendar (" + TextWidth.printable(barred.getCode()) + "); " + until(barred, page);
     }
@@ -191,7 +191,7 @@ public final class ScheduleView {
         return barred.hasNext() ? "resumes " + TimeFormat.ahead(barred.getNext(), page) : "the resume time is unknown";
     }
 
-    /** The same of one among others, with why and since when, and the command that says more. */
+    /** Adds a notice of a calendar wait below a list, with its reason, its start and the command that explains it. */
     public static void notice(String rollout, Barred barred, Text text) {
         String id = IdFormat.shown(rollout);
         String since = barred.hasSince() ? " since " + TimeFormat.full(barred.getSince()) : "";

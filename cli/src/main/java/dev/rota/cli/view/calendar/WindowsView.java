@@ -20,7 +20,6 @@ import java.time.Instant;
 public final class WindowsView {
     private WindowsView() {}
 
-    /** The whole calendar. */
     public static String text(Calendar calendar, Page page) {
         Text text = new Text(page);
         GlobalPauseView.notice(calendar, text);
@@ -45,7 +44,7 @@ public final class WindowsView {
                         .toString();
     }
 
-    /** The leader's clock, if it says it. */
+    /** The leader's time if the response has it, otherwise the local time. */
     static Instant now(Calendar calendar, Page page) {
         return calendar.hasNow() ? TimeFormat.instant(calendar.getNow()) : page.now();
     }
@@ -82,7 +81,6 @@ public final class WindowsView {
                 : Cell.of("open until " + OpeningFormat.closes(next), Tone.GOOD);
     }
 
-    /** One window and its next openings. */
     public static String one(Window window, Page page) {
         Text text = facts(window, page);
         if (!window.getProblem().isEmpty()) {
@@ -102,12 +100,12 @@ public final class WindowsView {
                 .toString();
     }
 
-    /** To be changed before it is run. */
+    /** The command that replaces the window, for the operator to edit. */
     private static String replace(Window window) {
         return "  " + CalendarCommandLines.add(window) + " --replace";
     }
 
-    /** A window that was not added, with what its next openings would be. */
+    /** Previews an unsaved window and its next openings. */
     public static String draft(Window window, WindowPreview preview, Page page) {
         Text text = facts(window, page);
         if (preview.getOpeningsCount() == 0) {
@@ -119,7 +117,7 @@ public final class WindowsView {
                 .toString();
     }
 
-    /** After it was removed; all but its name is missing where a repeated request found that done. */
+    /** Describes a removed window. After a repeated request, only its name is set. */
     public static String removed(Window window, Page page) {
         if (window.getZone().isEmpty()) {
             return "Window " + TextWidth.orDash(window.getName()) + " was already removed.\n";

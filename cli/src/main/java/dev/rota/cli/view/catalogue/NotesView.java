@@ -19,7 +19,6 @@ import java.util.List;
 public final class NotesView {
     private NotesView() {}
 
-    /** What an import did and found. */
     public static String text(NotesImport done, Page page) {
         Text text = new Text(page)
                 .line(page.paint(Tone.STRONG, "notes of " + done.getProduct() + ": " + changes(done)))
@@ -79,7 +78,7 @@ public final class NotesView {
                 + (hops == 1 ? " hop" : " hops");
     }
 
-    /** Hops as a table; nothing for none. */
+    /** Adds a table of the hops, if there are any. */
     static void hops(Text text, List<NoteHop> hops) {
         if (hops.isEmpty()) {
             return;
@@ -92,7 +91,7 @@ public final class NotesView {
         text.heading("Hops").table(2, table);
     }
 
-    /** Files as a table; nothing for none. */
+    /** Adds a table of the files, if there are any. */
     static void files(Text text, List<NoteFile> notes) {
         if (notes.isEmpty()) {
             return;

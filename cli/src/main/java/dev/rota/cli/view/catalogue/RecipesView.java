@@ -33,12 +33,12 @@ public final class RecipesView {
         return new Text(page).table(0, table).toString();
     }
 
-    /** The file as it is written, so that it can be kept as one. */
+    /** The recipe's text verbatim, so that it can be saved as a file. */
     public static String text(RecipeText recipe, Page page) {
         return recipe.getText();
     }
 
-    /** One line for each finding, as compilers write them, and one that sums them up. */
+    /** One line per finding in compiler format, then a summary. */
     public static String check(RecipeCheck check, Page page) {
         Text text = new Text(page);
         for (RecipeFinding finding : check.getFindingsList()) {

@@ -94,7 +94,6 @@ public final class ReleasesView {
         return (withdrawal.hasAt() ? TimeFormat.full(withdrawal.getAt()) : "") + by + ": " + withdrawal.getReason();
     }
 
-    /** What became of a release that was removed. */
     public static String removed(RemovedRelease removed, Page page) {
         return new Text(page)
                 .line("removed release " + TextWidth.orDash(removed.getProduct()) + " "

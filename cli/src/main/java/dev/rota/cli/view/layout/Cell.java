@@ -1,8 +1,8 @@
 package dev.rota.cli.view.layout;
 
-/** One value of a table: printable text and its meaning. */
+/** One table value: printable text and its tone. */
 public final class Cell {
-    /** Nothing at all, not even a dash: for what the row above says already. */
+    /** A blank cell without a dash, for a value that repeats the row above. */
     public static final Cell EMPTY = new Cell("", Tone.PLAIN);
 
     private final String text;
@@ -13,12 +13,11 @@ public final class Cell {
         this.tone = tone;
     }
 
-    /** A value with a meaning; {@code -} if there is no value. */
+    /** A cell with a tone; {@code -} for a blank value. */
     public static Cell of(String text, Tone tone) {
         return new Cell(TextWidth.orDash(text), tone);
     }
 
-    /** A value without a meaning of its own. */
     public static Cell of(String text) {
         return of(text, Tone.PLAIN);
     }
@@ -27,12 +26,12 @@ public final class Cell {
         return of(Long.toString(number));
     }
 
-    /** A state, in the tone that belongs to it. */
+    /** A state in its tone. */
     public static Cell state(String state) {
         return of(state, Tone.of(state));
     }
 
-    /** {@code yes} or, in a tone that is seen, {@code no}. */
+    /** {@code yes}, or {@code no} as a warning. */
     public static Cell expected(boolean holds) {
         return holds ? of("yes") : of("no", Tone.WARN);
     }

@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
  * The width, colour support, current time and time zone used for rendering.
  *
  * @param width columns per line; {@link #UNLIMITED} disables wrapping
- * @param colours whether the reader understands colour sequences
+ * @param colours whether to emit colour sequences
  * @param now the reader's time, for ages
  * @param zone the reader's zone, for scheduled times
  */
@@ -16,14 +16,14 @@ public record Page(int width, boolean colours, Instant now, ZoneId zone) {
     /** Width of output that does not go to a terminal: one row stays one line, so that it can be searched. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
 
-    /** Narrower terminals are written for as if they were this wide. */
+    /** Narrower terminals are treated as this wide. */
     private static final int NARROWEST = 40;
 
     public Page {
         width = Math.max(width, NARROWEST);
     }
 
-    /** For a reader who lives by UTC. */
+    /** A page in UTC. */
     public Page(int width, boolean colours, Instant now) {
         this(width, colours, now, ZoneOffset.UTC);
     }

@@ -24,19 +24,19 @@ public final class Text {
         return this;
     }
 
-    /** Adds lines behind an indentation. */
+    /** Adds indented lines. */
     public Text indented(int columns, List<String> more) {
         String indentation = " ".repeat(columns);
         more.forEach(line -> lines.add(line.isEmpty() ? "" : indentation + line));
         return this;
     }
 
-    /** Adds a paragraph, folded to the page, behind an indentation. */
+    /** Adds an indented paragraph, wrapped to the page. */
     public Text paragraph(int columns, String text) {
         return indented(columns, folded(columns, text));
     }
 
-    /** Adds an item of a list, folded under itself. */
+    /** Adds a list item with a hanging indent. */
     public Text item(String text) {
         String start = "  - ";
         for (String part : folded(start.length(), text)) {
@@ -46,7 +46,7 @@ public final class Text {
         return this;
     }
 
-    /** Adds {@code label   value}, the value folded under itself; nothing at all for an empty value. */
+    /** Adds {@code label   value}, wrapping the value in its column. Adds nothing for a blank value. */
     public Text field(String label, String value) {
         return value.isBlank() ? this : field(label, value, Tone.PLAIN);
     }
@@ -68,7 +68,7 @@ public final class Text {
         return this;
     }
 
-    /** Adds a table behind an indentation. */
+    /** Adds an indented table. */
     public Text table(int columns, Table table) {
         return indented(columns, table.lines(page.indented(columns)));
     }

@@ -50,7 +50,7 @@ public final class TextWidth {
         return text.isBlank() ? "-" : printable(text);
     }
 
-    /** The text if it fits, else its beginning with an ellipsis. */
+    /** Truncates the text to the width with an ellipsis, if necessary. */
     public static String clip(String text, int width) {
         if (width(text) <= width) {
             return text;
@@ -58,12 +58,12 @@ public final class TextWidth {
         return text.substring(0, fitting(text, width - 1)) + CUT;
     }
 
-    /** The text with spaces behind it, up to the width. */
+    /** Pads the text to the width with trailing spaces. */
     public static String pad(String text, int width) {
         return text + " ".repeat(Math.max(0, width - width(text)));
     }
 
-    /** The text in lines of at most that width, broken at spaces, inside a word only where the word alone is too wide. Never empty. */
+    /** Wraps the text at spaces, and inside a word only if the word alone is too wide. Returns at least one line. */
     public static List<String> wrap(String text, int width) {
         List<String> lines = new ArrayList<>();
         for (String paragraph : text.split("\n", -1)) {

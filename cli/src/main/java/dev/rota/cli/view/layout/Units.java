@@ -20,7 +20,7 @@ public final class Units {
         return Durations.setting(ms);
     }
 
-    /** How long something is by the calendar: {@code 4h}, {@code 1h30m}, {@code 14d}, {@code 1d12h}; parts of a second are cut off. */
+    /** A calendar duration, truncated to seconds: {@code 4h}, {@code 1h30m}, {@code 14d}, {@code 1d12h}. */
     public static String length(Duration time) {
         long days = Math.max(0, time.toDays());
         long rest = Math.max(0, time.toSeconds()) % 86_400;

@@ -21,7 +21,7 @@ import java.time.Duration;
 public final class ModulesView {
     private ModulesView() {}
 
-    /** One row for each module, and below what could not be found out. */
+    /** One row per module, followed by any query problems. */
     public static String text(NodeModuleList list, Page page) {
         Text text = new Text(page);
         if (list.getModulesList().isEmpty()) {
@@ -92,7 +92,7 @@ public final class ModulesView {
         }
     }
 
-    /** What became of them on each node; nothing of any other rollout. */
+    /** Adds the reload result of each node. Adds nothing unless the rollout is a reload. */
     public static void add(Rollout rollout, Text text) {
         if (rollout.getReloadsCount() == 0) {
             return;

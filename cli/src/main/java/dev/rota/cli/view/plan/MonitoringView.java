@@ -24,7 +24,7 @@ import java.util.List;
 public final class MonitoringView {
     private MonitoringView() {}
 
-    /** Fields of a plan; nothing where nothing watches. */
+    /** Adds a plan's monitoring fields, if it has any. */
     static void add(Oversight o, Text text) {
         if (o.hasProbe()) {
             text.field("probe", probe(o.getProbe()));
@@ -80,7 +80,7 @@ public final class MonitoringView {
         return limits.isEmpty() ? "" : String.join(", ", limits) + "; otherwise the rollout is held";
     }
 
-    /** What was broken before; nothing when nothing was. */
+    /** Adds the problems that predate the rollout, if any. */
     public static void broken(List<AlreadyBroken> broken, Text text) {
         if (broken.isEmpty()) {
             return;
@@ -89,7 +89,7 @@ public final class MonitoringView {
         broken.forEach(b -> text.paragraph(2, TextWidth.printable(b.getSentence())));
     }
 
-    /** What the probe measured, by turns and in all. */
+    /** Adds the probe's measurements, per turn and in total. */
     public static void measured(ProbeReport r, Text text) {
         Availability all = r.getTotal();
         text.heading("Outside probe")

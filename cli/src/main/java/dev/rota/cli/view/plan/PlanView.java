@@ -42,7 +42,7 @@ public final class PlanView {
                 .toString();
     }
 
-    /** The same without the commands, for a plan that is about to be applied. */
+    /** Like {@link #text} without the commands, for a plan that is about to be applied. */
     public static String preview(Plan plan, Page page, boolean explain) {
         return body(plan, page, explain).line("").toString();
     }

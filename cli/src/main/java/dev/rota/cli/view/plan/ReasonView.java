@@ -21,7 +21,7 @@ public final class ReasonView {
         }
     }
 
-    /** Where it is written, and the words. */
+    /** Adds the citation's location and quotation. */
     static void cite(int indent, Citation citation, Text text) {
         text.paragraph(indent, quote(citation));
     }

@@ -39,7 +39,6 @@ public final class ReviewView {
         return review.getVerdictNeeded() || (plan.getReviewRequired() && open(review));
     }
 
-    /** The whole list. */
     public static Text passages(ReleaseReview review, Page page) {
         Text text = new Text(page)
                 .line(page.paint(

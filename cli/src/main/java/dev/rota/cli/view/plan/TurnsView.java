@@ -44,14 +44,14 @@ final class TurnsView {
                 : turns.stream().map(turn -> String.join(" and ", turn)).collect(Collectors.joining(", then "));
     }
 
-    /** What becomes of the nodes whose turn is in progress beside the one that fails. */
+    /** What happens to the other nodes of a parallel turn when one fails. */
     static String parallelFailure(Plan plan) {
         return plan.getOrderList().stream().anyMatch(p -> p.getWhy().equals("side-by-side"))
                 ? "if a node fails, the others of its turn finish if they have left or stopped, and otherwise wait"
                 : "";
     }
 
-    /** Where the rollout pauses by itself. */
+    /** Where the rollout pauses automatically. */
     static String pauses(Plan plan) {
         if (plan.getPausesBeforeCount() == 0) {
             return "";
@@ -63,7 +63,7 @@ final class TurnsView {
                 + (plan.getPausesBeforeCount() > 1 ? ", in every hop" : "") + "; continue with 'rota rollouts resume'";
     }
 
-    /** Why each node of a hop stands where it does. */
+    /** Adds the reason for each node's position in a hop. */
     static void addOrder(Plan plan, Hop hop, Text text) {
         int from = hop.getFirstBatch();
         int to = from + hop.getBatches();

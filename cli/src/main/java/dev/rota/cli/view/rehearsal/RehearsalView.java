@@ -13,7 +13,7 @@ import dev.rota.wire.operator.v1.RehearsedSchemaChange;
 import java.time.Duration;
 import java.util.List;
 
-/** Renders the report of a rehearsal. It names only what the agent says it did. */
+/** Renders the report of a rehearsal, using only what the agent reported. */
 public final class RehearsalView {
     private static final int OUTPUT_LINES = 20;
     private static final int HARMLESS_CHANGES = 20;

@@ -19,13 +19,13 @@ import java.util.regex.Pattern;
 
 /** Renders the cause, duration and evidence of a wait, and the commands that resolve it. */
 public final class ExplanationView {
-    /** Lines of the smallest terminal anybody uses, less the prompt. */
+    /** The height of a 24-line terminal, less the prompt. */
     static final int SCREEN = 23;
 
-    /** However much else there is to say, so much of the evidence is shown. */
+    /** The minimum number of evidence lines, however long the rest is. */
     private static final int FEWEST = 4;
 
-    /** States in which all that is said is about the time to come, and nothing is quoted from a product. */
+    /** States whose text is only about future events and quotes no product output. */
     private static final Set<String> AHEAD = Set.of("waiting", "planned");
 
     /** States that only an operator can end. */
@@ -36,16 +36,16 @@ public final class ExplanationView {
 
     private ExplanationView() {}
 
-    /** On one screen; evidence that does not fit is left out from the middle, and counted. */
+    /** Renders the explanation on one screen. Evidence that does not fit is elided in the middle, with a count. */
     public static String text(Explanation explanation, Page page) {
         return text(explanation, Rollout.getDefaultInstance(), page, false);
     }
 
     /**
-     * The explanation.
+     * Renders the explanation.
      *
-     * @param rollout the one it is about, if that waits for the calendar
-     * @param all whether all evidence is shown, however long
+     * @param rollout the explained rollout, if it waits for the calendar
+     * @param all whether to show all evidence, however long
      */
     public static String text(Explanation explanation, Rollout rollout, Page page, boolean all) {
         boolean ahead = AHEAD.contains(explanation.getState());
@@ -115,7 +115,7 @@ public final class ExplanationView {
         return ahead ? TimeFormat.readable(what, page) : TimeFormat.readable(what);
     }
 
-    /** The first lines say what failed, the last ones why. */
+    /** Elides the middle, since the first lines say what failed and the last ones say why. */
     private static List<String> cut(List<String> lines, int most) {
         if (lines.size() <= most) {
             return lines;

@@ -117,7 +117,7 @@ public final class HoldView {
                 .field("", answer.getEffect());
     }
 
-    /** As much of a value as fits in so many lines together with a mark, and the mark. */
+    /** Truncates a value so that it fits in {@code lines} together with the mark, and appends the mark. */
     private static String shortened(String value, int lines, String mark, Page page) {
         String kept = value;
         while (folded(kept + mark, page).size() > lines) {
@@ -138,7 +138,7 @@ public final class HoldView {
         return TextWidth.printable(answer.getCommand().isEmpty() ? answer.getName() : answer.getCommand());
     }
 
-    /** Evidence, oldest first, every line behind a bar. */
+    /** Adds the evidence, oldest first, with a bar before each line. */
     static void addEvidence(List<String> evidence, Text text) {
         if (evidence.isEmpty()) {
             return;
@@ -155,7 +155,7 @@ public final class HoldView {
     }
 
     /**
-     * The allowed answers; the commands are never folded, so that they can be copied.
+     * Adds the allowed answers. Commands are never wrapped, so that they can be copied.
      *
      * @param firstShown whether the first one is already shown as the next command
      */

@@ -24,8 +24,8 @@ public final class LiveView {
     /**
      * The screen's lines.
      *
-     * @param rows lines the terminal has; nodes that do not fit are counted instead of shown, those that wait or are done first
-     * @param notice a line about the connection, empty for none
+     * @param rows the terminal's height; nodes that do not fit are only counted, starting with waiting and finished ones
+     * @param notice a line about the connection, or empty
      */
     public static List<String> lines(Rollout rollout, String notice, int rows, Page page) {
         List<String> lines = new ArrayList<>();

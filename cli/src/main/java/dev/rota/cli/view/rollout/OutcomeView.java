@@ -31,7 +31,7 @@ public final class OutcomeView {
                 .toString();
     }
 
-    /** Adds one unfolded line that ends with the next command; nothing if the rollout is complete or has not succeeded. */
+    /** Adds one unwrapped line that ends with the next command; nothing if the rollout is complete or has not succeeded. */
     static void add(Rollout rollout, Text text) {
         boolean partial = rollout.getRemainingCount() > 0;
         if (!rollout.getState().equals("succeeded") || (!partial && !finalizePending(rollout))) {

@@ -19,7 +19,7 @@ import java.util.Set;
  * {@code <}.
  */
 final class PhaseTable {
-    /** The phases' own column and its gap, at least. */
+    /** The minimum width of the phase column, including its gap. */
     private static final int FIRST_COLUMN = 8;
 
     private static final int SHORTEST_COLUMN = 7;
@@ -28,7 +28,7 @@ final class PhaseTable {
 
     private PhaseTable() {}
 
-    /** The tables, as many as the page needs to show all nodes side by side in blocks; none before the first step. */
+    /** One table for each block of nodes that fits the page width; none before the first step. */
     static List<Table> of(Rollout rollout, Page page) {
         Map<String, Map<String, Long>> phases = new LinkedHashMap<>();
         for (NodeProgress node : rollout.getNodesList()) {

@@ -9,11 +9,10 @@ import java.time.Instant;
 /**
  * One line in a rollout's event log.
  *
- * @param at when
- * @param node where; {@code -} for the rollout as a whole
- * @param subject the phase, or {@code gate}, {@code turn} (all of a node's turn) or {@code rollout}
- * @param outcome what came of it: a step's outcome or a state
- * @param note how long it took, or what it is doing; may be empty
+ * @param node the node, or {@code -} for the whole rollout
+ * @param subject the phase, or {@code gate}, {@code turn} (a node's whole turn) or {@code rollout}
+ * @param outcome a step's outcome or a state
+ * @param note the duration or the current activity; may be empty
  */
 public record RolloutChange(Instant at, String node, String subject, String outcome, String note) {
     private static final int SUBJECT_WIDTH = 8;

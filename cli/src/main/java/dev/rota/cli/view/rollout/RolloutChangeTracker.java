@@ -28,7 +28,7 @@ import java.util.Set;
 public final class RolloutChangeTracker {
     private static final Set<String> OUTSIDE_THE_TURN = Set.of("stage", "check", "cleanup");
 
-    /** What ends at the moment at which the next begins is told first. */
+    /** Sorts by time, with ends before starts at the same instant. */
     private static final Comparator<RolloutChange> ENDS_BEFORE_BEGINNINGS = Comparator.comparing(RolloutChange::at)
             .thenComparing(change -> change.outcome().equals("running"));
 
@@ -43,7 +43,7 @@ public final class RolloutChangeTracker {
     private int amendments;
     private long revision;
 
-    /** A phase may come again in a later batch, then with another start. */
+    /** Includes the start time, because a phase can recur in a later batch. */
     private record StepKey(String node, String subject, Timestamp start) {}
 
     /** Creates a tracker that shows scheduled times in the reader's zone. */
@@ -51,7 +51,7 @@ public final class RolloutChangeTracker {
         this.zone = zone;
     }
 
-    /** The changes since the last call, oldest first. A revision older than one that was seen already holds none. */
+    /** The changes since the last call, oldest first; none for an outdated revision. */
     public List<RolloutChange> take(Rollout rollout) {
         if (rollout.getRevision() < revision) {
             return List.of();
@@ -90,7 +90,7 @@ public final class RolloutChangeTracker {
         return changes;
     }
 
-    /** Why it waits for the calendar, and until when; empty while it does not. */
+    /** The reason and expected end of a calendar wait; empty if there is none. */
     private String barred(Rollout rollout) {
         return rollout.hasBarred() ? barred(rollout.getBarred(), zone) : "";
     }
@@ -217,7 +217,7 @@ public final class RolloutChangeTracker {
         return new RolloutChange(at, "-", "rollout", rollout.getState(), note);
     }
 
-    /** The newest time the rollout mentions: the best that is known for what carries no time of its own. */
+    /** The rollout's latest timestamp, used for changes that have none of their own. */
     private static Instant latest(Rollout rollout) {
         Instant latest = TimeFormat.instant(rollout.getStartedAt());
         for (NodeProgress node : rollout.getNodesList()) {

@@ -29,7 +29,7 @@ import java.util.List;
 public final class RolloutView {
     private RolloutView() {}
 
-    /** Everything: what it is, where every node stands, how long the phases took, and the hold. */
+    /** The full view: facts, node states, phase durations and any hold. */
     public static String text(Rollout rollout, Page page) {
         Text text = new Text(page);
         addFacts(rollout, text);
@@ -49,7 +49,7 @@ public final class RolloutView {
         return text.toString();
     }
 
-    /** What a finished run is judged by. */
+    /** The summary of a finished rollout. */
     public static String summary(Rollout rollout, Page page) {
         Text text = new Text(page);
         addFacts(rollout, text);
@@ -78,7 +78,7 @@ public final class RolloutView {
                 .forEach(a -> text.field("amended", TimeFormat.full(a.getAt()) + ": " + amendment(a), Tone.WARN));
     }
 
-    /** In one line, with the admin who asked for it. */
+    /** One line that describes the amendment and names the admin who requested it. */
     static String amendment(Amendment amendment) {
         return amendment.getSentence() + (amendment.getBy().isEmpty() ? "" : " (by " + amendment.getBy() + ")");
     }
@@ -148,7 +148,7 @@ public final class RolloutView {
         }
     }
 
-    /** How long two versions may run side by side; nothing from a coordinator that does not say it. */
+    /** Describes the mixed-version limit; empty if the coordinator does not report one. */
     private static String limit(int ms, boolean over) {
         if (ms == 0) {
             return "";
@@ -170,7 +170,7 @@ public final class RolloutView {
         }
     }
 
-    /** In one line: what does not move, since when, and why. */
+    /** One line with the overdue work, the stall's start and its likely cause. */
     static String stalled(Stall stall, Page page) {
         return "since " + TimeFormat.withAge(stall.getSince(), page) + ": " + stall.getSubject()
                 + " is overdue; likely cause: " + stall.getCause();

@@ -31,7 +31,7 @@ public final class RunChangeTracker {
         this.zone = zone;
     }
 
-    /** A line for each change since the last call, oldest first, each ended by a line feed; none for a state older than that. */
+    /** One newline-terminated line for each change since the last call, oldest first; none for an outdated revision. */
     public String lines(Run run, Page page) {
         if (run.getRevision() < revision) {
             return "";
@@ -73,7 +73,7 @@ public final class RunChangeTracker {
                 TextWidth.printable(step.getTitle()) + took + said));
     }
 
-    /** The best that is known for what carries no time of its own. */
+    /** The best available time for a change that has no timestamp. */
     private static Instant latest(Run run, List<RolloutChange> changes) {
         if (run.hasEndedAt()) {
             return TimeFormat.instant(run.getEndedAt());

@@ -26,7 +26,6 @@ public final class RunView {
 
     private RunView() {}
 
-    /** One row for each run. */
     public static String list(RunList runs, Page page) {
         if (runs.getRunsCount() == 0) {
             return "No runs. To start one: rota run FILE\n";
@@ -53,7 +52,7 @@ public final class RunView {
         return text.toString();
     }
 
-    /** A line for each of these that waits, with the command that says more. */
+    /** Adds a notice for each waiting run, with the command that explains it. */
     public static void unfinished(List<Run> runs, Text text) {
         for (Run run : runs) {
             if (run.hasHold()) {
@@ -69,7 +68,7 @@ public final class RunView {
         }
     }
 
-    /** All of a run, with why it needs a person. */
+    /** The full view of a run, including any hold. */
     public static String text(Run run, Page page) {
         Text text = new Text(page)
                 .line(page.paint(Tone.STRONG, "run " + TextWidth.orDash(run.getId())) + " "
@@ -105,7 +104,7 @@ public final class RunView {
                 + "follow it with: rota run watch " + run.getId() + "\n";
     }
 
-    /** In one line, why a run waits for the calendar, and until when. */
+    /** One line that states a run's calendar wait and its expected end. */
     public static String waits(Run run, Page page) {
         return ScheduleView.waits(run.getBarred(), page);
     }
@@ -114,7 +113,7 @@ public final class RunView {
      * A live view: the steps around the one in progress, and its rollout.
      *
      * @param notice a line about the connection, empty for none
-     * @param rows lines the terminal has
+     * @param rows the terminal's height
      */
     public static List<String> screen(Run run, String notice, int rows, Page page) {
         List<String> lines = new ArrayList<>();

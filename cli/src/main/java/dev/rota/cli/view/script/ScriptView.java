@@ -23,7 +23,7 @@ public final class ScriptView {
         return new Text(page).table(0, table).toString();
     }
 
-    /** One problem as editors and pipelines find it: {@code file:line:column: what [CODE]}. */
+    /** One problem in the format that editors and CI tools parse: {@code file:line:column: what [CODE]}. */
     public static String line(String file, ScriptProblem problem) {
         String place = problem.getLine() == 0 ? file : file + ":" + problem.getLine() + ":" + problem.getColumn();
         return place + ": " + TextWidth.printable(problem.getSentence())
