@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.StringJoiner;
 
 /**
- * Decides whether the entries of one archive can be unpacked, and passes them on with normalized names. It never looks
- * at a disk, so validating an archive and unpacking it give the same answer.
+ * Decides whether the entries of one archive can be unpacked, and passes them on with normalized names. It never accesses the disk, so
+ * validating an archive and unpacking it give the same answer.
  */
 public final class EntryRules {
     /** PATH_MAX without the terminating zero. */

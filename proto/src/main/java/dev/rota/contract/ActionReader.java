@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads what an action does: the one key that names its kind, and what belongs to it. */
+/** Reads an action's work: the key that names its kind, and that kind's settings. */
 final class ActionReader {
-    /** The keys every action may have beside its kind. */
+    /** The keys that every action may have in addition to its kind. */
     static final List<String> GUARDS = List.of("title", "unless", "until", "alive", "within", "every", "when");
 
     private static final List<String> KINDS = List.of(

@@ -1,6 +1,6 @@
 package dev.rota.contract;
 
-/** What a step from one version to another is, by the product's series. */
+/** The kind of a version change, relative to the product's series. */
 public enum Change {
     /** Both are the same version. */
     NONE("none"),
@@ -17,12 +17,11 @@ public enum Change {
         this.label = label;
     }
 
-    /** The word in recipes and messages. */
     public String label() {
         return label;
     }
 
-    /** The step between two versions of a product whose series are told by this many leading numbers. */
+    /** Classifies a version change. The first {@code seriesParts} numbers identify a series. */
     public static Change of(Version from, Version to, int seriesParts) {
         int c = to.compareTo(from);
         if (c == 0) {

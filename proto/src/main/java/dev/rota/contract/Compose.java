@@ -15,7 +15,7 @@ public final class Compose {
     /** The end of such an artifact's file name. */
     public static final String IMAGE_SUFFIX = ".rota-image.tar";
 
-    /** The script is not part of a recipe's digest, so that a recipe of an operator outlasts an upgrade of Rota. */
+    /** The script is not part of a recipe's digest, so that an operator's recipe keeps its digest across upgrades of Rota. */
     static final String SCRIPT = "rota-compose";
 
     private Compose() {}
@@ -42,7 +42,7 @@ public final class Compose {
                 List.of());
     }
 
-    /** A call of the script that answers with {@code NAME=VALUE} lines. */
+    /** A call of the script that prints {@code NAME=VALUE} lines. */
     public static Recipe.Query query(String... arguments) {
         return new Recipe.Query(command(List.of(arguments)), "^(?<name>\\w+)=(?<value>.*)$", true);
     }

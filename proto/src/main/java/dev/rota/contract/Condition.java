@@ -3,17 +3,17 @@ package dev.rota.contract;
 import java.util.List;
 import java.util.Optional;
 
-/** A question with a yes or no answer; asking it changes nothing. All strings are templates. */
+/** A yes-or-no check without side effects. All strings are templates. */
 public sealed interface Condition {
     /** The condition in words, for messages ("members lack n2"). */
     String describe();
 
-    /** Whether it is the product that answers, and not this host's files and processes. */
+    /** Whether it queries the product rather than the host's files and processes. */
     default boolean asksProduct() {
         return false;
     }
 
-    /** A command ends with one of {@code exit} (empty: any) and its output matches. */
+    /** A command exits with one of the codes in {@code exit} (any, if empty) and its output matches. */
     record CommandAnswers(Work.Run run) implements Condition {
         @Override
         public String describe() {
@@ -26,7 +26,7 @@ public sealed interface Condition {
         }
     }
 
-    /** An HTTP request is answered as expected. */
+    /** An HTTP request gets the expected response. */
     record HttpAnswers(Work.Http http) implements Condition {
         @Override
         public String describe() {
@@ -73,7 +73,7 @@ public sealed interface Condition {
         }
     }
 
-    /** The process of a process id file, or any whose command line matches, runs or has gone. */
+    /** A process is running, or is not. It is identified by a PID file or a command line pattern. */
     record ProcessRuns(Optional<String> pidFile, Optional<String> commandLine, boolean runs) implements Condition {
         @Override
         public String describe() {
@@ -102,9 +102,8 @@ public sealed interface Condition {
         }
     }
 
-    /** An archive of these paths fits where backups are kept, even if nothing of it can be compressed. What is not there needs no room. */
+    /** An archive of these paths fits in the backup directory, even uncompressed. Missing paths need no space. */
     record BackupFits(List<String> paths) implements Condition {
-        /** Copies the list. */
         public BackupFits {
             paths = List.copyOf(paths);
         }
@@ -115,7 +114,7 @@ public sealed interface Condition {
         }
     }
 
-    /** At least this much space is free where the path lives. */
+    /** The path's file system has at least this much free space. */
     record DiskFree(String path, long bytes) implements Condition {
         @Override
         public String describe() {

@@ -15,7 +15,7 @@ final class ConditionReader {
             RequestReader.concat(RequestReader.RUN_KEYS, List.of("open", "exists", "to", "at_least"));
     private static final int MAX_SMOKE_TESTS = 32;
     private static final int MAX_NAME = 100;
-    /** Stands for a condition that could not be read; a recipe with one is refused. */
+    /** A placeholder for an invalid condition. A recipe that contains one is rejected. */
     private static final Condition UNREADABLE = new Condition.FileThere("/", true);
 
     private final TemplateCheck templates;

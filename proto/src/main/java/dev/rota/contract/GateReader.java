@@ -13,7 +13,7 @@ final class GateReader {
 
     private GateReader() {}
 
-    /** A gate; what it does not say is as otherwise. */
+    /** Reads a gate, taking missing settings from {@code otherwise}. */
     static Recipe.GateSettings read(Optional<YamlNode> node, Recipe.GateSettings otherwise) {
         Optional<YamlMap> map = node.map(YamlNode::map);
         map.ifPresent(m -> m.allowOnly("wait", "stable", "retry", "every"));
@@ -26,7 +26,7 @@ final class GateReader {
                         .orElse(otherwise.every()));
     }
 
-    /** One time of a gate. */
+    /** Reads one duration of a gate. */
     static Duration time(Optional<YamlMap> map, String key, Duration otherwise) {
         return map.flatMap(m -> m.get(key))
                 .map(n -> n.duration(Duration.ZERO, MAX_GATE))

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads what a recipe leaves to a person. */
+/** Reads a recipe's manual steps. */
 final class ManualReader {
     private static final int MAX_STEPS = 64;
 

@@ -4,13 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The scripts a product brings to take its data from one version to the next. They follow on each other without a gap.
+ * A product's data migration scripts, which form a chain without gaps.
  *
- * @param steps in the order they run in
- * @param withinSeries script for a step that none of them is for; empty: there is nothing to run
+ * @param steps in execution order
+ * @param withinSeries the script for a version change that no step covers; empty if nothing needs to run
  */
 public record MigrationChain(List<Migration> steps, Optional<String> withinSeries) {
-    /** Copies the steps. */
     public MigrationChain {
         steps = List.copyOf(steps);
     }
@@ -18,16 +17,15 @@ public record MigrationChain(List<Migration> steps, Optional<String> withinSerie
     /**
      * One script.
      *
-     * @param names what its file is called, the newest name first: products have renamed them
+     * @param names its file names, newest first, since products rename scripts
      */
     public record Migration(Version from, Version to, List<String> names) {
-        /** Copies the names. */
         public Migration {
             names = List.copyOf(names);
         }
     }
 
-    /** Where a version stands in the chain: the newest point the chain passes that is not newer; nothing if none is of its series. */
+    /** The newest version in the chain that is not newer than {@code version}; empty if that is in another series. */
     public Optional<Version> point(Version version, int seriesParts) {
         return steps.stream()
                 .flatMap(step -> List.of(step.from(), step.to()).stream())

@@ -14,7 +14,7 @@ import java.util.regex.PatternSyntaxException;
 /** Reads the migration scripts of a recipe, orders them by number, and refuses gaps and overlaps. */
 final class MigrationReader {
     private static final int MAX_SCRIPTS = 200;
-    /** All names are one value of a step, whose length is bounded. */
+    /** The length limit of all names together, which are passed to a step as one value. */
     private static final int MAX_CHARACTERS = 4000;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
@@ -25,7 +25,7 @@ final class MigrationReader {
         this.map = map;
     }
 
-    /** A script's file name, where it stands, and what it leads from and to. */
+    /** A script's YAML node, file name, and source and target versions. */
     private record Named(YamlNode node, String name, Version from, Version to) {}
 
     static MigrationChain read(YamlNode node) {
@@ -52,7 +52,7 @@ final class MigrationReader {
         return new MigrationChain(joined(named), map.get("within_series").map(MigrationReader::name));
     }
 
-    /** Names of one migration become one step. */
+    /** Merges alternative names of the same migration into one step. */
     private static List<Migration> joined(List<Named> named) {
         List<Migration> steps = new ArrayList<>();
         for (Named script : named) {

@@ -4,7 +4,7 @@ import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.util.Map;
 
-/** Reads what a recipe says about the parts of a product that can be loaded again while it runs. */
+/** Reads a recipe's {@code modules} section: the parts of a product that can be reloaded at run time. */
 final class ModulesReader {
     private static final String NOUN = "module";
 
@@ -37,7 +37,10 @@ final class ModulesReader {
         return noun;
     }
 
-    /** Nobody believes a product's "ok", and a node that got a bad file must not keep it. Without phases, modules are only listed. */
+    /**
+     * Requires {@code verify}, because a product's own success report is not trusted, and a rollback for {@code install}, because a node
+     * must not keep a bad file. Without phases, modules are only listed.
+     */
     private static void check(Recipe.Modules modules, YamlMap map) {
         map.get("phases").filter(YamlNode::isMap).ifPresent(node -> {
             node.map().require(Phase.RELOAD.label());

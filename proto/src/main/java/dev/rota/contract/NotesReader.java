@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads how a product's release notes are to be read. */
+/** Reads a recipe's settings for parsing release notes. */
 final class NotesReader {
     private static final int MAX_LENGTH = 200;
     private static final Pattern PHRASE = Pattern.compile(

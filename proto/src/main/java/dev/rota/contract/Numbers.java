@@ -2,7 +2,7 @@ package dev.rota.contract;
 
 import java.util.List;
 
-/** Lists of numbers in which one that is not there counts as 0: {@code 1} and {@code 1.0} are the same. */
+/** Compares lists of numbers, treating missing ones as 0: {@code 1} equals {@code 1.0}. */
 final class Numbers {
     private Numbers() {}
 

@@ -21,7 +21,6 @@ public enum OperationKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The kind with that label. */
     public static Optional<OperationKind> of(String label) {
         return Arrays.stream(values()).filter(k -> k.label().equals(label)).findFirst();
     }

@@ -28,7 +28,7 @@ final class ParameterReader {
         return Collections.unmodifiableMap(reader.parameters);
     }
 
-    /** Makes every parameter that no template used a problem; only sensible when all templates could be read. */
+    /** Reports each parameter that no template uses. Meaningful only if all templates were read. */
     static void refuseUnused(YamlMap map, Set<String> used) {
         for (String name : map.keys()) {
             if (!used.contains(name)) {
@@ -58,7 +58,7 @@ final class ParameterReader {
                 declared.get("secret").map(YamlNode::bool).orElse(false));
     }
 
-    /** Reports a circle once, at the parameter of it that is declared first. */
+    /** Reports a dependency cycle once, at its first declared parameter. */
     private void refuseCircle(String name, Set<String> way) {
         if (way.contains(name)) {
             boolean startsHere = way.iterator().next().equals(name);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Gives a recipe's parameters their values: what is configured, else the default. */
+/** Resolves a recipe's parameters to their configured values or defaults. */
 public final class Parameters {
     private final Recipe recipe;
     private final Map<String, String> configured;
@@ -21,13 +21,13 @@ public final class Parameters {
     }
 
     /**
-     * Resolves all parameters. Configured values are taken literally; defaults may use other parameters and {@code node.name}.
-     * A required parameter without a value and a configured value the recipe does not know are problems.
+     * Resolves all parameters. Configured values are taken literally; defaults may use other parameters and {@code node.name}. A required
+     * parameter without a value and a configured value the recipe does not know are problems.
      *
-     * @param recipe a recipe as loaded, so that its defaults do not depend on each other in a circle
+     * @param recipe a loaded recipe, whose defaults therefore have no cycles
      * @param nodeName the node the values are for
      * @param configured values by parameter name
-     * @param at where a configured value is written; asked with any other name, where a missing one should be
+     * @param at the source position of a configured value; for any other name, the position at which to report a missing one
      * @return a value for each declared parameter, in the order of the recipe; empty text for one that is missing
      */
     public static Map<String, String> resolve(

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which versions a product goes through on its way to another, as its recipe declares it.
+ * The upgrade path that a recipe declares.
  *
  * @param by what counts as one step for a soft upgrade
- * @param releases known releases (or series, where steps are series) in order; the catalogue adds to them
- * @param minimum the oldest version an upgrade may start from
- * @param steppingStones releases that must not be jumped over
- * @param banned steps that must not be taken
- * @param migrations the scripts that take the product's data from one version to the next, in order
+ * @param releases known releases (or series, if steps are series) in order; the catalogue adds to them
+ * @param minimum the oldest version that an upgrade may start from
+ * @param steppingStones releases that must not be skipped
+ * @param banned forbidden steps
+ * @param migrations the data migration scripts, in order
  */
 public record PathRule(
         Kind kind,
@@ -22,7 +22,6 @@ public record PathRule(
         List<SteppingStone> steppingStones,
         List<BannedStep> banned,
         Optional<MigrationChain> migrations) {
-    /** Copies the lists. */
     public PathRule {
         releases = List.copyOf(releases);
         steppingStones = List.copyOf(steppingStones);
@@ -33,13 +32,13 @@ public record PathRule(
     public enum Kind {
         /** Any release to any later one. */
         DIRECT("direct"),
-        /** The target at once; softly only from one release to the next. */
+        /** Directly to the target; soft only between consecutive releases. */
         CONSECUTIVE_FOR_SOFT("consecutive-for-soft"),
-        /** Every release between is installed. */
+        /** Every intermediate release is installed. */
         EVERY_RELEASE("every-release"),
-        /** The newest release of each major is installed, the installed one's first. */
+        /** The newest release of each major version is installed, starting with the current major. */
         EVERY_MAJOR("every-major"),
-        /** The target at once, with every migration between. */
+        /** Directly to the target, running every intermediate migration. */
         CHAIN_MIGRATIONS("chain-migrations");
 
         private final String label;
@@ -48,7 +47,6 @@ public record PathRule(
             this.label = label;
         }
 
-        /** The word in the recipe. */
         public String label() {
             return label;
         }
@@ -74,21 +72,20 @@ public record PathRule(
             this.label = label;
         }
 
-        /** The word in the recipe. */
         public String label() {
             return label;
         }
     }
 
     /**
-     * A release, or any that begins with its numbers, that a path from an older to a newer one must go through.
+     * A required intermediate release. Any version that begins with its numbers satisfies it.
      *
-     * @param from only paths that start at one of these; empty: all
-     * @param to only paths that end at one of these; empty: all
-     * @param why for the operator; may be empty
+     * @param from limits the rule to paths that start in this range; empty for all
+     * @param to limits the rule to paths that end in this range; empty for all
+     * @param why the reason shown to the operator; may be empty
      */
     public record SteppingStone(Version via, Optional<VersionRange> from, Optional<VersionRange> to, String why) {
-        /** Whether the path between these goes over the stone and may not leave it out. */
+        /** Whether the path from {@code start} to {@code end} must include this release. */
         public boolean between(Version start, Version end) {
             return start.compareTo(via) < 0
                     && end.compareTo(via) > 0
@@ -103,8 +100,8 @@ public record PathRule(
      * A step that is forbidden.
      *
      * @param from empty: from any version
-     * @param to empty: to any version; one of both is given
-     * @param why for the operator
+     * @param to empty: to any version; at least one of the two is given
+     * @param why the reason shown to the operator
      * @param instead what to install in its place; may be empty
      */
     public record BannedStep(

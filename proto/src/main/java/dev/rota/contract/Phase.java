@@ -15,7 +15,7 @@ public enum Phase {
     INSTALL("install"),
     MIGRATE("migrate"),
     RESTORE("restore"),
-    /** Has the product load what was installed, while it runs; only in a recipe's section {@code modules}. */
+    /** Makes the running product load the installed modules; only in a recipe's section {@code modules}. */
     RELOAD("reload"),
     START("start"),
     JOIN("join"),
@@ -45,7 +45,6 @@ public enum Phase {
         return this == EXPAND || this == CONTRACT;
     }
 
-    /** The phase with that label, if there is one. */
     public static Optional<Phase> of(String label) {
         return Arrays.stream(values()).filter(p -> p.label.equals(label)).findFirst();
     }

@@ -22,16 +22,16 @@ final class PhaseReader {
     private static final Duration MIN_EVERY = Duration.ofMillis(10);
     private static final Duration MAX_EVERY = Duration.ofMinutes(1);
     private static final Duration DEFAULT_EVERY = Duration.ofMillis(50);
-    /** Phases a peer may carry out; all others change or look at the files and processes of the node itself. */
+    /** Phases that a peer may run. All others access the node's own files and processes. */
     private static final Set<Phase> PEER_PHASES =
             EnumSet.of(Phase.ANNOUNCE, Phase.DRAIN, Phase.LEAVE, Phase.JOIN, Phase.UNDRAIN);
     /** Phases whose effect may be shared by the whole cluster. */
     private static final Set<Phase> ONCE_PHASES = EnumSet.of(Phase.ANNOUNCE, Phase.MIGRATE, Phase.FINALIZE);
 
-    /** Phases that come before any node is touched, whose effect no other phase takes back. */
+    /** Phases that may have an {@code undo}: they precede any node change, and no other phase reverts their effect. */
     private static final Set<Phase> UNDO_PHASES = EnumSet.of(Phase.CHECK, Phase.ANNOUNCE);
 
-    /** Phases that may be taken when a node goes back; the others have no way back, or none of their own. */
+    /** Phases that a recipe may define for a rollback. The others cannot be rolled back, or need no rollback of their own. */
     private static final Set<Phase> BACK_PHASES = EnumSet.of(
             Phase.DRAIN,
             Phase.LEAVE,
@@ -46,7 +46,7 @@ final class PhaseReader {
 
     private static final Set<Phase> TURN = EnumSet.complementOf(EnumSet.of(Phase.RELOAD, Phase.EXPAND, Phase.CONTRACT));
 
-    /** Phases of a node whose product goes on running while modules of it are loaded again. */
+    /** The phases of a module reload, during which the product keeps running. */
     private static final Set<Phase> MODULES =
             EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.INSTALL, Phase.RELOAD, Phase.VERIFY, Phase.CLEANUP);
 
@@ -60,7 +60,7 @@ final class PhaseReader {
     private final boolean system;
     private final boolean modules;
 
-    /** @param system the recipe is {@link Recipes#SYSTEM}, whose stage keeps others from updating packages meanwhile */
+    /** {@code system} marks the recipe {@link Recipes#SYSTEM}, whose stage phase blocks other package updates and so may have an undo. */
     PhaseReader(TemplateCheck templates, boolean membersKnown, boolean system) {
         this(templates, membersKnown, system, false);
     }
@@ -72,7 +72,7 @@ final class PhaseReader {
         this.modules = modules;
     }
 
-    /** Reads the phases of the section {@code modules}, which every node goes through by itself. */
+    /** A reader for the phases of the section {@code modules}, which each node runs without a peer. */
     static PhaseReader ofModules(TemplateCheck templates, boolean membersKnown) {
         return new PhaseReader(templates, membersKnown, false, true);
     }
@@ -92,7 +92,7 @@ final class PhaseReader {
         return Collections.unmodifiableMap(phases);
     }
 
-    /** The phases of a node that goes back. */
+    /** Reads the phases of the section {@code rollback}. */
     Map<Phase, Recipe.PhaseSpec> readRollback(YamlNode node) {
         Map<Phase, Recipe.PhaseSpec> phases = read(node);
         Set<Phase> back = modules ? MODULES_BACK : BACK_PHASES;
@@ -361,7 +361,7 @@ final class PhaseReader {
         return action;
     }
 
-    /** A product that is taken for stopped and runs all the same would be upgraded in place: a stop that is skipped is proven, too. */
+    /** A skipped stop needs proof too: a running product that is assumed to be stopped would be upgraded in place. */
     private static void provenWhenSkipped(Recipe.Action action, YamlMap map) {
         action.until().stream()
                 .filter(c -> !action.unless().isEmpty() && !action.unless().contains(c))

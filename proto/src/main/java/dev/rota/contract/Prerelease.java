@@ -9,10 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What makes a version come before the release it leads to: {@code rc1} of {@code 24.12-rc1}, {@code beta.2} of {@code 5.0.0-beta.2}.
+ * A version's pre-release part: {@code rc1} in {@code 24.12-rc1}, {@code beta.2} in {@code 5.0.0-beta.2}.
  *
- * @param stage how near to the release it is
- * @param numbers counts within the stage, none to 3, each from 0 to 999,999,999; a number that is not there counts as 0
+ * @param numbers up to 3 numbers within the stage, each from 0 to 999,999,999; a missing one counts as 0
  */
 public record Prerelease(Stage stage, List<Integer> numbers) implements Comparable<Prerelease> {
     private static final int MAX_NUMBERS = 3;
@@ -21,12 +20,11 @@ public record Prerelease(Stage stage, List<Integer> numbers) implements Comparab
 
     private static final Pattern PARTS = Pattern.compile("(?<word>[A-Za-z]+)(?<numbers>[-.0-9]*)");
 
-    /** Copies the numbers. */
     public Prerelease {
         numbers = List.copyOf(numbers);
     }
 
-    /** Kinds of versions before a release, the earliest first. */
+    /** Pre-release stages, earliest first. */
     public enum Stage {
         DEV,
         ALPHA,
@@ -46,7 +44,7 @@ public record Prerelease(Stage stage, List<Integer> numbers) implements Comparab
         }
     }
 
-    /** Reads text of the {@link #FORM}; nothing if its word is no known stage. */
+    /** Parses text that matches {@link #FORM}; empty for an unknown stage. */
     static Optional<Prerelease> tryParse(String text) {
         Matcher parts = PARTS.matcher(text);
         return parts.matches()
@@ -68,7 +66,7 @@ public record Prerelease(Stage stage, List<Integer> numbers) implements Comparab
                 .compare(this, other);
     }
 
-    /** Equal in order: {@code rc} and {@code rc0} are. */
+    /** Consistent with the ordering: {@code rc} equals {@code rc0}. */
     @Override
     public boolean equals(Object o) {
         return o instanceof Prerelease p && compareTo(p) == 0;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads what a proxy is told to do. */
+/** Reads a proxy action. */
 final class ProxyReader {
     private final TemplateCheck templates;
 
@@ -49,7 +49,7 @@ final class ProxyReader {
                 state);
     }
 
-    /** A page is there or not; nothing of it can be drained. */
+    /** A maintenance page is either shown or not, so it has no drain state. */
     private static ProxyState state(YamlNode node, boolean page, boolean haproxy) {
         String word = page
                 ? node.oneOf("maintenance", "ready")

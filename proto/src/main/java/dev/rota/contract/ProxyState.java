@@ -2,13 +2,13 @@ package dev.rota.contract;
 
 import java.util.Locale;
 
-/** What a proxy is told to do with a server or with a whole service. */
+/** The requested proxy state of a server or a whole service. */
 public enum ProxyState {
     /** No new requests or sessions, not even from sticky clients; those in progress may finish. */
     DRAIN,
     /** In service. */
     READY,
-    /** Out of service; clients are shown the maintenance page where nobody else serves them. */
+    /** Out of service. Clients get the maintenance page if no other server is available. */
     MAINTENANCE,
     /** Changes nothing, and fails unless the server is in service. Only for haproxy. */
     CHECK;

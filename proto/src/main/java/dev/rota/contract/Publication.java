@@ -22,7 +22,7 @@ public record Publication(List<Source> sources, List<String> notes) {
     /**
      * The releases of a GitHub repository. Each pattern is the name of an asset, or a URL.
      *
-     * @param when as of a {@link Recipe.Action}
+     * @param when as in {@link Recipe.Action}
      * @param checksum a file as {@code sha256sum} writes it; may be empty
      * @param signature a detached OpenPGP signature; may be empty
      */

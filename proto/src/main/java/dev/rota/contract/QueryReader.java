@@ -4,7 +4,7 @@ import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.util.List;
 
-/** Reads the questions whose answer is taken from text: the running version, the members, the replicas, the master. */
+/** Reads the queries that extract values from text: the running version, members, replicas and master. */
 final class QueryReader {
     private static final List<String> KINDS = List.of("run", "http");
 
@@ -16,12 +16,12 @@ final class QueryReader {
         this.requests = new RequestReader(templates);
     }
 
-    /** A question with one answer. */
+    /** Reads a query with one result. */
     Recipe.Query capture(YamlNode node, String group) {
         return read(node, "capture", group);
     }
 
-    /** A question with any number of answers. */
+    /** Reads a query with any number of results. */
     Recipe.Query each(YamlNode node, String... groups) {
         return read(node, "each", groups);
     }

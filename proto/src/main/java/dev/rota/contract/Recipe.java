@@ -28,29 +28,29 @@ import java.util.stream.Stream;
  * @param scheme how its versions are written and ordered
  * @param seriesParts how many leading version components make a series
  * @param detect finds the running version
- * @param path which versions to go through, and which steps may be taken softly
+ * @param path the required intermediate versions, and which steps may be soft
  * @param procedure whether it upgrades node by node where the notes are silent
- * @param notes what its release notes need to be read with, beside the general rules
- * @param hazards releases that change what nodes share in a way old nodes do not survive
- * @param manual what only a person can do on the way to a newer release, whatever its notes say
+ * @param notes product-specific rules for reading its release notes
+ * @param hazards releases whose changes to shared data break old nodes
+ * @param manual manual steps that an upgrade needs, regardless of its notes
  * @param fullStop how a full stop is done
  * @param downgradeAllowed whether an operator may ask for an older version at all
- * @param dataShared the nodes use the same data: it is never put back while one of them serves
+ * @param dataShared the nodes share their data, so it is never restored while one of them serves
  * @param parameters declared parameters by name
  * @param environment variables set for every command the recipe runs; values are templates
  * @param user system user that runs the commands when the agent is root; empty: the agent's own user
  * @param member template of the node's name inside the product's cluster
  * @param members finds the members as this node's product reports them; absent for products without a cluster
- * @param replicas answers name to value; must be alike on every member before one may leave; absent if not needed
- * @param master finds the member that leads the others, group {@code member}; absent where none does, or it cannot be told
- * @param health conditions that must all hold for the node to count as serving
+ * @param replicas returns name-value pairs that must be equal on all members before one may leave; absent if not needed
+ * @param master finds the product's master, group {@code member}; absent if there is none or it cannot be determined
+ * @param health conditions that must all pass for the node to count as serving
  * @param installed template of the directory the current release lives in; its {@code .rota-artifact} file names the artifact
  * @param gate the health gate's default settings
  * @param phases what to do in each phase; a phase that is missing is left out of the turn
- * @param rollback what to do instead in a phase that goes back to the release before; for one that is missing, what {@code phases} has
- * @param watching how a rollout is watched beside its gates
- * @param modules what can be loaded again while the product runs; absent: nothing
- * @param scripts texts that commands need as files, by name; the agent keeps them, {@link Values#script} is where
+ * @param rollback the phases of a rollback; a missing one defaults to that in {@code phases}
+ * @param watching monitoring in addition to the gates
+ * @param modules what can be reloaded at run time, if anything
+ * @param scripts script texts by name; the agent stores them as files, see {@link Values#script}
  * @param installation how the recipe adapts to the installation on a node
  * @param availability what the cluster needs while nodes are down
  */
@@ -183,7 +183,6 @@ public record Recipe(
             this(discover, survey, sql, secrets, rehearsal, Publication.NONE);
         }
 
-        /** None of these. */
         public static final Installation NONE =
                 new Installation(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
     }
@@ -198,7 +197,7 @@ public record Recipe(
      *
      * @param leftOut what is not copied or not tried, for the report
      * @param needs conditions without which the rehearsal is refused
-     * @param hosts templates of host names and addresses that lead to the sandbox itself
+     * @param hosts templates of host names and addresses that resolve to the sandbox itself
      */
     public record Rehearsal(
             List<String> leftOut,
@@ -206,7 +205,6 @@ public record Recipe(
             List<Mount> mounts,
             List<String> hosts,
             Map<Stage, PhaseSpec> stages) {
-        /** The stages. */
         public enum Stage {
             STAGE(Phase.STAGE),
             BACKUP(Phase.BACKUP),
@@ -253,7 +251,7 @@ public record Recipe(
         /**
          * A part of the scratch directory that appears at one of production's paths in the sandbox.
          *
-         * @param when as of an {@link Action}
+         * @param when as in {@link Action}
          */
         public record Mount(String path, String from, Map<String, String> when) {
             /** Whether the mount is made with these values; a missing value counts as empty. */
@@ -276,7 +274,7 @@ public record Recipe(
      *
      * @param quorum the product works only while a majority of its members runs
      * @param voters lists the members that vote, dead ones included; group {@code member}
-     * @param okToStop conditions that must hold on a node before it is taken out
+     * @param okToStop conditions that must pass on a node before it is taken out
      * @param rollbackWhileMixed the old release reads a node's data as long as some node has not run the new one
      * @param stoppedNodes whether a node may take its turn while its product is stopped
      * @param whileStopped those of {@link #NEED_PRODUCT} that also work on a stopped node
@@ -304,7 +302,7 @@ public record Recipe(
                 || (spec != null && (spec.stopped() || spec.on() == On.PEER));
     }
 
-    /** The same for a cluster that is configured with a quorum. */
+    /** A copy for a cluster that is configured with a quorum. */
     public Recipe withQuorum() {
         return copy(
                 hazards,
@@ -319,31 +317,31 @@ public record Recipe(
                         availability.whileStopped()));
     }
 
-    /** What of a cluster its hazards and steps by hand depend on, by the names operators say it with. */
+    /** The names of the cluster facts that its hazards and manual steps depend on, as given to {@code --assume}. */
     public SortedSet<String> conditions() {
         return Stream.concat(manual.stream().map(Manual::when), hazards.stream().map(Hazard::when))
                 .flatMap(when -> when.keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The one of its {@link #conditions} that was probably meant by a name that is none of them. */
+    /** Suggests the closest of the {@link #conditions} for an unknown name. */
     public Optional<String> conditionLike(String name) {
         SortedSet<String> all = conditions();
         return all.contains(name) ? Optional.empty() : Nearest.to(name, all);
     }
 
-    /** The same with other phases. */
+    /** A copy with other phases. */
     public Recipe with(Map<Phase, PhaseSpec> others) {
         return copy(hazards, parameters, others, availability);
     }
 
-    /** The same, with the same digest, and these hazards after its own. */
+    /** A copy with these hazards appended and the same digest. */
     Recipe withHazards(List<Hazard> more) {
         return copy(
                 Stream.concat(hazards.stream(), more.stream()).distinct().toList(), parameters, phases, availability);
     }
 
-    /** The same, with the same digest, in which these parameters are secret too. */
+    /** A copy with these parameters also marked secret and the same digest. */
     public Recipe withSecrets(Collection<String> names) {
         Map<String, Parameter> marked = new LinkedHashMap<>(parameters);
         marked.replaceAll((key, p) -> names.contains(key) ? new Parameter(key, p.defaultValue(), p.about(), true) : p);
@@ -411,9 +409,9 @@ public record Recipe(
     }
 
     /**
-     * How a rollout is watched beside its gates.
+     * Monitoring of a rollout in addition to its gates.
      *
-     * @param betweenStable how long the whole cluster must keep being well before the next node is taken out of service
+     * @param betweenStable how long the whole cluster must stay healthy before the next node is taken out of service
      * @param smoke what must keep working on every serving node
      * @param doctor the actions of the phase {@code check} that may run at any time
      */
@@ -425,10 +423,10 @@ public record Recipe(
     }
 
     /**
-     * A condition that does what users do.
+     * A condition that exercises the product as a user would.
      *
      * @param name identifies it in the baseline of a rollout
-     * @param when as of an {@link Action}
+     * @param when as in {@link Action}
      */
     public record SmokeTest(String name, Condition condition, Map<String, String> when) {
         /** Whether it runs with these values; a missing value counts as empty. */
@@ -443,7 +441,7 @@ public record Recipe(
                 .smokeTests(list, watching.smoke());
     }
 
-    /** The same, with the same digest, and these smoke tests after its own. */
+    /** A copy with these smoke tests appended and the same digest. */
     public Recipe withSmokeTests(List<SmokeTest> more) {
         List<SmokeTest> tests =
                 Stream.concat(watching.smoke().stream(), more.stream()).toList();
@@ -456,10 +454,9 @@ public record Recipe(
     }
 
     /**
-     * What to do in a phase.
+     * The definition of a phase; empty if the recipe has none.
      *
-     * @param back it goes back to the release before
-     * @return nothing if the recipe has no such phase
+     * @param back whether the phase is part of a rollback
      */
     public Optional<PhaseSpec> phase(Phase phase, boolean back) {
         Optional<PhaseSpec> own = back ? Optional.ofNullable(rollback.get(phase)) : Optional.empty();
@@ -467,22 +464,22 @@ public record Recipe(
     }
 
     /**
-     * What can be loaded again while the product runs.
+     * The parts of a product that can be reloaded at run time.
      *
-     * @param noun what one is called in the product's own words: module, app or plugin
-     * @param list finds the modules: group {@code name}, and where the product can tell {@code loaded}, {@code installed}, {@code offered},
-     *     {@code change}, {@code detail}, {@code owner} and {@code listed}, which have the meaning they have in {@code agent.proto}
+     * @param noun the product's term for one: module, app or plugin
+     * @param list finds the modules: group {@code name}, and if the product reports them {@code loaded}, {@code installed},
+     *     {@code offered}, {@code change}, {@code detail}, {@code owner} and {@code listed}, as defined in {@code agent.proto}
      * @param gate the health gate's settings after a node has loaded modules
      * @param phases what to do on each node: stage and check on all of them first, then install, reload and verify node by node
-     * @param rollback what to do instead on a node that goes back; for a phase that is missing, what {@code phases} has
+     * @param rollback the phases of a rollback; a missing one defaults to that in {@code phases}
      */
     public record Modules(
             String noun, Query list, GateSettings gate, Map<Phase, PhaseSpec> phases, Map<Phase, PhaseSpec> rollback) {
-        /** The gate of a section that says nothing: the proof is in {@code verify}, and a fix is wanted on all nodes within seconds. */
+        /** The default gate. It is short because {@code verify} proves the reload, and a fix should reach all nodes within seconds. */
         public static final GateSettings GATE =
                 new GateSettings(Duration.ZERO, Duration.ZERO, Duration.ofMinutes(1), Duration.ofMillis(200));
 
-        /** What to do in a phase; nothing if there is no such phase. */
+        /** The definition of a phase; empty if the section has none. */
         public Optional<PhaseSpec> phase(Phase phase, boolean back) {
             Optional<PhaseSpec> own = back ? Optional.ofNullable(rollback.get(phase)) : Optional.empty();
             return own.or(() -> Optional.ofNullable(phases.get(phase)));
@@ -502,7 +499,7 @@ public record Recipe(
     }
 
     /**
-     * What the product's own procedure says where the release notes are silent: whether it goes node by node or stops everything.
+     * The product's default mode, soft or full stop, for hops on which the release notes are silent.
      *
      * @param softUpdate for an update within a series
      * @param softUpgrade for an upgrade to another series, and for a downgrade
@@ -517,9 +514,9 @@ public record Recipe(
         }
 
         /**
-         * Whether a change of this kind goes node by node.
+         * Whether a change of this kind is soft.
          *
-         * @param stops the notes have a step that stops the server; where only updates go node by node, all servers are meant
+         * @param stops the notes have a step that stops the server; if only updates are soft, that is taken to mean all servers
          */
         public boolean soft(Change change, boolean stops) {
             boolean soft = change == Change.UPDATE ? softUpdate : softUpgrade;
@@ -528,25 +525,25 @@ public record Recipe(
     }
 
     /**
-     * What is known of some hops.
+     * Evidence that some hops are soft or can be rolled back.
      *
      * @param tested each of these releases was tested with the next one; empty for a promise of the vendor, which covers every hop
-     * @param when as of a {@link Hazard}, but what is not known counts as not being so
+     * @param when as in {@link Hazard}, but an unknown fact does not match
      * @param soft old and new nodes work together
      * @param rollback the old release works on the new one's data
      */
     public record HopEvidence(List<Version> tested, SortedMap<String, String> when, boolean soft, boolean rollback) {}
 
     /**
-     * How the product's release notes are read, beside the general rules.
+     * Product-specific rules for reading release notes.
      *
      * @param names what the notes call the product, in lower case
      * @param bans phrases that forbid a soft upgrade
      * @param permissions phrases that allow one
-     * @param schemaChangesNeedPermission a change of the schema is a ban unless the notes say that old nodes can live with it
-     * @param required without notes for every release on the way, nothing is known about it, and that is no reason to go node by node
+     * @param schemaChangesNeedPermission a change of the schema is a ban unless the notes say that old nodes tolerate it
+     * @param required a soft upgrade needs notes for every release on the path
      * @param none releases that never had notes
-     * @param sqlRunByProduct the statements in the notes are carried out by the product itself, and by nobody else
+     * @param sqlRunByProduct only the product itself runs the SQL statements in the notes
      * @param files globs for the files of a product's documentation that are upgrade notes; empty if all are
      */
     public record Notes(
@@ -558,7 +555,6 @@ public record Recipe(
             List<Version> none,
             boolean sqlRunByProduct,
             List<String> files) {
-        /** Copies the lists. */
         public Notes {
             names = List.copyOf(names);
             bans = List.copyOf(bans);
@@ -586,25 +582,24 @@ public record Recipe(
     }
 
     /**
-     * A release that changes what the nodes of a cluster share, in a way nodes of the release before do not survive.
+     * A release whose change to shared data breaks nodes of the previous release.
      *
-     * @param when what must be known about the cluster for it to matter, by key, as operators say it with {@code --assume}; what is
-     *     not known counts as being so
+     * @param when the cluster facts under which it applies, keyed as for {@code --assume}; an unknown fact matches
      */
     public record Hazard(Version release, SortedMap<String, String> when, String why) {}
 
     /**
-     * What only a person can do; a rollout waits until it is confirmed.
+     * A manual step. The rollout waits until an operator confirms it.
      *
-     * @param release it is needed on the way past this release; absent: on the way to any newer one
-     * @param change {@link Change#UPDATE} or {@link Change#UPGRADE}: only that needs it; absent: both
-     * @param when as of a {@link Hazard}
-     * @param what one line
+     * @param release the step applies to upgrades that reach or pass this release; if absent, to every upgrade
+     * @param change limits the step to {@link Change#UPDATE} or {@link Change#UPGRADE}; if absent, it applies to both
+     * @param when as in {@link Hazard}
+     * @param what a one-line description
      */
     public record Manual(
             Optional<Version> release, Optional<Change> change, SortedMap<String, String> when, Due due, String what) {}
 
-    /** When a person must have done it. */
+    /** When a manual step is due. */
     public enum Due {
         /** Before the first node is touched. */
         START("start"),
@@ -621,7 +616,6 @@ public record Recipe(
             this.label = label;
         }
 
-        /** The name in recipes. */
         public String label() {
             return label;
         }
@@ -629,9 +623,9 @@ public record Recipe(
 
     /** How a full stop of the whole cluster is done. */
     public enum FullStop {
-        /** Stop all, change all, start the last stopped first. */
+        /** Stops all nodes, changes them, and starts them in reverse order. */
         STOP_ALL("stop-all"),
-        /** All but one leave; that one alone is stopped, upgraded, started; the others are upgraded and join it. */
+        /** All nodes but one leave. That one is stopped, upgraded and started; the others are then upgraded and join it. */
         SHRINK("shrink");
 
         private final String label;
@@ -640,13 +634,12 @@ public record Recipe(
             this.label = label;
         }
 
-        /** The word in the recipe file. */
         public String label() {
             return label;
         }
     }
 
-    /** Who carries a phase out. */
+    /** The node that runs a phase. */
     public enum On {
         /** The node whose turn it is. */
         SELF,
@@ -655,11 +648,13 @@ public record Recipe(
     }
 
     /**
-     * One phase: who, once per cluster or on each node, deadline of the whole phase, what to do.
+     * The definition of one phase.
      *
-     * @param stopped a full stop has this phase, the backup, only when no node runs any more: nothing is written meanwhile or after it
-     * @param estimate how long it usually takes, until it has been measured
-     * @param undo takes back what the actions did; empty: there is nothing to take back, or another phase does it
+     * @param once it runs once per cluster instead of on each node
+     * @param stopped a full stop runs this phase, the backup, only when all nodes are stopped, so nothing is written during or after it
+     * @param within the deadline of the whole phase
+     * @param estimate the expected duration, used until it has been measured
+     * @param undo reverts the actions; empty if there is nothing to revert, or another phase does it
      */
     public record PhaseSpec(
             Phase phase,
@@ -673,7 +668,7 @@ public record Recipe(
         /** Deadline of a phase that has none of its own. */
         public static final Duration DEFAULT_WITHIN = Duration.ofMinutes(10);
 
-        /** What takes the phase back, as a phase of its own. */
+        /** The phase's undo actions as a phase of their own. */
         public PhaseSpec taken() {
             return new PhaseSpec(phase, on, once, stopped, within, estimate, undo, List.of());
         }
@@ -685,11 +680,11 @@ public record Recipe(
     }
 
     /**
-     * One action with its guards. {@code unless} is asked first (all hold: already done, skip); after the work {@code until}
-     * must come to hold (all of them, asked every {@code every}) or the action has failed when {@code within} is over, or sooner:
-     * when {@code alive}, without which it never will, has not held for a while.
+     * One action with its guards. It is skipped if all {@code unless} conditions pass. After the work, the {@code until} conditions are
+     * polled at the interval {@code every} and must all pass before {@code within} expires. The action fails early if {@code alive}, a
+     * precondition for that, has failed for a while.
      *
-     * @param when regular expressions by the name of a value; the action is skipped unless each matches its whole value
+     * @param when regular expressions by value name; the action is skipped unless each matches its whole value
      */
     public record Action(
             String title,
@@ -724,17 +719,20 @@ public record Recipe(
     }
 
     /**
-     * Asks the product something and reads the answer from text by a regular expression with named groups.
+     * Queries the product and extracts the result with the named groups of a regular expression.
      *
      * @param source a {@link Work.Run} or a {@link Work.Http}
-     * @param pattern matched in multi-line mode, values put in by {@link Template#expandPattern}; with {@code each} false: found once, group {@code version}; with {@code each} true: found repeatedly,
-     *     groups {@code member}, or {@code name} and {@code value}
+     * @param pattern matched in multi-line mode, after {@link Template#expandPattern}; with {@code each} false: found once, group
+     *     {@code version}; with {@code each} true: found repeatedly, groups {@code member}, or {@code name} and {@code value}
      */
     public record Query(Work source, String pattern, boolean each) {}
 
-    /** Settings of a health gate: how long to wait first ({@code wait} in the recipe), how long it must hold, how long it may fail, how often to look. */
+    /**
+     * The timing of a health gate: the initial delay ({@code wait} in the recipe), how long it must pass, how long it may fail, and the
+     * polling interval.
+     */
     public record GateSettings(Duration initial, Duration stable, Duration retry, Duration every) {
-        /** Of a recipe that says nothing. */
+        /** The settings of a recipe that specifies none. */
         public static final GateSettings DEFAULT =
                 new GateSettings(Duration.ZERO, Duration.ofSeconds(30), Duration.ofMinutes(10), Duration.ofSeconds(2));
     }

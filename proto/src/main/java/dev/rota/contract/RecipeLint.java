@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds everything a person should change in the file of a recipe, at once. */
+/** Finds all errors and warnings in a recipe file in one pass. */
 public final class RecipeLint {
     private static final Pattern PLACED = Pattern.compile("(?s)(.*?):(\\d+):(\\d+): (.*)");
     private static final String SUFFIX = ".yaml";
@@ -17,16 +17,16 @@ public final class RecipeLint {
     private RecipeLint() {}
 
     /**
-     * Something to change.
+     * An error or warning.
      *
-     * @param error the recipe is refused with it; else it is legal, and dangerous
-     * @param line from 1; 0 when it is about several files or lines
+     * @param error true if it makes the recipe invalid; false for a valid but risky construct
+     * @param line from 1; 0 if the finding covers several files or lines
      * @param column from 1; 0 as for the line
-     * @param text what is wrong, and what to write instead
+     * @param text the problem and its fix
      */
     public record Finding(boolean error, String file, int line, int column, String text) {}
 
-    /** Reads a file as an agent would; what is legal in it and dangerous all the same is told only when nothing else is wrong. */
+    /** Loads a file as an agent would. Warnings are reported only if there are no errors. */
     public static List<Finding> check(Path file) {
         try {
             Recipe recipe = RecipeLoader.load(file);
@@ -49,7 +49,7 @@ public final class RecipeLint {
         }
     }
 
-    /** What is legal in a sound recipe, and has gone wrong for others. */
+    /** The risky constructs in a valid recipe. */
     static List<Finding> warnings(Recipe recipe, String text, String source) {
         YamlNode root = YamlDocument.parse(text, source);
         Problems problems = new Problems();

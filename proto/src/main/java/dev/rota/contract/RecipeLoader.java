@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Loads recipes; a recipe that is loaded keeps every rule of {@code deploy/doc/reference/recipes.md}. */
+/** Loads recipes and enforces every rule of {@code deploy/doc/reference/recipes.md}. */
 public final class RecipeLoader {
     static final int MAX_BYTES = 1024 * 1024;
 
@@ -44,7 +44,7 @@ public final class RecipeLoader {
         return load(text(file), file.toString(), path -> script(file, path));
     }
 
-    /** The text of such a file. */
+    /** Reads the text of a recipe file. */
     static String text(Path file) {
         try {
             return read(file);

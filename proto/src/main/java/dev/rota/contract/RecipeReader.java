@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the top of a recipe file; what is in it is read by the other readers. */
+/** Reads the top level of a recipe file, and delegates its sections to the other readers. */
 final class RecipeReader {
     private static final int FORMAT = 1;
     private static final int MAX_SERIES = 6;
     private static final int DEFAULT_SERIES = 2;
 
-    /** What to write where a key is missing. */
+    /** Examples for the error message about a missing key. */
     private static final Map<String, String> MISSING = Map.of(
             "format", "format: 1",
             "recipe", "recipe: shop",
@@ -55,7 +55,7 @@ final class RecipeReader {
         return map.map(m -> new LinkedHashSet<>(m.keys())).orElseGet(LinkedHashSet::new);
     }
 
-    /** The recipe as far as it could be read; it must not be used when there are problems. */
+    /** Reads as much of the recipe as possible. The result must not be used if there are problems. */
     Recipe read(String text, String source, ScriptReader.Directory directory) {
         root.allowOnly(
                 "format",
@@ -236,7 +236,7 @@ final class RecipeReader {
         return VersionScheme.DOTTED;
     }
 
-    /** The product has a cluster, but does not say who is in it. */
+    /** Whether the product has a cluster but cannot list its members. */
     private static boolean isNone(YamlNode members) {
         return members.is("none");
     }

@@ -5,7 +5,7 @@ import dev.rota.contract.yaml.YamlNode;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the parts of a recipe demand of each other. */
+/** Checks the consistency rules between a recipe's sections. */
 final class RecipeRules {
     private final Recipe recipe;
     private final YamlMap root;
@@ -20,7 +20,7 @@ final class RecipeRules {
         this.phases = RecipeReader.required(root, "phases").map();
     }
 
-    /** Records what is broken; {@code recipe} may be incomplete, {@code used} are the values its templates use. */
+    /** Records each violation. {@code recipe} may be incomplete; {@code used} names the values that its templates use. */
     static void check(Recipe recipe, YamlMap root, Set<String> used) {
         RecipeRules rules = new RecipeRules(recipe, root, used);
         rules.membership();
@@ -59,7 +59,7 @@ final class RecipeRules {
         }
     }
 
-    /** Without a list of members nobody can prove that a node left. */
+    /** Without a member list, leaving and joining cannot be proven. */
     private void unlisted() {
         Set.of(Phase.LEAVE, Phase.JOIN).stream()
                 .sorted()
@@ -116,7 +116,7 @@ final class RecipeRules {
         }
     }
 
-    /** A node that goes back takes no other turn than the one it has had. */
+    /** A rollback must not add phases that the node's forward turn lacks. */
     private void rollback() {
         Optional<YamlMap> back = root.get("rollback").map(YamlNode::map);
         Set.of(Phase.LEAVE, Phase.JOIN, Phase.STOP, Phase.START, Phase.DRAIN, Phase.UNDRAIN, Phase.MIGRATE).stream()

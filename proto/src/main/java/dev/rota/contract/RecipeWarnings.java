@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds what a recipe may say, and should not without a good reason. */
+/** Finds valid but risky constructs in a recipe. */
 final class RecipeWarnings {
     private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "/bin/sh", "/bin/bash", "/bin/dash");
 
-    /** Phases whose effect the next one relies on, with what goes wrong when it is not there yet. */
+    /** Phases whose effect the next phase relies on, with the warning for a missing proof. */
     private static final Map<Phase, String> PROVEN = Map.of(
             Phase.DRAIN,
                     "the node is stopped while clients still use it; add an 'until' that shows it has no clients, such as the proxy's status",
@@ -111,7 +111,7 @@ final class RecipeWarnings {
         }
     }
 
-    /** The last action that does something, and what is waited for after it: what stopped before says nothing about it. */
+    /** The last action that does work, and the waits that follow it. Earlier actions prove nothing about its effect. */
     private static List<Recipe.Action> lastOf(Recipe.PhaseSpec spec) {
         List<Recipe.Action> actions = spec.actions();
         int last = actions.size() - 1;
@@ -121,7 +121,7 @@ final class RecipeWarnings {
         return actions.subList(last, actions.size());
     }
 
-    /** The agent itself waits for the end of a daemon it knows by its process id file, and for what it has told a proxy. */
+    /** The agent itself waits for a daemon with a PID file to exit, and for a proxy to reach the requested state. */
     private static boolean isProven(Recipe.Action action) {
         return !action.until().isEmpty()
                 || (action.work() instanceof Work.Haproxy proxy && proxy.state() != ProxyState.CHECK)
@@ -131,7 +131,7 @@ final class RecipeWarnings {
                         && service.pidFile().isPresent());
     }
 
-    /** What may fail is no danger in a phase whose effect another action proves, nor when all is over. */
+    /** Warns about a command. It may ignore failures if another action proves the phase's effect, or in the final cleanup. */
     private void command(Work.Run run, boolean mayFail, YamlMap map) {
         boolean judged = mayFail || !run.expect().isEmpty() || !run.reject().isEmpty();
         if (run.exit().isEmpty() && !judged) {

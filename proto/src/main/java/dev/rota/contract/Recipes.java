@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The recipes of one host: the built-in ones and those of its recipes directory. */
 public final class Recipes {
-    /** The recipe of hosts as such: how the packages of their operating systems are updated, whatever product runs there. */
+    /** The recipe that updates a host's operating system packages, whatever product runs there. */
     public static final String SYSTEM = "system";
 
     /** The recipe with which every agent upgrades Rota itself; also that of hosts that run only a coordinator. */
@@ -63,8 +63,8 @@ public final class Recipes {
     }
 
     /**
-     * Loads the built-in recipes and the {@code NAME.yaml} files of a directory, which replace built-in ones of the same name.
-     * Files whose name begins with a dot are left alone.
+     * Loads the built-in recipes and the {@code NAME.yaml} files of a directory, which replace built-in ones of the same name. Files whose
+     * name begins with a dot are ignored.
      *
      * @param directory may be absent or not exist: built-in recipes only
      * @throws ConfigException listing the problems of all files
@@ -87,7 +87,6 @@ public final class Recipes {
         return new Recipes(byName);
     }
 
-    /** The recipe of that name, if there is one. */
     public Optional<Recipe> find(String name) {
         return Optional.ofNullable(byName.get(name));
     }
@@ -125,7 +124,6 @@ public final class Recipes {
         return List.copyOf(byDigest.values());
     }
 
-    /** The recipe {@link #SYSTEM}. */
     public Recipe system() {
         return find(SYSTEM).orElseThrow(() -> new IllegalStateException("there is no recipe " + SYSTEM));
     }
@@ -150,9 +148,9 @@ public final class Recipes {
     }
 
     /**
-     * A recipe to begin with, with comments on what to change; sound as it is.
+     * A valid starter recipe, with comments on what to change.
      *
-     * @param name as in {@code recipe}
+     * @param name the value of the key {@code recipe}
      */
     public static String begun(String name) {
         return resource("new.txt").replace("NAME", name);

@@ -148,7 +148,6 @@ public enum RefusalCode {
         return name().equals(code);
     }
 
-    /** The code with that name. */
     public static Optional<RefusalCode> of(String name) {
         return Arrays.stream(values()).filter(c -> c.matches(name)).findFirst();
     }

@@ -12,10 +12,10 @@ import java.util.Optional;
 
 /** Reads commands and HTTP requests, which actions, conditions and queries share. */
 final class RequestReader {
-    /** The keys of a command beside {@code run}. */
+    /** The keys of a command in addition to {@code run}. */
     static final List<String> RUN_KEYS = List.of("env", "dir", "stdin", "exit", "expect", "reject", "in", "as");
 
-    /** The same where the command is an action. */
+    /** The keys of a command that is an action. */
     static final List<String> ACTION_KEYS = concat(RUN_KEYS, List.of("log"));
 
     private static final List<String> METHODS = List.of("get", "post", "put", "delete");
@@ -106,7 +106,7 @@ final class RequestReader {
         return node.map(list -> list.list(item -> templates.pattern(item))).orElse(List.of());
     }
 
-    /** Finds the one key of a map that says its kind; none or several are a problem. */
+    /** Finds the key that names a map's kind. Records a problem unless there is exactly one. */
     static Optional<String> kind(YamlMap map, String what, List<String> kinds, List<String> others) {
         List<String> found = map.keys().stream().filter(kinds::contains).toList();
         if (found.size() == 1) {

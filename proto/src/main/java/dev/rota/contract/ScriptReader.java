@@ -130,7 +130,7 @@ final class ScriptReader {
         return block.toString();
     }
 
-    /** Makes every script that no template used a problem; only sensible when all templates could be read. */
+    /** Reports each script that no template uses. Meaningful only if all templates were read. */
     static void refuseUnused(YamlMap map, Set<String> used) {
         for (String name : map.keys()) {
             if (!used.contains(Values.script(name))) {

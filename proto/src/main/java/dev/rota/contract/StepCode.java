@@ -5,49 +5,48 @@ import java.util.Optional;
 
 /** Machine-readable causes of a step that is not done; the names are part of the wire contract. */
 public enum StepCode {
-    /** All well. */
     OK,
-    /** A command ended with an exit code that does not count as success. */
+    /** A command exited with an unaccepted code. */
     EXIT_STATUS,
-    /** A command's or an endpoint's answer lacks what must be there, or has what must not. */
+    /** A command's output or an HTTP response lacks expected text, or contains rejected text. */
     UNEXPECTED_OUTPUT,
-    /** An endpoint answered with a status that does not count as success, or not at all. */
+    /** An HTTP request got an unaccepted status, or no response. */
     HTTP_STATUS,
-    /** The work was done but its proof did not come in time. */
+    /** The work was done, but its proof did not pass in time. */
     NOT_PROVEN,
-    /** A deadline cut the work off. */
+    /** The work exceeded its deadline. */
     TIMED_OUT,
-    /** A command went away without leaving its exit code; whether it took effect is unknown. */
+    /** A command ended without a recorded exit code, so its effect is unknown. */
     COMMAND_LOST,
     /** A command could not be started at all. */
     NOT_STARTED,
-    /** A file is not the one that was named: its size or SHA-256 differs. */
+    /** A file's size or SHA-256 differs from the expected one. */
     DIGEST_MISMATCH,
-    /** Not enough space, or the disk floor would be passed. */
+    /** The disk is full, or free space would fall below the configured minimum. */
     DISK_FULL,
     /** The coordinator does not have the artifact. */
     NO_ARTIFACT,
-    /** An archive is broken or holds what must not be unpacked. */
+    /** An archive is corrupt or contains a forbidden entry. */
     BAD_ARCHIVE,
     /** A path is not what the action needs (missing, not a link, not a directory, not Rota's). */
     BAD_PATH,
     /** A file changed while it was being saved. */
     CHANGED,
-    /** A backup cannot be read back, or holds something else than what was saved. */
+    /** A backup is unreadable, or its content differs from what was saved. */
     BACKUP_UNREADABLE,
     /** There is no backup of that hop and node here. */
     BACKUP_MISSING,
-    /** The backup is not the one that was made: its SHA-256 is another one. */
+    /** The backup's SHA-256 differs from the recorded one. */
     BACKUP_CHANGED,
     /** Reading or writing failed. */
     IO_ERROR,
-    /** The commanding term is lower than one seen before. */
+    /** The request's term is lower than the highest one seen. */
     STALE_TERM,
-    /** The coordinator means another recipe, or another content of it. */
+    /** The coordinator expects another recipe, or another revision of it. */
     RECIPE_MISMATCH,
-    /** The recipe says nothing about the phase. */
+    /** The recipe does not define the phase. */
     NO_PHASE,
-    /** A template asks for a value that neither recipe nor coordinator gave. */
+    /** A template uses a value that neither the recipe nor the coordinator supplied. */
     MISSING_VALUE,
     /** The request itself is malformed or over its bounds. */
     BAD_REQUEST,

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Text with values in it: <code>${name}</code> stands for a value, <code>$${</code> for a literal <code>${</code>. */
 public final class Template {
-    /** Values that are made of values could grow without end. */
+    /** Bounds the expansion of values that are built from other values. */
     private static final int MAX_EXPANDED = 1024 * 1024;
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_.-]{0,63}");
@@ -17,7 +17,7 @@ public final class Template {
     private Template() {}
 
     /**
-     * Puts the values in.
+     * Substitutes the values.
      *
      * @throws IllegalArgumentException naming the value that is missing, or what is wrong with the template
      */
@@ -26,7 +26,7 @@ public final class Template {
     }
 
     /**
-     * Puts the values into a regular expression, where each stands for its literal text.
+     * Substitutes the values into a regular expression as literal text.
      *
      * @throws IllegalArgumentException as {@link #expand}
      */

@@ -16,23 +16,23 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads a recipe's templates and checks that each value they use is available where they stand. */
+/** Reads a recipe's templates and checks that each value they use is in scope. */
 final class TemplateCheck {
-    /** Where a template stands; each place has the values of the one before and some more. */
+    /** The part of a recipe that contains a template, which determines the available values. */
     enum Scope {
         /** Defaults of parameters, and the member name. */
         SETUP,
         /** The user that runs commands. */
         USER,
-        /** What is asked at any time, outside a rollout too. */
+        /** Queries and conditions that also run outside a rollout. */
         NODE,
         /** A phase without a peer. */
         PHASE,
         /** A phase with a peer. */
         PEER,
-        /** The question for the modules, also outside a rollout. */
+        /** The module query, which also runs outside a rollout. */
         LIST,
-        /** A phase that loads modules again. */
+        /** A phase of a module reload. */
         MODULES,
         /** The section that runs SQL statements. */
         SQL,
@@ -67,7 +67,7 @@ final class TemplateCheck {
             return Values.ALL.stream().filter(which).collect(Collectors.toSet());
         }
 
-        /** What is resolved while the configuration is read has nothing but the recipe's own values. */
+        /** Script paths are unavailable to templates that are resolved while the configuration is read. */
         private boolean hasScripts() {
             return this != SETUP && this != USER;
         }
@@ -94,7 +94,7 @@ final class TemplateCheck {
         return new TemplateCheck(parameters, files, new TreeSet<>(), Scope.NODE);
     }
 
-    /** The same recipe's templates at another place. */
+    /** A checker for another scope of the same recipe. */
     TemplateCheck in(Scope other) {
         return new TemplateCheck(parameters, scripts, used, other);
     }
@@ -104,7 +104,7 @@ final class TemplateCheck {
         return used;
     }
 
-    /** The template of one value, which a node uses without naming it. */
+    /** The template for a value that a YAML node uses implicitly. */
     String value(YamlNode node, String name) {
         return checked(node, "${" + name + "}");
     }
@@ -178,7 +178,7 @@ final class TemplateCheck {
         return url;
     }
 
-    /** A host and a port; not looked at before its values are known. */
+    /** A {@code host:port} address. One that contains values is not validated. */
     String address(YamlNode node) {
         String address = word(node);
         if (!address.isEmpty()

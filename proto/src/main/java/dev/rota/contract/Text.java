@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** How durations and sizes are shown to people, alike in every message. */
+/** Formats durations and sizes consistently for all messages. */
 public final class Text {
     private static final List<String> UNITS = List.of("KB", "MB", "GB", "TB");
 

@@ -2,44 +2,42 @@ package dev.rota.contract;
 
 import java.util.Set;
 
-/** Names of the values the coordinator or the agent supplies to a recipe's templates, beside the recipe's own parameters. */
+/** Names of the values the coordinator or the agent supplies to a recipe's templates, in addition to the recipe's own parameters. */
 public final class Values {
     /** Name of the node whose turn it is. */
     public static final String NODE_NAME = "node.name";
-    /** Its name inside the product's cluster. */
+    /** The node's name inside the product's cluster. */
     public static final String NODE_MEMBER = "node.member";
-    /** Name of the serving node that helps (carries a peer phase out, or is joined). */
+    /** Name of the serving node that runs a peer phase or is joined. */
     public static final String PEER_NAME = "peer.name";
-    /** Its name inside the product's cluster. */
+    /** The peer's name inside the product's cluster. */
     public static final String PEER_MEMBER = "peer.member";
-    /** Name of the cluster. */
     public static final String CLUSTER_NAME = "cluster.name";
     /** Version that is being installed. */
     public static final String RELEASE_VERSION = "release.version";
     /** Version that was installed before. */
     public static final String RELEASE_PREVIOUS = "release.previous";
-    /** Migrations to run on the way, in order, separated by spaces; the names one may have, the newest first, by {@code |}. */
+    /** The hop's migrations in order, separated by spaces. Alternative names of one are separated by {@code |}, newest first. */
     public static final String HOP_MIGRATIONS = "hop.migrations";
     /** The failed migrations of this hop and node that an operator has repaired and accepted, separated by spaces. */
     public static final String MIGRATION_ACCEPTED = "migration.accepted";
-    /** {@code yes}; {@link #STOPPED_BACKUP} where it is made when no node runs; empty where the hop makes no backup, as for a restart. */
+    /** {@code yes}; {@link #STOPPED_BACKUP} if the backup is made with all nodes stopped; empty if the hop makes none, as for a restart. */
     public static final String HOP_BACKUP = "hop.backup";
 
     /** See {@link #HOP_BACKUP}. */
     public static final String STOPPED_BACKUP = "stopped";
-    /** The rollout's id. */
     public static final String ROLLOUT_ID = "rollout.id";
-    /** Id of the hop in the rollout, such as {@code chat-7.2}: what is done once is done once in each hop. A plain file name. */
+    /** The hop's id, such as {@code chat-7.2}; a plain file name. Work that runs once runs once per hop. */
     public static final String HOP_ID = "hop.id";
     /** The fetched artifact on this node (set by the agent). */
     public static final String ARTIFACT_FILE = "artifact.file";
     /** Digest of the artifact (set by the agent). */
     public static final String ARTIFACT_SHA256 = "artifact.sha256";
-    /** Names of the modules a step is about, in order, separated by spaces; only in a recipe's section {@code modules}. */
+    /** Names of the modules that a step changes, in order, separated by spaces; only in a recipe's section {@code modules}. */
     public static final String MODULE_NAMES = "module.names";
     /** The packages to install, each as {@code NAME=VERSION}, separated by spaces; only in the recipe {@link Recipes#SYSTEM}. */
     public static final String PATCH_PACKAGES = "patch.packages";
-    /** Whether to start the host anew: {@code when-needed}, {@code always} or {@code never}; only in the recipe {@link Recipes#SYSTEM}. */
+    /** Whether to reboot the host: {@code when-needed}, {@code always} or {@code never}; only in the recipe {@link Recipes#SYSTEM}. */
     public static final String PATCH_REBOOT = "patch.reboot";
     /** Directory for this hop's backups of this node (set by the agent; made before the step). */
     public static final String BACKUP_DIR = "backup.dir";
@@ -53,10 +51,10 @@ public final class Values {
 
     /** The scratch directory of a rehearsal; only in the section {@code rehearsal}. */
     public static final String REHEARSAL_DIR = "rehearsal.dir";
-    /** Those that only the recipe {@link Recipes#SYSTEM} has. */
+    /** The values that only the recipe {@link Recipes#SYSTEM} may use. */
     static final Set<String> OF_SYSTEM = Set.of(PATCH_PACKAGES, PATCH_REBOOT);
 
-    /** All that a product's recipe may have. */
+    /** The values that a product's recipe may use. */
     public static final Set<String> ALL = Set.of(
             NODE_NAME,
             NODE_MEMBER,

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A product's version: one to six numbers, perhaps with what makes it come before its release ({@code 24.12-rc1}). {@code 23.01} and
- * {@code 23.1} are equal in order but each keeps the text it was written with; a leading {@code v} and a package suffix
- * ({@code 23.01-1}, {@code 24.12-3~bpo12+1}) are not part of it.
+ * A product's version: one to six numbers, optionally with a pre-release part ({@code 24.12-rc1}). {@code 23.01} and {@code 23.1} are equal
+ * in order but each keeps the text it was written with; a leading {@code v} and a package suffix ({@code 23.01-1}, {@code 24.12-3~bpo12+1})
+ * are not part of it.
  *
  * @param text as written, without prefix and package suffix
  * @param parts its numbers, 1 to 6, each from 0 to 999,999,999
- * @param prerelease what it is before its release; empty for the release itself
+ * @param prerelease empty for a final release
  */
 public record Version(String text, List<Integer> parts, Optional<Prerelease> prerelease)
         implements Comparable<Version> {
@@ -39,12 +39,11 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
                     Comparator.comparing(Optional<Prerelease>::isEmpty)
                             .thenComparing((a, b) -> a.isEmpty() ? 0 : a.get().compareTo(b.orElseThrow())));
 
-    /** Copies the parts. */
     public Version {
         parts = List.copyOf(parts);
     }
 
-    /** Reads a version, or nothing if the text is none. */
+    /** Parses a version; empty if the text is not one. */
     public static Optional<Version> tryParse(String text) {
         String t = text.strip();
         if (t.startsWith("v") || t.startsWith("V")) {
@@ -76,7 +75,7 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
     /**
      * Reads a version.
      *
-     * @throws IllegalArgumentException naming the text when it is no version
+     * @throws IllegalArgumentException naming the text when it is not a version
      */
     public static Version parse(String text) {
         return tryParse(text)
@@ -115,7 +114,7 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
         return IntStream.range(0, seriesParts).allMatch(i -> Numbers.at(parts, i) == Numbers.at(other.parts, i));
     }
 
-    /** The series: the first {@code seriesParts} numbers as they were written, {@code 0} for those that were not. */
+    /** The series: the first {@code seriesParts} numbers as written, padded with {@code 0}. */
     public Version series(int seriesParts) {
         Matcher written = NUMBERS.matcher(text);
         String[] words = (written.lookingAt() ? written.group() : "0").split("\\.", -1);
@@ -133,12 +132,12 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
         return sameSeries(lead, lead.parts.size());
     }
 
-    /** Below zero, zero or above, by the numbers alone: a pre-release counts as the release it leads to. */
+    /** Compares only the numbers, so a pre-release equals its final release. */
     public int compareNumbers(Version other) {
         return Numbers.compare(parts, other.parts);
     }
 
-    /** Whether it is a release and not something before one. */
+    /** Whether it is a final release rather than a pre-release. */
     public boolean released() {
         return prerelease.isEmpty();
     }
@@ -148,7 +147,7 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
         return ORDER.compare(this, other);
     }
 
-    /** Equal in order: {@code 23.1} and {@code 23.01} are, and {@code 1.0} and {@code 1}. */
+    /** Consistent with the ordering: {@code 23.1} equals {@code 23.01}, and {@code 1.0} equals {@code 1}. */
     @Override
     public boolean equals(Object o) {
         return o instanceof Version v && compareTo(v) == 0;

@@ -7,22 +7,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A set of versions as a recipe writes it: {@code 7.0} is every version that begins with 7.0, {@code >=6.0 <7.0} is what keeps all its
- * bounds. A pre-release is compared as the release it leads to, since it brings that release's changes.
+ * A set of versions as a recipe writes it: {@code 7.0} is every version that begins with 7.0, {@code >=6.0 <7.0} is every version within
+ * both bounds. A pre-release is compared as its final release, since it brings that release's changes.
  *
- * @param terms all must hold; at least one
+ * @param terms all must match; at least one
  */
 public record VersionRange(List<Term> terms) {
     private static final int MAX_TERMS = 4;
     /** What a range looks like, for messages. */
     static final String FORM = "a version or its leading numbers (7.0), or bounds (>=6.0 <7.0), at most " + MAX_TERMS;
 
-    /** Copies the terms. */
     public VersionRange {
         terms = List.copyOf(terms);
     }
 
-    /** How a version is held against the one of a term. */
+    /** The comparison operator of a term. */
     public enum Bound {
         BEGINS_WITH(""),
         AT_LEAST(">="),
@@ -36,7 +35,7 @@ public record VersionRange(List<Term> terms) {
             this.sign = sign;
         }
 
-        /** The bound a text starts with; those of two characters are tried before those of one. */
+        /** The operator that a text starts with. Two-character operators are tried first. */
         private static Bound of(String text) {
             return Arrays.stream(values())
                     .filter(bound -> bound != BEGINS_WITH && text.startsWith(bound.sign))
@@ -59,7 +58,7 @@ public record VersionRange(List<Term> terms) {
         }
     }
 
-    /** Reads a range; nothing if the text is none. A bound is a release: one before a release has no place of its own here. */
+    /** Parses a range; empty if the text is not one. Bounds must be final releases, since ranges ignore pre-release parts. */
     public static Optional<VersionRange> tryParse(String text) {
         String[] words = text.strip().split("\\s+", -1);
         List<Term> terms = new ArrayList<>();
@@ -74,7 +73,7 @@ public record VersionRange(List<Term> terms) {
                 : Optional.empty();
     }
 
-    /** Whether the version keeps all bounds. */
+    /** Whether the version satisfies all terms. */
     public boolean contains(Version version) {
         return terms.stream().allMatch(term -> term.holds(version));
     }

@@ -11,7 +11,6 @@ public enum VersionScheme {
         this.label = label;
     }
 
-    /** The word in the recipe file. */
     public String label() {
         return label;
     }

@@ -68,7 +68,7 @@ public sealed interface Work {
             List<String> reject,
             Optional<String> log)
             implements Work {
-        /** A command of whose effects no log tells. */
+        /** A command without a log file. */
         public Run(
                 List<String> command,
                 Map<String, String> environment,
@@ -132,7 +132,7 @@ public sealed interface Work {
         }
     }
 
-    /** Unpacks an archive (tar, tar.gz, zip) into a directory that appears all at once; leaves the artifact's digest in {@code .rota-artifact}. */
+    /** Unpacks an archive into a directory that appears atomically. Writes the artifact's digest to {@code .rota-artifact}. */
     record Unpack(String from, String to) implements Work {
         @Override
         public String kind() {
@@ -163,7 +163,6 @@ public sealed interface Work {
      * @param keep how many releases {@code clean} keeps
      */
     record Packages(Operation operation, String name, Optional<String> to, int keep) implements Work {
-        /** What to do with the packages. */
         public enum Operation {
             STAGE,
             INSTALL,
@@ -214,7 +213,7 @@ public sealed interface Work {
         }
     }
 
-    /** Copies a file or a directory tree; the target appears all at once. */
+    /** Copies a file or a directory tree; the target appears atomically. */
     record Copy(String from, String to) implements Work {
         @Override
         public String kind() {
@@ -263,7 +262,7 @@ public sealed interface Work {
         }
     }
 
-    /** Puts back what {@link Archive} saved, after checking its digest. */
+    /** Restores what {@link Archive} saved, after checking its digest. */
     record Restore(String from, String to) implements Work {
         @Override
         public String kind() {
@@ -286,7 +285,7 @@ public sealed interface Work {
         }
     }
 
-    /** Removes files or directories; {@code keep} newest entries of a directory stay when it is above zero. */
+    /** Removes files or directories. If {@code keep} is positive, that many of a directory's newest entries remain. */
     record Remove(List<String> paths, int keep) implements Work {
         @Override
         public String kind() {
@@ -324,11 +323,10 @@ public sealed interface Work {
             Optional<String> log,
             Optional<String> directory)
             implements Work {
-        /** What to do with the service. */
         enum Verb {
             START,
             STOP,
-            /** Has a unit take over what was changed, without an interruption; only for units that know how. */
+            /** Makes a unit apply changes without an interruption; only for units that support reloading. */
             RELOAD
         }
 
@@ -360,11 +358,11 @@ public sealed interface Work {
     }
 
     /**
-     * Takes a server out of haproxy, puts it back, or shows a page instead of a whole backend, through haproxy's runtime API.
+     * Sets a server's state in haproxy, or toggles a backend's maintenance page, through the runtime API.
      *
      * @param socket {@code host:port} or path of a stats socket with {@code level admin}, or the URL of the statistics page
-     * @param server name of the server in the backend; empty: it is about the page
-     * @param page the map file in which a backend that is there shows its page; empty: it is about the server
+     * @param server name of the server in the backend; empty for a page action
+     * @param page the map file that lists the backends showing the page; empty for a server action
      * @param authorization the Authorization header for the statistics page, or empty; a secret
      */
     record Haproxy(
@@ -421,11 +419,11 @@ public sealed interface Work {
     }
 
     /**
-     * Takes a server out of nginx, puts it back, or shows a page instead of the service, by a file that nginx includes.
+     * Sets a server's state in nginx, or toggles the maintenance page, through a file that nginx includes.
      *
-     * @param server address of the server as its line in the file has it; empty: it is about the page
-     * @param page the file to show; empty: it is about the server
-     * @param program runs nginx
+     * @param server the server's address as written in the file; empty for a page action
+     * @param page the file to show; empty for a server action
+     * @param program the command that runs nginx
      */
     record Nginx(String file, Optional<String> server, Optional<String> page, List<String> program, ProxyState state)
             implements Work {
@@ -488,7 +486,7 @@ public sealed interface Work {
         }
     }
 
-    /** Does nothing but ask its {@code until}. */
+    /** Does no work; the action only waits for its {@code until} conditions. */
     record Wait() implements Work {
         @Override
         public String kind() {

@@ -47,7 +47,10 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
         return CertificateChains.leaf(PemFiles.certificates(certificate));
     }
 
-    /** Fails unless a new certificate could be stored. Otherwise the coordinator would record one that nobody has, and stop warning. */
+    /**
+     * Fails unless a new certificate could be stored. Otherwise the coordinator would record one that was never installed, and stop
+     * warning.
+     */
     public void requireRenewable() throws IOException {
         Path directory = directoryOf(certificate.toRealPath());
         if (!Files.isWritable(directory)) {

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Makes one blocking call to whichever coordinator leads, each attempt on a connection of its own. */
+/** Makes one blocking call to the leader, with a new connection for each attempt. */
 public final class LeaderCalls {
     private static final Metadata.Key<String> LEADER = Metadata.Key.of("rota-leader", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -34,9 +34,9 @@ public final class LeaderCalls {
     }
 
     /**
-     * Tries the coordinators in order, and a leader that one of them names. Starts again while they answer without a leader.
+     * Tries the coordinators in order, and a leader that one of them names. Repeats while they report no leader.
      *
-     * @throws EnrollmentException with what each coordinator said, or with the leader's refusal
+     * @throws EnrollmentException with each coordinator's error, or with the leader's refusal
      */
     public static <T> T call(List<String> coordinators, Connector connector, Function<Channel, T> call)
             throws IOException, InterruptedException {

@@ -67,7 +67,6 @@ public final class TlsCredentials {
         return chain;
     }
 
-    /** The private key. */
     public PrivateKey key() {
         return key;
     }

@@ -57,12 +57,12 @@ public final class Redactor {
         return spellings.isEmpty();
     }
 
-    /** Masks all secrets in a text for people. */
+    /** Masks all secrets in human-readable text. */
     public String text(String text) {
         return isEmpty() ? text : mask(text, find(text));
     }
 
-    /** The same for the last part of a longer text, which may begin within a secret. */
+    /** Like {@link #text} for the tail of a longer text, which may begin within a secret. */
     public String tail(String text) {
         return mask(text, find(CUT + text).get(CUT.length(), CUT.length() + text.length()));
     }

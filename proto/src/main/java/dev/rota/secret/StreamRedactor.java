@@ -9,7 +9,7 @@ public final class StreamRedactor {
     private String held = "";
     private BitSet hidden = new BitSet();
 
-    /** Asks for the redactor with each chunk, since secrets may become known on the way. */
+    /** Fetches the redactor for each chunk, since new secrets may become known mid-stream. */
     public StreamRedactor(Supplier<Redactor> redactors) {
         this.redactors = redactors;
     }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public record MetricOutcome(String node, String gate, boolean passed, String skippedBy, String value) {
     private static final String VALUE = "metric.";
 
-    /** Those of all gates that have ended, by node. */
+    /** The outcomes of all gates that have ended, by node. */
     public static List<MetricOutcome> of(Rollout rollout) {
         List<MetricOutcome> all = new ArrayList<>();
         for (NodeProgress node : rollout.getNodesList()) {

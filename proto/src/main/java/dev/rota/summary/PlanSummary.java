@@ -73,7 +73,7 @@ public final class PlanSummary {
         return Durations.about(plan.getEstimateMs()) + (waits ? ", plus the time it waits for an operator" : "");
     }
 
-    /** What a failed step leads to. */
+    /** Describes the failure policy. */
     public static String failure(Plan plan) {
         FailurePolicy policy = plan.getFailure();
         String retries = policy.getRetries() == 0
@@ -116,7 +116,7 @@ public final class PlanSummary {
         return warnings.stream().distinct().toList();
     }
 
-    /** The bounds, as numbers, with the percentage that was asked for beside them. */
+    /** The availability limits as node counts, each with the requested percentage, if any. */
     public static String bounds(Plan plan) {
         return "at most " + nodes(plan.getMaxUnavailable()) + " out of service"
                 + asked(plan.getMaxUnavailableAsked()) + ", at least " + plan.getMinServing() + " serving"

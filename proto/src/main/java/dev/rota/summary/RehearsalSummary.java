@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes a rehearsal. It names only what the agent says it did. */
+/** Describes a rehearsal, using only what the agent reported. */
 public final class RehearsalSummary {
     private RehearsalSummary() {}
 
@@ -21,7 +21,7 @@ public final class RehearsalSummary {
                 + (r.getState().equals("failed") && !r.getFailedStage().isEmpty() ? " in " + r.getFailedStage() : "");
     }
 
-    /** What was tried of a hop, and with what result. */
+    /** The stages that ran for a hop, and their results. */
     public static String stages(RehearsalHopReport hop) {
         if (!hop.getBegun()) {
             return "not reached";
@@ -44,7 +44,7 @@ public final class RehearsalSummary {
                 hop, hop.getTogether(), "old and new nodes work together", "old and new nodes do not work together");
     }
 
-    /** Likewise, whether a rollback can keep the data. */
+    /** Whether a rollback can keep the data. Empty for a hop whose new release did not start. */
     public static String rollback(RehearsalHopReport hop) {
         return answer(
                 hop,

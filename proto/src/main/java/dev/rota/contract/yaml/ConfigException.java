@@ -6,7 +6,6 @@ import java.util.List;
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** A file with one problem. */
     public ConfigException(String at, String message) {
         this(List.of(at + ": " + message));
     }

@@ -3,13 +3,13 @@ package dev.rota.contract.yaml;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Finds what somebody probably meant to write. */
+/** Suggests corrections for misspelled words. */
 public final class Nearest {
     private static final int MAX_LENGTH = 64;
 
     private Nearest() {}
 
-    /** The known word nearest to one that is not known, if any differs in no more than a third of its letters (at least one). */
+    /** The closest known word that differs in at most a third of the letters. One edit is always allowed. */
     public static Optional<String> to(String word, Collection<String> known) {
         if (word.length() > MAX_LENGTH) {
             return Optional.empty();
@@ -26,7 +26,7 @@ public final class Nearest {
         return best;
     }
 
-    /** {@code ", did you mean 'x'?"}, or nothing when no known word is near. */
+    /** {@code ", did you mean 'x'?"}, or an empty string if no known word is close. */
     public static String hint(String word, Collection<String> known) {
         return to(word, known).map(n -> ", did you mean '" + n + "'?").orElse("");
     }

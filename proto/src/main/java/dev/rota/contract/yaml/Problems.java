@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Collects what is wrong with files; the same problem at the same place counts once. */
+/** Collects the problems in files. Duplicates at the same position count once. */
 public final class Problems {
-    /** More than this many are only counted: nobody reads on, and a hostile file must not fill the memory. */
+    /** Further problems are only counted, so that the output stays readable and a hostile file cannot exhaust memory. */
     private static final int MAX_LISTED = 50;
 
     private static final Pattern PLACE = Pattern.compile("(.*):(\\d{1,9}):(\\d{1,9})", Pattern.DOTALL);
@@ -43,7 +43,6 @@ public final class Problems {
         }
     }
 
-    /** Whether nothing is wrong so far. */
     public boolean isEmpty() {
         return listed.isEmpty();
     }
@@ -54,7 +53,7 @@ public final class Problems {
     }
 
     /**
-     * Ends the reading.
+     * Fails if any problem was recorded.
      *
      * @throws ConfigException listing all problems, if there are any
      */

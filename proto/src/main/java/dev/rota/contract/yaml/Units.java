@@ -15,7 +15,7 @@ public final class Units {
 
     private Units() {}
 
-    /** Reads a duration, or nothing if the text is none; it may have several parts, as in {@code 1m30s}. */
+    /** Parses a duration, which may have several parts, as in {@code 1m30s}; empty if the text is not one. */
     public static Optional<Duration> duration(String text) {
         Matcher m = DURATION.matcher(text);
         if (text.isEmpty() || !m.matches()) {
@@ -31,7 +31,7 @@ public final class Units {
         return digits == null ? 0 : Long.parseLong(digits);
     }
 
-    /** Reads a size in bytes, or nothing if the text is none; units are powers of 1024. */
+    /** Parses a size in bytes; empty if the text is not one. Units are powers of 1024. */
     public static Optional<Long> size(String text) {
         Matcher m = SIZE.matcher(text);
         if (!m.matches()) {

@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * duplicate keys, no second document, no nesting deeper than 50.
  */
 public final class YamlDocument {
-    /** A configuration that names 10,000 nodes and their zones, both as long as they may be, has 2 MB. */
+    /** A configuration with 10,000 nodes and zones, all with names of maximum length, takes 2 MB. */
     private static final int MAX_CHARACTERS = 4 * 1024 * 1024;
 
     private static final int MAX_DEPTH = 50;
@@ -51,7 +51,7 @@ public final class YamlDocument {
      * Reads a document. Duplicate keys, anchors and tags are recorded in the {@link YamlNode#problems()} of the result.
      *
      * @param sourceName the file's name, for messages
-     * @throws ConfigException if the text is no YAML, with the place of the first error
+     * @throws ConfigException if the text is not YAML, with the position of the first error
      */
     public static YamlNode parse(String text, String sourceName) {
         if (text.length() > MAX_CHARACTERS) {

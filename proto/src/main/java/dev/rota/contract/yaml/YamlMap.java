@@ -32,7 +32,7 @@ public final class YamlMap {
         return node.problems();
     }
 
-    /** Records a problem with the map as a whole; nothing if it was found missing before. */
+    /** Records a problem with the whole map, unless it was already reported missing. */
     public void problem(String message) {
         node.problem(message);
     }
@@ -42,22 +42,21 @@ public final class YamlMap {
         return List.copyOf(entries.keySet());
     }
 
-    /** Whether the key is there. */
     public boolean has(String key) {
         return entries.containsKey(key);
     }
 
-    /** The value of a key, if it is there. */
+    /** The value of a key, if present. */
     public Optional<YamlNode> get(String key) {
         return Optional.ofNullable(entries.get(key)).map(YamlNode.Entry::value);
     }
 
-    /** The value of a key; when it is not there that is a problem, and the value reads as defaults. */
+    /** The value of a key. A missing key is recorded as a problem, and its value reads as defaults. */
     public YamlNode require(String key) {
         return require(key, "");
     }
 
-    /** The same, where the problem says what might be written; nothing if {@code example} is empty. */
+    /** Like {@link #require(String)}, with an example in the message unless {@code example} is empty. */
     public YamlNode require(String key, String example) {
         return get(key).orElseGet(() -> {
             node.problem("key '" + key + "' is missing" + (example.isEmpty() ? "" : "; for example " + example));
@@ -65,7 +64,7 @@ public final class YamlMap {
         });
     }
 
-    /** Makes every other key a problem that names the nearest known key and all that are allowed. */
+    /** Reports every other key as unknown, naming the closest match and all allowed keys. */
     public void allowOnly(String... keys) {
         List<String> allowed = Arrays.asList(keys);
         entries.forEach((key, entry) -> {
@@ -81,7 +80,7 @@ public final class YamlMap {
         });
     }
 
-    /** The same without keys that the caller has read. */
+    /** A copy without keys that the caller has already read. */
     public YamlMap without(String... keys) {
         Map<String, YamlNode.Entry> rest = new LinkedHashMap<>(entries);
         rest.keySet().removeAll(List.of(keys));

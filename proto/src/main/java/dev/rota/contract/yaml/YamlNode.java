@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * One value of a YAML file with its place. A reading method that finds the wrong kind of value records a {@linkplain #problems()
+ * One value of a YAML file with its position. A reading method that finds the wrong kind of value records a {@linkplain #problems()
  * problem} and returns a harmless default, so that one pass finds every mistake; the reader ends with {@link Problems#throwIfAny()}.
  */
 public final class YamlNode {
     private static final int MAX_QUOTED = 60;
 
-    /** A key with its own place and its value. */
+    /** A key's position and its value. */
     record Entry(String at, YamlNode value) {}
 
     private sealed interface Content {}
@@ -63,19 +63,17 @@ public final class YamlNode {
         return problems;
     }
 
-    /** Records a problem with this value; nothing if the value was found missing before. */
+    /** Records a problem with this value, unless it was already reported missing. */
     public void problem(String message) {
         if (!(content instanceof Absent)) {
             problems.add(at, message);
         }
     }
 
-    /** Whether the value is a map of keys and values. */
     public boolean isMap() {
         return content instanceof Entries;
     }
 
-    /** Whether the value is a list. */
     public boolean isList() {
         return content instanceof Items;
     }
@@ -85,7 +83,7 @@ public final class YamlNode {
         return content instanceof Scalar;
     }
 
-    /** Whether the value is this text; it need be none. */
+    /** Whether the value is this text. Records no problem for a value of another kind. */
     public boolean is(String text) {
         return text().filter(text::equals).isPresent();
     }

@@ -41,9 +41,9 @@ public final class Download {
     private Download() {}
 
     /**
-     * The URL that a text is.
+     * Parses a download URL.
      *
-     * @throws IllegalArgumentException when it is none of http or https with a host and the name of a file
+     * @throws IllegalArgumentException unless it is an http or https URL with a host and a file name
      */
     public static URI url(String text) {
         try {
@@ -76,7 +76,7 @@ public final class Download {
     /**
      * Downloads a file of at most {@code maxBytes}.
      *
-     * @param progress makes the receiver of the byte count from the expected size, which is 0 if the server does not state it
+     * @param progress creates the byte count listener from the expected size, which is 0 if the server does not state it
      * @throws FileNotFoundException for status 404
      */
     public static void fetch(
@@ -112,7 +112,7 @@ public final class Download {
         return Optional.of(next);
     }
 
-    /** The answer after redirects, whatever its status. The headers go only to the origin of the URL. */
+    /** The response after redirects, whatever its status. The headers go only to the origin of the URL. */
     public static HttpURLConnection request(URI url, Map<String, String> headers, ProxySettings proxies)
             throws IOException {
         URI at = url;

@@ -35,7 +35,7 @@ public final class ImageRegistry {
     private static final int MAX_BYTES = 4 << 20;
     private static final int MAX_PAGES = 200;
 
-    /** With the lists, every architecture gets the same digest. */
+    /** Includes the manifest list types, so that every architecture gets the same digest. */
     private static final String MANIFESTS = "application/vnd.oci.image.index.v1+json,"
             + " application/vnd.docker.distribution.manifest.list.v2+json, application/vnd.oci.image.manifest.v1+json,"
             + " application/vnd.docker.distribution.manifest.v2+json";
