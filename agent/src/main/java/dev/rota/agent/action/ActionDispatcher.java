@@ -33,15 +33,15 @@ public final class ActionDispatcher {
     private final UnpackAction unpack = new UnpackAction(verified);
     private final Dispatch dispatch = new Dispatch();
 
-    /** Does the work, see {@link Action#perform}. */
+    /** Performs the work; see {@link Action#perform}. */
     public ActionResult perform(Work work, ActionTask task) throws ActionFailure, IOException, InterruptedException {
         return action(work).perform(work, task);
     }
 
     /**
-     * Fetches the task's artifact before a step asks for it and, where the recipe stages by unpacking it, unpacks it beside.
+     * Prefetches the task's artifact, and unpacks it if the recipe's {@code stage} phase would.
      *
-     * @throws ActionFailure if it cannot be had; nothing is lost, the step will try again
+     * @throws ActionFailure if that fails, which is harmless because the step tries again
      */
     public void prepare(ActionTask task) throws ActionFailure, IOException, InterruptedException {
         var unused = fetch.perform(new Work.Fetch(), task);
@@ -59,17 +59,17 @@ public final class ActionDispatcher {
         }
     }
 
-    /** Whether work that was started before a restart can be picked up, see {@link Action#canResume}. */
+    /** Whether work started before an agent restart can be resumed; see {@link Action#canResume}. */
     public boolean canResume(Work work, ActionTask task, boolean sameBoot) throws IOException {
         return action(work).canResume(work, task, sameBoot);
     }
 
-    /** Whether the work leaves something behind that tells a restarted agent how far it came, see {@link Action#leavesTraces}. */
+    /** Whether the work records its progress for a restarted agent; see {@link Action#leavesTraces}. */
     public boolean leavesTraces(Work work) {
         return action(work).leavesTraces();
     }
 
-    /** The newest of what the product itself wrote, see {@link Action#evidence}; empty when it cannot be read. */
+    /** The product's latest log output, or empty if it cannot be read; see {@link Action#evidence}. */
     public String evidence(Work work) {
         try {
             return action(work).evidence(work);

@@ -13,7 +13,7 @@ public final class FactParser {
 
     private FactParser() {}
 
-    /** What the agent has found itself, and what the answer has on record; the last one of a name counts. */
+    /** Merges the result's own facts with those in its output. The last value of a name wins. */
     public static Map<String, String> of(ActionResult done) {
         SortedMap<String, String> facts = new TreeMap<>(done.facts());
         Matcher line = LINE.matcher(done.output());

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 final class HttpAction implements Action<Work.Http> {
     private static final int TRIES = 3;
-    /** A timer set to the deadline may ring this much too early. */
+    /** A timer set to the deadline may fire this much too early. */
     private static final Duration TIMER_SLACK = Duration.ofMillis(20);
 
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(300);
@@ -46,7 +46,7 @@ final class HttpAction implements Action<Work.Http> {
     @Override
     public List<String> preview(Work.Http work) {
         List<String> lines = new ArrayList<>(List.of("http " + work.method() + " " + work.url()));
-        // a header may hold a password, which belongs on no screen
+        // Header values may hold passwords, so only the names are shown.
         work.headers().keySet().forEach(name -> lines.add("with header " + name));
         work.body().ifPresent(body -> lines.add("sends " + PreviewText.quoted(body)));
         if (!work.status().isEmpty()) {

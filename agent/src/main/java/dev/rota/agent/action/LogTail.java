@@ -13,7 +13,7 @@ final class LogTail {
 
     private LogTail() {}
 
-    /** At most 4 KB, from the beginning of a line where there is more; empty when there is no log. */
+    /** Returns at most the last 4 KB, starting at a line boundary if the log is longer; empty if there is no log. */
     static String of(Optional<String> log) throws IOException {
         if (log.isEmpty()) {
             return "";

@@ -23,9 +23,9 @@ public final class PhasePreview {
     private final Set<String> unknown;
 
     /**
-     * Uses the values of a context.
+     * Creates a preview with the values of a context.
      *
-     * @param unknown names of values that nobody knows now; what depends on them is not asked
+     * @param unknown names of values that are not known yet; conditions that use them are not evaluated
      */
     public PhasePreview(StepContext context, Set<String> unknown) {
         this.context = context;

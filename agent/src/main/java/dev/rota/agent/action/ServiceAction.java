@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Starts or stops a systemd unit, or a plain daemon with a process id file. */
 final class ServiceAction implements Action<Work.Service> {
-    /** At most this long before the deadline a daemon that does not end by itself is killed, so that its end can still be proven. */
+    /** A daemon that has not exited is killed at most this long before the deadline, which leaves time to confirm its exit. */
     private static final Duration KILL_AHEAD = Duration.ofSeconds(5);
 
     private static final String START = "START";
@@ -68,7 +68,7 @@ final class ServiceAction implements Action<Work.Service> {
         return LogTail.of(work.log());
     }
 
-    /** The verb's name: its type is not visible from here. */
+    /** Returns the verb's name, because its type is not accessible here. */
     private static String verb(Work.Service work) {
         return String.valueOf(work.verb());
     }
@@ -78,7 +78,7 @@ final class ServiceAction implements Action<Work.Service> {
                 .orElseThrow(() -> new ActionFailure(StepCode.BAD_REQUEST, "a plain daemon needs a PID file")));
     }
 
-    /** Units are the system's: the recipe's user does not apply. */
+    /** Controls a system unit, so the recipe's user does not apply. */
     private static ActionResult systemd(Work.Service work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         String verb = verb(work).toLowerCase(Locale.ROOT);

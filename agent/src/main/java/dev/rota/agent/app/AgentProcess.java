@@ -39,7 +39,7 @@ final class AgentProcess {
     private final ContextFactory contexts;
     private final JobManager jobs;
 
-    /** Reads what an earlier run has left; connects to nothing yet. The recipes of {@code replaced} settings stay available. */
+    /** Loads the state of an earlier run without connecting. The recipes of {@code replaced} settings stay available. */
     AgentProcess(Settings settings, List<Settings> replaced) throws IOException {
         this.settings = settings;
         this.channels = new TlsChannels(
@@ -74,7 +74,7 @@ final class AgentProcess {
                 link);
     }
 
-    /** Made once for a data directory. */
+    /** The instance id, which is generated once per data directory. */
     private static String instance(Path data) throws IOException {
         Path file = data.resolve("instance");
         Optional<String> known = DurableFiles.readText(file).map(String::strip).filter(text -> !text.isEmpty());
@@ -86,7 +86,7 @@ final class AgentProcess {
         return made;
     }
 
-    /** Goes on with unfinished steps, or tests itself if there are none, then connects. */
+    /** Resumes unfinished steps, or runs the self-test if there are none, and then connects. */
     void start() throws IOException, InterruptedException {
         LOG.info(
                 "node {} with recipe {} ({}), commands run as {}",
@@ -106,7 +106,7 @@ final class AgentProcess {
                 Clock.systemUTC());
     }
 
-    /** A host that fails is served nevertheless: on a full disk, say, products can still be stopped and started. */
+    /** A failed self-test does not stop the agent: on a full disk, for example, it can still stop and start the product. */
     private void selfTest() throws InterruptedException {
         Instant begun = Instant.now();
         Optional<String> problem = SelfTest.run(contexts);
@@ -119,7 +119,6 @@ final class AgentProcess {
         }
     }
 
-    /** Whether a step is running. */
     boolean busy() {
         return jobs.busy();
     }
@@ -133,7 +132,7 @@ final class AgentProcess {
         return idle;
     }
 
-    /** Lets go of everything quickly; running commands go on by themselves. */
+    /** Shuts down quickly. Running commands continue in the background. */
     void stop() {
         link.close();
         jobs.close();

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Locks the data directory against a second agent, which would run every step twice. */
 final class DataLock {
-    /** Of the data directory: others may pass through to the artifacts and backups that are theirs, and see nothing else. */
+    /** The mode of the data directory. Other users can traverse it to their artifacts and backups, but cannot list it. */
     static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rwx--x--x");
 
     private final FileChannel channel;
@@ -22,9 +22,9 @@ final class DataLock {
     }
 
     /**
-     * Takes the directory, making it if needed.
+     * Locks the directory, creating it if needed.
      *
-     * @throws IOException if another agent has it
+     * @throws IOException if another agent holds the lock
      */
     static DataLock take(Path data) throws IOException {
         DurableFiles.directories(data, MODE);
@@ -45,7 +45,6 @@ final class DataLock {
         }
     }
 
-    /** Lets another agent have the directory. */
     void release() throws IOException {
         channel.close();
     }

@@ -2,11 +2,10 @@ package dev.rota.agent.app;
 
 /** The exit codes of {@code rota-agent}. */
 enum ExitCode {
-    /** As asked. */
     OK(0),
-    /** A fault of the agent or of its host. */
+    /** A failure of the agent or its host. */
     INTERNAL(1),
-    /** Wrong arguments, or a configuration that cannot be used. */
+    /** Invalid arguments or configuration. */
     USAGE(2);
 
     private final int code;

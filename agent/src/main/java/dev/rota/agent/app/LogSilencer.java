@@ -13,7 +13,7 @@ final class LogSilencer {
         T run() throws IOException, InterruptedException;
     }
 
-    /** Does it without the agent's log. */
+    /** Runs the work with the agent's logging turned off. */
     static <T> T run(Work<T> work) throws IOException, InterruptedException {
         Logger logger = Logger.getLogger("dev.rota.agent");
         @Nullable Level before = logger.getLevel();

@@ -21,12 +21,12 @@ final class Logging {
     private static final int FILE_BYTES = 1024 * 1024;
     private static final int FILES = 5;
 
-    /** Kept from being collected, which would undo its configuration. */
+    /** A strong reference, because garbage collection would discard the logger's configuration. */
     private final Logger root = Logger.getLogger("");
 
     private Logging() {}
 
-    /** Sends the logs of the whole program there. */
+    /** Installs the log handlers for the whole process. */
     static Logging open(Path data, boolean verbose) throws IOException {
         Logging logs = new Logging();
         for (Handler handler : logs.root.getHandlers()) {
@@ -47,7 +47,6 @@ final class Logging {
         root.addHandler(handler);
     }
 
-    /** Writes out what is still held back. */
     void flush() {
         for (Handler handler : root.getHandlers()) {
             handler.flush();

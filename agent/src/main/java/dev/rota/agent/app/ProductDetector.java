@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the products that run on this host or under Docker Compose, by asking for the version as each recipe would. */
+/** Finds the products that run on this host or under Docker Compose, by running each recipe's version query. */
 final class ProductDetector {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -28,10 +28,10 @@ final class ProductDetector {
     private int attempts;
 
     /**
-     * A product with the configuration for it.
+     * A detected product and its configuration.
      *
-     * @param version empty if it does not answer
-     * @param survey of a Compose service
+     * @param version empty if the product does not respond
+     * @param survey present for a Compose service
      */
     record Found(ConfigDraft draft, Optional<String> version, Optional<Survey> survey) {
         /** Empty for a product on the host. */
@@ -47,14 +47,14 @@ final class ProductDetector {
     /** The running containers of a product: its Compose services, and why the others are not supported. */
     record Containers(List<String> services, List<String> refusals) {}
 
-    /** The recipes' scripts are written below {@code scratch}, which their users must be able to pass through. */
+    /** The recipes' scripts are written below {@code scratch}, which their users must be able to traverse. */
     ProductDetector(Path scratch) {
         this.scratch = scratch;
     }
 
     /** The draft's recipe, or else all recipes that describe one product. */
     List<String> candidates(ConfigDraft draft) throws IOException {
-        // Reports what is wrong whatever the product, such as the node's name.
+        // Reports errors that do not depend on the product, such as an invalid node name.
         var unused = withoutParameters(draft).withRecipe(Recipes.SYSTEM).load(scratch);
         return draft.recipe().isEmpty()
                 ? recipes(draft).all().stream()
@@ -65,7 +65,7 @@ final class ProductDetector {
                 : List.of(draft.recipe());
     }
 
-    /** The product on the host if it answers, and each of its services. It is left out where the draft's parameters do not fit. */
+    /** Detects the product on the host and in each Compose service. Omits candidates that the draft's parameters do not fit. */
     List<Found> detect(ConfigDraft draft, List<String> services) throws IOException, InterruptedException {
         List<ConfigDraft> drafts = new ArrayList<>();
         services.forEach(service -> drafts.add(draft.withParameter(Compose.PARAMETER, service)));
@@ -86,7 +86,7 @@ final class ProductDetector {
         return all;
     }
 
-    /** None if the draft has the parameter for a service, even an empty one. */
+    /** Finds no containers if the draft sets the service parameter, even to an empty value. */
     Containers containers(ConfigDraft draft) throws IOException, InterruptedException {
         Containers found = new Containers(new ArrayList<>(), new ArrayList<>());
         if (draft.parameters().containsKey(Compose.PARAMETER)

@@ -112,7 +112,7 @@ final class ReloadableAgent {
         return List.of(settings.recipe().digest(), settings.system().recipe().digest());
     }
 
-    /** Stops for good; running commands go on by themselves. */
+    /** Stops permanently. Running commands continue in the background. */
     synchronized void stop() {
         stopped = true;
         process.stop();

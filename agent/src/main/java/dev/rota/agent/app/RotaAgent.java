@@ -79,7 +79,7 @@ public final class RotaAgent implements Runnable {
         throw new ParameterException(spec.commandLine(), "missing command: join, run, check, observe, try or rehearse");
     }
 
-    /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */
+    /** Prints the error, with its stack trace only under {@code --verbose}. */
     private static int report(Exception e, PrintWriter err, boolean verbose) {
         if (e instanceof ConfigException) {
             err.println(e.getMessage());
@@ -108,7 +108,7 @@ public final class RotaAgent implements Runnable {
         }
     }
 
-    /** The version of the program: that of its jar file. */
+    /** Reads the version from the jar's manifest. */
     static final class Version implements IVersionProvider {
         static String text() {
             return Optional.ofNullable(RotaAgent.class.getPackage().getImplementationVersion())

@@ -34,7 +34,7 @@ final class RunCommand implements Callable<Integer> {
     static int serve(ConfigOption config, boolean verbose) throws IOException, InterruptedException {
         ReloadSignal signal = ReloadSignal.install();
         Settings settings = config.load();
-        // held, like all of this, until the process ends
+        // The lock and the logs stay open until the process exits.
         DataLock lock = DataLock.take(settings.data());
         Logging logs = Logging.open(settings.data(), verbose);
         signal.warning().ifPresent(LoggerFactory.getLogger(RunCommand.class)::warn);

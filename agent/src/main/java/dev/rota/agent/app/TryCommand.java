@@ -112,7 +112,7 @@ final class TryCommand implements Callable<Integer> {
         return new PhaseTrial.Part(known, back, undo);
     }
 
-    /** What was given, and what this node knows itself: a product that runs is taken for the release to go to, as in a restart. */
+    /** The given values, completed from this node. The target release defaults to the running one, as in a restart. */
     private static Map<String, String> known(TrySetup setup, ContextFactory contexts, Recipe.PhaseSpec phase)
             throws InterruptedException {
         Map<String, String> values = new TreeMap<>(setup.values());

@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
 /**
  * The settings for {@code rota-agent try}, from the agent's configuration or from the command line alone.
  *
- * @param given values by name, of the recipe's parameters and of what a coordinator would say
+ * @param given the recipe's parameters and the values that a coordinator would send, by name
  */
 record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given) {
     private static final long OUTPUT = 1024L * 1024;
@@ -52,7 +52,7 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
                         named, "no built-in recipe has this name; to use your own, pass its file: " + named + ".yaml"));
     }
 
-    /** Those of the given values that a coordinator would say. */
+    /** The given values that a coordinator would send. */
     Map<String, String> values() {
         Map<String, String> values = new TreeMap<>(given);
         values.keySet().removeAll(recipe.parameters().keySet());
@@ -60,10 +60,10 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
     }
 
     /**
-     * Makes the contexts of the trial.
+     * Creates the contexts for the trial.
      *
-     * @param real files are going to be written; below the agent's data directory, else in a new temporary one
-     * @throws ConfigException if something is missing or unknown
+     * @param real whether files will be written: below the agent's data directory, or else in a new temporary one
+     * @throws ConfigException if a value is missing or unknown
      */
     ContextFactory contexts(boolean real) throws IOException, InterruptedException {
         refuseUnknown();
@@ -100,13 +100,13 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
                 Clock.systemUTC());
     }
 
-    /** A directory beside the agent's own steps, which may be in progress. */
+    /** A directory separate from the agent's own steps, which may be in progress. */
     private static Path directory(Path data, boolean real) throws IOException {
         Path own = data.resolve("try");
         if (real) {
             DurableFiles.directories(data, DataLock.MODE);
             DurableFiles.directories(own, DataLock.MODE);
-            // What the recipe has saved about the node also holds in a trial.
+            // The recipe's saved state also applies in a trial.
             Path state = new DataLayout(data).state();
             Path link = new DataLayout(own).state();
             DurableFiles.directories(state, DataLock.MODE);

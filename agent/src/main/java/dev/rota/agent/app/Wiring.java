@@ -25,14 +25,14 @@ import java.util.function.Supplier;
 
 /** Creates the agent's components from its settings. */
 final class Wiring {
-    /** Two looks at a time, each with up to four questions. */
+    /** Enough threads for concurrent observations, each of which runs its queries in parallel. */
     private static final int MAX_POOL = 16;
 
     private static final long IDLE_SECONDS = 5;
 
     private Wiring() {}
 
-    /** Threads for short work; none are kept when there is nothing to do. */
+    /** A pool for short tasks that keeps no idle threads. */
     static ExecutorService pool() {
         return new ThreadPoolExecutor(
                 0,
@@ -99,12 +99,12 @@ final class Wiring {
         return !recipe.scripts().isEmpty() || recipe.installation().discover().isPresent();
     }
 
-    /** Contexts for what is about the product. */
+    /** Contexts for the product. */
     static ContextFactory contexts(Settings settings, ArtifactSource source) throws IOException {
         return contexts(settings, new Settings.Handling(settings.recipe(), settings.configured()), source);
     }
 
-    /** Contexts for what is about the product, and for what is about the operating system. */
+    /** Contexts for the product and for the operating system. */
     static StepTargets subjects(Settings settings, ArtifactSource source) throws IOException {
         List<ContextFactory> earlier = new ArrayList<>();
         for (Settings.Handling revision : settings.earlier()) {

@@ -25,13 +25,12 @@ public final class HostChecks {
     private static final Set<PosixFilePermission> KEY_MODE =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
     private static final String AGENT = "rota://agent/";
-    /** Kind of an alternative name that is a URI (RFC 5280, GeneralName). */
+    /** The GeneralName tag of a URI in a subject alternative name (RFC 5280). */
     private static final int URI = 6;
 
     private final Clock clock;
     private final boolean checksTls;
 
-    /** Judges certificates by this clock. */
     public HostChecks(Clock clock) {
         this(clock, true);
     }
@@ -46,7 +45,7 @@ public final class HostChecks {
         return new HostChecks(Clock.systemUTC(), false);
     }
 
-    /** The data directory, or the nearest directory above it that exists, can be written to. */
+    /** Checks that the data directory, or its nearest existing ancestor, is writable. */
     void data(String at, Path data, Problems problems) {
         if (Files.exists(data) && !Files.isDirectory(data)) {
             problems.add(at, "data: " + data + " is not a directory");
@@ -61,7 +60,7 @@ public final class HostChecks {
         }
     }
 
-    /** The recipe's user exists when it will be needed. */
+    /** Checks that commands can run as the recipe's user. */
     void user(String at, String user, Problems problems) {
         try {
             RunAs.user(user);
@@ -86,7 +85,7 @@ public final class HostChecks {
                 .toList();
     }
 
-    /** The certificate files can be used together, now. */
+    /** Checks that the CA, certificate and key match and are currently valid. */
     void tls(YamlNode ca, YamlNode cert, YamlNode key, Tls tls, String node) {
         if (!checksTls) {
             return;

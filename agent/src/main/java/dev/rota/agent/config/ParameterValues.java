@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The configured values of a recipe's parameters: inline, {@code {file: PATH}} or {@code {env: NAME}}. No problem quotes a value. */
+/** The configured values of a recipe's parameters: inline, {@code {file: PATH}} or {@code {env: NAME}}. Errors never quote a value. */
 final class ParameterValues {
     private static final int MAX_BYTES = 64 * 1024;
 
@@ -34,7 +34,6 @@ final class ParameterValues {
         written.forEach((name, node) -> values.put(name, node.isMap() ? reference(node.map()) : node.string()));
     }
 
-    /** The values by name. */
     Map<String, String> values() {
         return values;
     }
@@ -47,7 +46,7 @@ final class ParameterValues {
                 .toList());
     }
 
-    /** The recipe's secret parameters whose values stand in the configuration file itself. */
+    /** The recipe's secret parameters whose values are inline in the configuration file. */
     List<String> inlineSecrets(Recipe recipe) {
         return recipe.secretParameters().stream()
                 .filter(name -> Optional.ofNullable(written.get(name))

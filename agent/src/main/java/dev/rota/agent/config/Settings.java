@@ -15,15 +15,15 @@ import java.util.TreeMap;
  *
  * @param node this node's name
  * @param coordinators {@code host:port} of each coordinator
- * @param data directory that is the agent's own
- * @param recipe what this node's product is and how it is handled
- * @param parameters the recipe's parameters with their values
- * @param configured those of them that the file sets
- * @param system how the host's packages are updated, with the values of that recipe's parameters
- * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters; and all
- *     revisions of the recipe with which Rota upgrades itself
- * @param keepBackups of so many hops the backups are kept, at least 1
- * @param warnings what is valid but unsafe
+ * @param data the agent's data directory
+ * @param recipe the recipe of this node's product
+ * @param parameters the values of the recipe's parameters
+ * @param configured the parameters that the file sets
+ * @param system the recipe that updates the host's packages, with its parameters
+ * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters; and all revisions of the
+ *     recipe with which Rota upgrades itself
+ * @param keepBackups the number of hops whose backups are kept, at least 1
+ * @param warnings settings that are valid but unsafe
  */
 public record Settings(
         String node,
@@ -42,12 +42,12 @@ public record Settings(
     /** A recipe with the values of its parameters. */
     public record Handling(Recipe recipe, Map<String, String> parameters) {}
 
-    /** Who commands run as: the recipe's user with its values; empty for the agent's own. */
+    /** The user that runs commands, expanded from the recipe; empty for the agent's own user. */
     public String user() {
         return user(recipe, node, parameters);
     }
 
-    /** The same for another recipe. */
+    /** Like {@link #user()}, for another recipe. */
     public static String user(Recipe recipe, String node, Map<String, String> parameters) {
         Map<String, String> values = new TreeMap<>(parameters);
         values.put(Values.NODE_NAME, node);
@@ -60,11 +60,11 @@ public record Settings(
     public record Tls(Path ca, Path cert, Path key) {}
 
     /**
-     * Bounds.
+     * Resource limits.
      *
      * @param outputBytes output kept on disk for each step
-     * @param diskFloorBytes what must stay free where the agent writes
-     * @param jobs acknowledged steps that are kept
+     * @param diskFloorBytes the minimum free space on file systems that the agent writes to
+     * @param jobs the number of acknowledged steps to keep
      */
     public record Limits(long outputBytes, long diskFloorBytes, int jobs) {}
 }

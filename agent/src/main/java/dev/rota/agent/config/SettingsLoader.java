@@ -51,7 +51,7 @@ public final class SettingsLoader {
     /**
      * Reads and checks a configuration file.
      *
-     * @param checks what to look at beside the text itself
+     * @param checks validates the files, certificates and users that it names
      * @throws ConfigException listing every problem with file, line and column
      */
     public static Settings load(Path file, HostChecks checks) {
@@ -59,9 +59,9 @@ public final class SettingsLoader {
     }
 
     /**
-     * The same for an agent that has another version of its recipe.
+     * Loads a configuration with another revision of its recipe.
      *
-     * @param recipe takes the place of the one the file names, and must have its name
+     * @param recipe replaces the recipe that the file names, and must have the same name
      */
     public static Settings load(Path file, HostChecks checks, Recipe recipe) {
         return new SettingsLoader(file, Optional.of(recipe)).read(YamlFiles.read(file), checks);
@@ -286,7 +286,7 @@ public final class SettingsLoader {
         return HomeParameters.expand(recipe, node, written.values(), positions(key, map), map.problems());
     }
 
-    /** The values of a recipe's parameters; {@code key} has those that are configured. */
+    /** Resolves a recipe's parameters. {@code key} names the section that configures them. */
     private static Map<String, String> resolve(
             Recipe recipe, String node, ParameterValues written, String key, YamlMap map) {
         return Parameters.resolve(

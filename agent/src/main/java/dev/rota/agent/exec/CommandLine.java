@@ -22,7 +22,7 @@ public record CommandLine(
         Optional<String> stdin,
         RunAs user) {
 
-    /** Copies the lists; refuses an empty command. */
+    /** Rejects an empty command. */
     public CommandLine {
         argv = List.copyOf(argv);
         environment = Map.copyOf(new TreeMap<>(environment));
@@ -31,7 +31,7 @@ public record CommandLine(
         }
     }
 
-    /** The command as a reader would type it, for messages; of words with several lines the first; at most 200 characters. */
+    /** The command for messages, at most 200 characters. A multi-line argument is cut to its first line. */
     public String text() {
         String text = argv.stream().map(CommandLine::firstLine).collect(Collectors.joining(" "));
         return text.length() <= 200 ? text : text.substring(0, 197) + "...";
@@ -42,7 +42,7 @@ public record CommandLine(
         return lines.size() < 2 ? word : lines.get(0) + " ...";
     }
 
-    /** A working directory that always exists. */
+    /** The working directory, {@code /} by default. */
     String workingDirectory() {
         return directory.orElse("/");
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs short commands synchronously. On timeout, kills the command and the processes it started. */
 public final class CommandRunner {
-    /** More output than this is read and dropped. */
+    /** Output beyond this limit is read and discarded. */
     private static final int MAX_OUTPUT_BYTES = 1024 * 1024;
 
     private static final int MAX_STDIN_BYTES = 64 * 1024;
@@ -25,17 +25,17 @@ public final class CommandRunner {
     private CommandRunner() {}
 
     /**
-     * How a command ended.
+     * The result of a command.
      *
-     * @param exit its exit code; meaningless when it timed out
-     * @param output standard output and error together, as they came
+     * @param exit the exit code; meaningless after a timeout
+     * @param output standard output and standard error, interleaved
      * @param truncated whether the output reached the limit, so that its end may be missing
      */
     public record Result(int exit, String output, boolean timedOut, boolean truncated) {}
 
     /**
-     * Runs a command to its end or its time limit; then its process group is killed. What a command leaves behind in the
-     * background does not delay the answer.
+     * Runs a command until it exits, or kills its process group at the time limit. Does not wait for processes that the command leaves in
+     * the background.
      *
      * @throws IOException if it cannot be started
      */
@@ -64,10 +64,10 @@ public final class CommandRunner {
     private static void feed(Process process, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         try (OutputStream stdin = process.getOutputStream()) {
-            // a pipe holds this much, so that writing cannot block on a command that does not read
+            // This much fits in the pipe, so the write cannot block if the command does not read.
             stdin.write(bytes, 0, Math.min(bytes.length, MAX_STDIN_BYTES));
         } catch (IOException e) {
-            // the command ended without reading: its exit code tells
+            // The command exited without reading. Its exit code reports any failure.
         }
     }
 
@@ -90,7 +90,7 @@ public final class CommandRunner {
 
     private static void drain(InputStream in, ByteArrayOutputStream kept) throws IOException {
         byte[] buffer = new byte[8192];
-        // bounded, so that a command that never stops writing cannot keep this from looking at the clock
+        // Bounded, so that endless output cannot postpone the timeout check.
         for (int i = 0; i < DRAIN_READS && in.available() > 0; i++) {
             int n = in.read(buffer, 0, Math.min(in.available(), buffer.length));
             if (n < 0) {

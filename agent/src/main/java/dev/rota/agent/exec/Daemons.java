@@ -29,9 +29,9 @@ public final class Daemons {
     }
 
     /**
-     * Stops the daemon of a process id file: TERM, and KILL to it and its group when it still runs at {@code killAt}.
+     * Stops the daemon of a PID file with TERM, and sends KILL to it and its group if it still runs at {@code killAt}.
      *
-     * @return whether it is gone
+     * @return whether the daemon has exited
      */
     public static boolean stop(PidFile file, RunAs user, Instant killAt, Instant giveUpAt)
             throws IOException, InterruptedException {
@@ -55,7 +55,7 @@ public final class Daemons {
 
     private static boolean gone(PidFile file, long pid, Instant until) throws IOException, InterruptedException {
         while (true) {
-            // the product may remove its own file while it still runs
+            // The product may remove its PID file before it exits.
             boolean runs = file.running().isPresent() || ProcessTable.runs(pid);
             if (!runs || !Instant.now().isBefore(until)) {
                 return !runs;

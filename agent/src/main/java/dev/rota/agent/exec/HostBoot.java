@@ -20,7 +20,6 @@ public final class HostBoot {
     private final Path uptime;
     private final String systemctl;
 
-    /** This host's. */
     public HostBoot() {
         this(Path.of("/proc/uptime"), "systemctl");
     }
@@ -31,7 +30,7 @@ public final class HostBoot {
         this.systemctl = systemctl;
     }
 
-    /** Waits until systemd has started all it starts by itself, at most five minutes; not at all where there is no systemd. */
+    /** Waits up to five minutes for systemd to finish booting. Returns at once on a host without systemd. */
     public void awaitEnd() throws IOException, InterruptedException {
         double seconds = Double.parseDouble(Files.readString(uptime).split(" ", 2)[0]);
         if (seconds > RECENT.toSeconds()) {

@@ -28,24 +28,22 @@ public final class JobCommand {
     static final String MARK = "rota-job";
 
     private static final String SCRIPT = BundledScripts.load("job.sh");
-    /** A wrapper is this quick from creating its files to filling them, or it was killed in between. */
+    /** A wrapper fills its files within this time of creating them, unless it was killed in between. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
     private final Path directory;
 
-    /** The command of a directory, started or not. */
     public JobCommand(Path directory) {
         this.directory = directory;
     }
 
-    /** What is known about the command. */
     public enum Status {
-        /** Never started, provided that the host was not restarted since. */
+        /** Never started, unless the host has rebooted since. */
         ABSENT,
         RUNNING,
-        /** Ended, with an exit code. */
+        /** Exited with a recorded exit code. */
         EXITED,
-        /** Was started and is gone without an exit code: killed together with its wrapper, or the host went down. */
+        /** Started, but left no exit code: it was killed with its wrapper, or the host went down. */
         VANISHED
     }
 
@@ -56,7 +54,7 @@ public final class JobCommand {
      * @throws IOException if the wrapper cannot be started
      */
     public Process start(CommandLine command, long keepBytes) throws IOException {
-        // not flushed: after a loss of power the command is gone too, and its traces are not believed
+        // No fsync: a power failure also ends the command, and missing files are not trusted after a reboot.
         DurableFiles.directory(directory);
         make("in", command.stdin().orElse(""));
         if (command.stdin().isPresent() && command.user().ids().isPresent()) {
@@ -85,7 +83,7 @@ public final class JobCommand {
         return builder.start();
     }
 
-    /** Only for the owner: input and output may hold secrets. */
+    /** Creates a file that only its owner can read, because input and output may hold secrets. */
     private void make(String name, String content) throws IOException {
         try {
             Files.createFile(
@@ -97,7 +95,6 @@ public final class JobCommand {
         Files.writeString(directory.resolve(name), content);
     }
 
-    /** What is known about the command now. */
     public Status status() throws IOException {
         if (code("rc").isPresent()) {
             return Status.EXITED;
@@ -110,7 +107,7 @@ public final class JobCommand {
         if (pid.get().endsWith("\n") ? wrapperRuns(pid.get()) : isYoung(pidFile)) {
             return settledSlot() ? Status.EXITED : Status.RUNNING;
         }
-        // the wrapper may have ended between the two looks
+        // The wrapper may have exited between the two checks.
         return code("rc").isPresent() || code("rc.slot").isPresent() ? Status.EXITED : Status.VANISHED;
     }
 
@@ -123,7 +120,7 @@ public final class JobCommand {
         return started.isPresent() && Long.toString(started.getAsLong()).equals(f[1]);
     }
 
-    /** The exit code is there but could not be published, because the disk is full or the keeper was killed. */
+    /** Whether the exit code was written but never published, because the disk is full or the wrapper was killed. */
     private boolean settledSlot() throws IOException {
         return code("rc.slot").isPresent() && !isYoung(directory.resolve("rc.slot"));
     }
@@ -169,13 +166,13 @@ public final class JobCommand {
         return Files.exists(path) ? Optional.of(Files.getLastModifiedTime(path).toInstant()) : Optional.empty();
     }
 
-    /** The process number of the command's wrapper, which is its process group too; empty if it was not started. */
+    /** The PID of the command's wrapper, which is also its process group id; empty if it was not started. */
     public OptionalLong group() throws IOException {
         String pid = DurableFiles.readText(directory.resolve("pid")).orElse("");
         return pid.endsWith("\n") ? OptionalLong.of(Long.parseLong(pid.split(" ", 2)[0])) : OptionalLong.empty();
     }
 
-    /** Ends the command and all of its group: TERM, then KILL after the grace. Nothing if it does not run. */
+    /** Terminates the command's process group with TERM, then KILL after the grace period. Does nothing if it is not running. */
     public void end(Duration grace) throws IOException, InterruptedException {
         OptionalLong group = group();
         if (status() == Status.RUNNING && group.isPresent()) {
@@ -183,12 +180,11 @@ public final class JobCommand {
         }
     }
 
-    /** The output that was kept. */
     public JobOutput output() {
         return new JobOutput(directory);
     }
 
-    /** What the wrapper itself complained about; empty as a rule. */
+    /** The wrapper's own error output; normally empty. */
     public String wrapperErrors() throws IOException {
         return DurableFiles.readText(directory.resolve("wrapper.err"))
                 .orElse("")

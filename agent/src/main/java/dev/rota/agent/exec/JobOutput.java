@@ -29,7 +29,7 @@ public final class JobOutput {
         this.directory = directory;
     }
 
-    /** All that was kept; at most so many bytes of the beginning and as many of the end. */
+    /** The retained output, with at most {@code maxBytes} from the beginning and as many from the end. */
     public String text(int maxBytes) throws IOException {
         byte[] head = read("out", 0, maxBytes);
         long headSize = size("out");
@@ -51,13 +51,13 @@ public final class JobOutput {
         return END.matcher(decode(all.toByteArray())).replaceAll("");
     }
 
-    /** The last part of what was kept. */
+    /** The end of the retained output. */
     public String tail(int maxChars) throws IOException {
         String text = text(maxChars * 2);
         return text.length() <= maxChars ? text : text.substring(text.length() - maxChars);
     }
 
-    /** What came since the last call, at most so many bytes; the rest is passed over with a mark. */
+    /** The output since the last call, up to {@code maxBytes}. Any excess is skipped and marked as a gap. */
     public String more(int maxBytes) throws IOException {
         StringBuilder more = new StringBuilder();
         boolean headIsComplete = size("out.tail") > 0 || !rotation().isEmpty();
@@ -80,7 +80,7 @@ public final class JobOutput {
         return END.matcher(more).replaceAll("").replace(CUT + CUT, CUT);
     }
 
-    /** Changes whenever the wrapper moves the tail aside. */
+    /** A token that changes whenever the wrapper rotates the tail file. */
     private String rotation() throws IOException {
         try {
             return Files.readAttributes(directory.resolve("out.tail.1"), "fileKey,size,lastModifiedTime")
@@ -104,7 +104,7 @@ public final class JobOutput {
         return Math.max(size, seen);
     }
 
-    /** Keeps the first bytes of a character until the others arrive. */
+    /** Buffers an incomplete multi-byte character until the rest arrives. */
     private String decodeNext(byte[] bytes) {
         ByteBuffer in = ByteBuffer.allocate(incomplete.length + bytes.length)
                 .put(incomplete)
@@ -132,7 +132,7 @@ public final class JobOutput {
         }
     }
 
-    /** Nothing of a file that is not there: the wrapper moves the tail aside at any moment, also between two looks. */
+    /** Returns no bytes for a missing file, because the wrapper may rotate the tail file at any moment. */
     private byte[] read(String file, long from, int maxBytes) throws IOException {
         try (SeekableByteChannel in = Files.newByteChannel(directory.resolve(file))) {
             return Channels.newInputStream(in.position(from)).readNBytes(Math.max(0, maxBytes));

@@ -16,13 +16,12 @@ public final class PidFile {
     private final Path file;
     private final Path started;
 
-    /** A process id file, there or not. */
     public PidFile(Path file) {
         this.file = file;
         this.started = file.resolveSibling(file.getFileName() + ".started");
     }
 
-    /** The process of the file, if it runs. */
+    /** The PID in the file, if that process is running. */
     public OptionalLong running() throws IOException {
         String first = DurableFiles.readText(file).orElse("").strip().split("\\s", 2)[0];
         if (!first.matches("\\d{1,10}")) {
@@ -53,7 +52,7 @@ public final class PidFile {
         }
     }
 
-    /** Removes the file if {@link Daemons} wrote it; a product's own file is the product's. */
+    /** Removes the file if {@link Daemons} wrote it. Leaves a product's own PID file alone. */
     public void forget() throws IOException {
         if (Files.deleteIfExists(started)) {
             Files.deleteIfExists(file);

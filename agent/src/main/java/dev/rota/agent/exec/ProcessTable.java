@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 /** Inspects processes through {@code /proc}. Zombies count as not running. */
 public final class ProcessTable {
     private static final Path PROC = Path.of("/proc");
-    /** Position of the parent, of the process group and of the start time among the fields behind the command name in {@code stat}. */
+    /** The indexes of the parent, process group and start time among the fields after the command name in {@code stat}. */
     private static final int PARENT = 1;
 
     private static final int GROUP = 2;
@@ -40,17 +40,16 @@ public final class ProcessTable {
         }
     }
 
-    /** Whether a process with this number runs. */
     public static boolean runs(long pid) {
         return stat(pid).isPresent();
     }
 
-    /** When a running process was started, in clock ticks since boot; nothing if it does not run. */
+    /** The start time of a process in clock ticks since boot; empty if it is not running. */
     public static OptionalLong started(long pid) {
         return stat(pid).map(s -> OptionalLong.of(Long.parseLong(s[STARTED]))).orElse(OptionalLong.empty());
     }
 
-    /** The process that started a running one, or has adopted it; nothing if it does not run. */
+    /** The current parent of a process; empty if the process is not running. */
     public static OptionalLong parent(long pid) {
         return stat(pid).map(s -> OptionalLong.of(Long.parseLong(s[PARENT]))).orElse(OptionalLong.empty());
     }
@@ -67,7 +66,7 @@ public final class ProcessTable {
         return stat(pid).filter(s -> s[GROUP].equals(Long.toString(pid))).isPresent();
     }
 
-    /** All processes but kernel threads, this one, and the agent's own wrappers around commands (which carry the command's words too). */
+    /** All processes except kernel threads, this process, and the agent's wrappers, whose command lines repeat the wrapped command. */
     public static List<Running> all() {
         long self = ProcessHandle.current().pid();
         List<Running> all = new ArrayList<>();
@@ -100,7 +99,7 @@ public final class ProcessTable {
         }
     }
 
-    /** The fields behind the command name, which may itself hold spaces and brackets; nothing for a zombie. */
+    /** The fields after the command name, which may contain spaces and parentheses; empty for a zombie. */
     private static Optional<String[]> stat(long pid) {
         try {
             String text = Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);

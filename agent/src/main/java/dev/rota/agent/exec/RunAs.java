@@ -27,7 +27,7 @@ public final class RunAs {
         this.ids = ids;
     }
 
-    /** Numbers of a user and its primary group. */
+    /** The numeric ids of a user and its primary group. */
     public record Ids(int uid, int gid) {}
 
     /** The agent's own user. */
@@ -36,7 +36,7 @@ public final class RunAs {
     }
 
     /**
-     * The named user if the agent is root, else (and for an empty name) the agent's own.
+     * The named user if the agent is root and the name is not empty; otherwise the agent's own user.
      *
      * @throws IOException if the user cannot be switched to on this host
      */
@@ -92,7 +92,7 @@ public final class RunAs {
         }
     }
 
-    /** Who the files the agent makes for the product should belong to; empty: the agent's own user. */
+    /** The owner of files that the agent creates for the product; empty for the agent's own user. */
     public Optional<Ids> ids() {
         return ids;
     }

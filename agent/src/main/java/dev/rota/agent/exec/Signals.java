@@ -10,12 +10,12 @@ import java.util.Optional;
 public final class Signals {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration SENDING = Duration.ofSeconds(5);
-    /** How long to wait for a killed group to be gone: only a process stuck in the kernel takes longer. */
+    /** How long to wait for a killed group to exit. Only a process stuck in the kernel takes longer. */
     private static final Duration AFTER_KILL = Duration.ofSeconds(5);
 
     private Signals() {}
 
-    /** Sends a signal ({@code TERM}, {@code KILL}) to a process, as a user; a process that is gone is no error. */
+    /** Sends a signal ({@code TERM}, {@code KILL}) to a process, as a user; a process that has exited is not an error. */
     public static void send(String signal, long pid, RunAs user) throws InterruptedException {
         kill(signal, Long.toString(pid), user);
     }
@@ -25,7 +25,7 @@ public final class Signals {
         kill(signal, "-" + group, user);
     }
 
-    /** Ends a group: TERM, then KILL after the grace; returns when none of it runs, or gives up shortly after the KILL. */
+    /** Terminates a group with TERM, then KILL after the grace period. Returns when the group has exited, or shortly after the KILL. */
     static void endGroup(long group, Duration grace) throws InterruptedException {
         sendGroup("TERM", group, RunAs.self());
         if (!gone(group, grace)) {

@@ -18,7 +18,6 @@ public final class Digests {
 
     private Digests() {}
 
-    /** A new SHA-256. */
     public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
@@ -39,7 +38,7 @@ public final class Digests {
         }
     }
 
-    /** Feeds a whole file; returns its size. */
+    /** Adds a whole file to the digest and returns its size. */
     public static long feed(MessageDigest digest, Path file) throws IOException {
         return feed(digest, file, bytes -> {});
     }

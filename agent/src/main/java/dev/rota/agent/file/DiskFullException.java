@@ -7,7 +7,6 @@ import java.nio.file.Path;
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Names the place and the figures. */
     public DiskFullException(Path path, long needed, long free, long floor) {
         super(needed + " bytes do not fit at " + path + ": " + free + " bytes are free and " + floor
                 + " must stay free (limits.disk_floor)");

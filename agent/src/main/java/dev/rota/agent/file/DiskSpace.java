@@ -7,20 +7,20 @@ import java.nio.file.Path;
 
 /** Enforces a minimum of free space on a file system. */
 public final class DiskSpace {
-    /** Looking at the file system after every small write would cost more than the write. */
+    /** Checking the free space after every small write would cost more than the write. */
     private static final long LOOK_EVERY_BYTES = 8L * 1024 * 1024;
 
     private final Path path;
     private final long floorBytes;
     private long unseen = LOOK_EVERY_BYTES;
 
-    /** Guards what is written below a path (which may not exist yet). */
+    /** Creates a guard for writes below a path, which need not exist yet. */
     public DiskSpace(Path path, long floorBytes) {
         this.path = path;
         this.floorBytes = floorBytes;
     }
 
-    /** Bytes free for use where the path, or its nearest existing parent, lives. */
+    /** The usable bytes on the file system of the path, or of its nearest existing ancestor. */
     public static long free(Path path) throws IOException {
         Path at = path.toAbsolutePath();
         while (!Files.exists(at)) {
@@ -30,7 +30,7 @@ public final class DiskSpace {
             }
             at = parent;
         }
-        // Not by its FileStore, which is looked for among the mounts: the root directory of a chroot need not be one.
+        // Avoids FileStore, which searches the mount table: the root of a chroot need not be a mount point.
         File file = at.toFile();
         if (file.getTotalSpace() == 0) {
             throw new IOException("the file system of " + at + " does not report its size");
@@ -39,9 +39,9 @@ public final class DiskSpace {
     }
 
     /**
-     * Says that so many bytes are about to be written.
+     * Accounts for bytes that are about to be written, and checks the free space every 8 MB.
      *
-     * @throws DiskFullException if the floor would be passed; looked at every 8 MB
+     * @throws DiskFullException if the free space would drop below the floor
      */
     public void use(long bytes) throws IOException {
         unseen += bytes;
@@ -52,7 +52,7 @@ public final class DiskSpace {
     }
 
     /**
-     * Looks now whether so many bytes fit above the floor.
+     * Checks that the bytes fit above the floor.
      *
      * @throws DiskFullException if they do not
      */

@@ -27,7 +27,7 @@ public final class DurableFiles {
 
     private DurableFiles() {}
 
-    /** Writes a file (mode 0600) by temporary file, fsync, rename, fsync of the directory; replaces an older one. */
+    /** Creates or replaces a file (mode 0600): writes and syncs a temporary file, renames it, and syncs the directory. */
     public static void write(Path file, byte[] content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(temporary);
@@ -42,7 +42,6 @@ public final class DurableFiles {
         move(temporary, file);
     }
 
-    /** Writes text, see {@link #write(Path, byte[])}. */
     public static void write(Path file, String text) throws IOException {
         write(file, text.getBytes(StandardCharsets.UTF_8));
     }
@@ -53,7 +52,7 @@ public final class DurableFiles {
         syncParent(to);
     }
 
-    /** The file's bytes, or nothing if it is not there. */
+    /** The file's bytes; empty if it does not exist. */
     public static Optional<byte[]> read(Path file) throws IOException {
         try {
             return Optional.of(Files.readAllBytes(file));
@@ -62,19 +61,19 @@ public final class DurableFiles {
         }
     }
 
-    /** The file's text, or nothing if it is not there. */
+    /** The file's text; empty if it does not exist. */
     public static Optional<String> readText(Path file) throws IOException {
         return read(file).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
-    /** Makes a directory and its missing parents, only for the owner, durably; nothing if it is there. */
+    /** Durably creates a directory and its missing parents with owner-only access. Does nothing if it exists. */
     public static void directories(Path directory) throws IOException {
         directories(directory, OWNER_DIRECTORY);
     }
 
-    /** Makes a directory and its missing parents with a mode, durably; nothing if it is there. */
+    /** Durably creates a directory and its missing parents with the given mode. Does nothing if it exists. */
     public static void directories(Path directory, Set<PosixFilePermission> mode) throws IOException {
-        // all are made before the first is flushed: with most file systems that takes the others along
+        // Create all before the first fsync, which on most file systems then persists the others too.
         Deque<Path> made = new ArrayDeque<>();
         for (Path at = directory.toAbsolutePath(); at != null && !Files.isDirectory(at); at = at.getParent()) {
             made.push(at);
@@ -90,7 +89,7 @@ public final class DurableFiles {
     private static void create(Path directory, Set<PosixFilePermission> mode) throws IOException {
         try {
             Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(mode));
-            // whatever the umask has taken away
+            // Restores the bits that the umask cleared.
             Files.setPosixFilePermissions(directory, mode);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
@@ -99,12 +98,12 @@ public final class DurableFiles {
         }
     }
 
-    /** Makes one directory, only for the owner, whose entry is not durable yet; nothing if it is there. */
+    /** Creates one directory with owner-only access, without syncing its entry. Does nothing if it exists. */
     public static void directory(Path directory) throws IOException {
         create(directory, OWNER_DIRECTORY);
     }
 
-    /** Writes what the kernel still holds of a file to the disk. */
+    /** Flushes a file to disk. */
     public static void sync(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, READ)) {
             channel.force(true);

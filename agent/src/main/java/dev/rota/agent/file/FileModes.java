@@ -45,7 +45,7 @@ public final class FileModes {
         Files.setAttribute(path, "unix:mode", mode);
     }
 
-    /** The permissions of some bits. */
+    /** Converts mode bits to permissions. */
     public static Set<PosixFilePermission> permissions(int mode) {
         Set<PosixFilePermission> set = EnumSet.noneOf(PosixFilePermission.class);
         for (int i = 0; i < FROM_HIGHEST_BIT.size(); i++) {

@@ -35,12 +35,12 @@ public final class FileTrees {
 
     private FileTrees() {}
 
-    /** Whether there is anything at the path, be it a broken link. */
+    /** Whether the path exists, even as a broken link. */
     public static boolean exists(Path path) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** A path beside another for building its replacement; names made by this method are swept by {@link #sweep}. */
+    /** A temporary sibling path for building the target's replacement. {@link #sweep} deletes such paths. */
     public static Path beside(Path target) {
         String random = UUID.randomUUID().toString().substring(0, 8);
         return target.resolveSibling(new RawPath(prefix(target) + random).toPath());
@@ -52,7 +52,7 @@ public final class FileTrees {
         return "." + name.substring(0, Math.min(name.length(), MAX_STEM_BYTES)) + MARK;
     }
 
-    /** Deletes what a crashed agent left beside a target. */
+    /** Deletes the temporary siblings of a target that a crashed agent left behind. */
     public static void sweep(Path target) throws IOException {
         Path parent = target.toAbsolutePath().getParent();
         if (parent == null || !Files.isDirectory(parent)) {
@@ -68,8 +68,8 @@ public final class FileTrees {
     }
 
     /**
-     * Puts {@code fresh} in the place of {@code target} by renaming: a file or link at once; a directory by moving the old one
-     * aside first. What was there is deleted afterwards.
+     * Replaces {@code target} with {@code fresh} by renaming, and deletes the old content. A file or link is replaced atomically; a
+     * directory is moved aside first.
      */
     public static void replace(Path fresh, Path target) throws IOException {
         if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)
@@ -83,7 +83,7 @@ public final class FileTrees {
         }
     }
 
-    /** Deletes a file, link or tree, safe against a directory being swapped for a link meanwhile; nothing if it is not there. */
+    /** Deletes a file, link or tree if it exists. Safe against a directory being concurrently swapped for a link. */
     public static void delete(Path path) throws IOException {
         if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             Files.deleteIfExists(path);
@@ -101,7 +101,7 @@ public final class FileTrees {
                 throw new IOException("this file system cannot delete trees safely: " + parent);
             }
         } catch (NoSuchFileException e) {
-            // gone meanwhile: that is what was wanted
+            // Already deleted.
         }
     }
 
@@ -134,7 +134,7 @@ public final class FileTrees {
         }
     }
 
-    /** Bytes in the files of a tree. What goes away meanwhile does not count. */
+    /** The total bytes of the files in a tree. Ignores files that are deleted concurrently. */
     public static long size(Path tree) throws IOException, InterruptedException {
         long[] bytes = {0};
         visit(tree, (file, attributes) -> {
@@ -215,7 +215,7 @@ public final class FileTrees {
         });
     }
 
-    /** Gives a whole tree to a user and group by number. */
+    /** Sets the numeric owner and group of a whole tree. */
     public static void own(Path tree, int uid, int gid) throws IOException {
         visit(tree, (path, attributes) -> {
             chown(path, uid, gid);
@@ -223,7 +223,7 @@ public final class FileTrees {
         });
     }
 
-    /** Gives one file, directory or link to a user and group by number. */
+    /** Sets the numeric owner and group of one file, directory or link. */
     public static void chown(Path path, int uid, int gid) throws IOException {
         Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * record and are neither listed nor removed. Thread-safe.
  */
 public final class BackupStore {
-    /** How many hops' backups are kept when the configuration does not say. */
+    /** The default number of hops whose backups are kept. */
     public static final int DEFAULT_KEEP = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupStore.class);
@@ -60,9 +60,9 @@ public final class BackupStore {
     private final int keep;
 
     /**
-     * The backups below the agent's data directory.
+     * Opens the backups below the agent's data directory.
      *
-     * @param keep how many hops' backups stay, at least 1
+     * @param keep the number of hops whose backups are kept, at least 1
      */
     public BackupStore(DataLayout places, int keep) {
         this.places = places;
@@ -70,7 +70,7 @@ public final class BackupStore {
         this.keep = keep;
     }
 
-    /** All that are recorded, newest first. Looks at the files and does not read them. */
+    /** Lists the recorded backups, newest first. Checks the files without reading their content. */
     public synchronized BackupList list(long requestId) {
         List<String> problems = new ArrayList<>();
         BackupList.Builder all = BackupList.newBuilder().setRequestId(requestId);
@@ -84,10 +84,10 @@ public final class BackupStore {
     }
 
     /**
-     * Verifies the backup that an order needs for a restore, and records the outcome for the list.
+     * Verifies the backup that a step needs for a restore, and records the outcome for the list.
      *
-     * @return what is known of it; empty when the order names none
-     * @throws ActionFailure if it is not there, not the same or not readable
+     * @return the backup's facts; empty if the request names no backup
+     * @throws ActionFailure if the backup is missing, changed or unreadable
      */
     SortedMap<String, String> verified(RunStep order, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
@@ -127,7 +127,7 @@ public final class BackupStore {
         }
     }
 
-    /** A step is done: a backup is recorded, and at the end of a rollout those that are no longer needed go. */
+    /** Handles a completed step: records a new backup, and prunes old ones at the end of a rollout. */
     void done(RunStep order, Phase phase, Map<String, String> facts, Instant now) throws IOException {
         if (phase == Phase.BACKUP
                 && !facts.getOrDefault(BackupResult.SHA256, "").isEmpty()) {
@@ -171,7 +171,7 @@ public final class BackupStore {
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    /** The newest stay, and so do all of a rollout that is in progress or goes back with them. */
+    /** Keeps the newest backups, and those that a running rollout or its rollback needs. */
     private synchronized void prune(Collection<String> neededRollouts) {
         int kept = 0;
         for (Backup b : recorded(new ArrayList<>())) {

@@ -43,10 +43,10 @@ public record ContextFactory(
         long outputBytes,
         long diskFloorBytes,
         Clock clock) {
-    /** A command keeps this part of a step's output from its start and as much from its end; recipes run few commands in a phase. */
+    /** A command keeps 1/SHARE of the step's output limit from its start, and as much from its end. Phases run few commands. */
     private static final int SHARE = 16;
 
-    /** With the configured values of the parameters, and nothing discovered yet. */
+    /** Creates a factory with the configured parameters and no discovered ones. */
     public ContextFactory(
             String node,
             Recipe recipe,
@@ -90,7 +90,7 @@ public record ContextFactory(
         return values;
     }
 
-    /** Where the SQL statements of the current step are. */
+    /** The directory of the current step's SQL statements. */
     Path statements() {
         return places.data().resolve("sql");
     }
@@ -115,7 +115,7 @@ public record ContextFactory(
         return secrets;
     }
 
-    /** The context of a look at this node. */
+    /** The context of an observation. */
     public StepContext observation() {
         return observation(parameters.values());
     }
@@ -146,7 +146,7 @@ public record ContextFactory(
         return context(values, Optional.empty());
     }
 
-    /** What a step carries out: its phase, or what takes the phase back; nothing if the recipe has none. */
+    /** The phase that a step runs, or that phase's undo actions; empty if the recipe has none. */
     static Optional<Recipe.PhaseSpec> phase(Recipe recipe, JobId id, RunStep order) {
         if (order.getSqlCount() > 0) {
             return recipe.installation().sql();
@@ -160,7 +160,7 @@ public record ContextFactory(
     /**
      * The context of a step.
      *
-     * @throws IllegalArgumentException if its artifact is none
+     * @throws IllegalArgumentException if its artifact is invalid
      */
     StepContext step(RunStep order) {
         Map<String, String> values = withFiles(parameters.values());
@@ -193,9 +193,9 @@ public record ContextFactory(
     }
 
     /**
-     * The context of the question for modules.
+     * The context of a module query.
      *
-     * @throws IllegalArgumentException if what is offered is no artifact
+     * @throws IllegalArgumentException if the offered artifact is invalid
      */
     StepContext list(ListModules request) {
         Map<String, String> values = withFiles(parameters.values());
@@ -211,9 +211,9 @@ public record ContextFactory(
     }
 
     /**
-     * Where a step's backups go. A coordinator from before there were hops names none.
+     * The step's backup directory. Older coordinators send no hop id, so the rollout id is the fallback.
      *
-     * @throws IllegalArgumentException if the hop's id is no plain name
+     * @throws IllegalArgumentException if the hop id is not a plain name
      */
     Path backup(RunStep order) {
         String own = order.getValuesOrDefault(Values.HOP_ID, order.getId().getRolloutId());
@@ -227,9 +227,9 @@ public record ContextFactory(
     }
 
     /**
-     * The artifact of a message.
+     * Converts an artifact from its wire form.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if it is invalid
      */
     static ArtifactRef artifact(Artifact wire) {
         return new ArtifactRef(wire.getSha256(), wire.getSizeBytes(), wire.getFileName());

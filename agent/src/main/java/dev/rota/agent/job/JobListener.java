@@ -5,9 +5,9 @@ import dev.rota.wire.agent.v1.StepResult;
 
 /** Receives step progress and results on the steps' threads. Must not block. */
 public interface JobListener {
-    /** A step has ended, or an order was refused. Results that are not acknowledged can be asked for again. */
+    /** Called when a step has ended or a request was refused. Unacknowledged results can be requested again. */
     void ended(StepResult result);
 
-    /** A step goes on; may be dropped. */
+    /** Reports the progress of a running step. The listener may drop it. */
     void progress(StepProgress progress);
 }

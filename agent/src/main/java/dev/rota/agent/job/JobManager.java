@@ -53,14 +53,14 @@ public final class JobManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobManager.class);
     private static final Set<Phase> BEGIN_A_TURN =
             Set.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.RELOAD);
-    /** A node's turn is one step at a time; the rest is helping peers. */
+    /** A node's own turn runs one step at a time. The other slots are for steps run on behalf of peers. */
     private static final int MAX_RUNNING = 16;
 
     private static final int MAX_OPEN = 64;
     private static final Duration RETRY_WRITE = Duration.ofSeconds(1);
 
     private final StepTargets subjects;
-    /** Of the product; what it says of the node, of places and of time holds for every step. */
+    /** The product's contexts. Their paths and clock apply to every step. */
     private final ContextFactory contexts;
 
     private final TermStore terms;
@@ -73,14 +73,14 @@ public final class JobManager implements AutoCloseable {
     private final StaleModules stale;
     private final ModuleSteps moduleSteps;
     private final ModuleLister modules;
-    /** Steps whose result is not acknowledged: running ones map to nothing yet. */
+    /** The unacknowledged steps. A running step has an empty result. */
     private final Map<JobId, Optional<StepResult>> open = new TreeMap<>();
 
     private final Map<JobId, Thread> workers = new TreeMap<>();
     private boolean closed;
 
     /**
-     * Opens the job directories below the data directory, with the default for how many backups are kept.
+     * Opens the job directories below the data directory, with the default backup retention.
      *
      * @param keepJobs how many acknowledged steps to keep
      */
@@ -114,7 +114,7 @@ public final class JobManager implements AutoCloseable {
         KnownSecrets.add(StepSecrets.current(subjects));
     }
 
-    /** Goes on with every step that an earlier agent process left unfinished. */
+    /** Resumes every step that an earlier agent process left unfinished. */
     public synchronized void resume() throws IOException {
         prune();
         for (Map.Entry<JobId, JobDirectory> e : store.open().entrySet()) {
@@ -128,7 +128,7 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
-    /** Takes an order: begins it, or goes on with what is known of it, or refuses it. The listener hears the result. */
+    /** Starts or refuses a request, or treats it as a duplicate of a known step. The listener receives the result. */
     public synchronized void run(RunStep order) {
         try {
             Optional<Verdict> refusal = accept(order);
@@ -212,7 +212,7 @@ public final class JobManager implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Neither an abort nor a time-out of the coordinator ends a step, and nothing else may be done to the node beside it. */
+    /** Refuses a step while another one runs for the same node. An abort or timeout on the coordinator does not end a running step. */
     private Optional<Verdict> underWay(JobId id) throws IOException {
         Optional<JobId> other = open.entrySet().stream()
                 .filter(e -> e.getValue().isEmpty())
@@ -269,7 +269,7 @@ public final class JobManager implements AutoCloseable {
             return StepResults.of(order.getId(), token, end, contexts.clock().instant());
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted()) {
-                // the agent is going down, which breaks reading and writing: the step has not failed
+                // The agent's shutdown interrupts I/O. The step has not failed.
                 throw new InterruptedException(e.toString());
             }
             LOG.error("step {} cannot continue", id, e);
@@ -352,7 +352,7 @@ public final class JobManager implements AutoCloseable {
         return new JobState.Finished(end.verdict(), end.ledger().withWork(0, restorable));
     }
 
-    /** The step is not repeated once it is recorded as done: a power cut must not leave a release whose files are empty. */
+    /** Syncs the installed files. A step recorded as done is not repeated, so a power failure must not leave them empty. */
     private static Optional<Verdict> flush(Path installed) throws InterruptedException {
         try {
             if (Files.exists(installed)) {
@@ -365,27 +365,23 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
-    /** The recipes that steps may name. */
     public StepTargets subjects() {
         return subjects;
     }
 
-    /** What can be loaded again while the product runs. */
     public ModuleLister modules() {
         return modules;
     }
 
-    /** Modules whose files may be newer than the code that runs. */
     public StaleModules stale() {
         return stale;
     }
 
-    /** What this agent has saved. */
     public BackupStore backups() {
         return backups;
     }
 
-    /** Creates it for the recipe's user, if the phase refers to it. */
+    /** Creates the backup directory for the recipe's user, if the phase refers to it. */
     private static void makeBackupDirectory(StepContext context, Recipe.PhaseSpec phase, Path backup)
             throws IOException {
         if (TemplateExpander.uses(phase, Values.BACKUP_DIR)) {
@@ -404,7 +400,7 @@ public final class JobManager implements AutoCloseable {
         return StepResults.of(id.wire(), token, end, contexts.clock().instant());
     }
 
-    /** A result that is not on the disk is not told: after a crash the step would be run again. */
+    /** Retries until the result is on disk. Reporting it earlier would let the step run again after a crash. */
     private static void record(JobDirectory directory, StepResult result) throws InterruptedException {
         while (true) {
             try {
@@ -420,7 +416,7 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
-    /** The coordinator has committed a result; it is not sent again. */
+    /** Records that the coordinator has committed a result, so that it is not sent again. */
     public synchronized void acknowledge(StepId wire) throws IOException {
         JobId id;
         try {
@@ -448,12 +444,11 @@ public final class JobManager implements AutoCloseable {
         store.prune();
     }
 
-    /** How far this agent has come, for a coordinator to compare with its journal. */
+    /** This agent's step history, which a coordinator compares with its journal. */
     public synchronized StepHistory history() {
         return history.toWire(contexts.clock().instant());
     }
 
-    /** Whether a step is running. */
     public synchronized boolean busy() {
         return !workers.isEmpty();
     }
@@ -468,7 +463,7 @@ public final class JobManager implements AutoCloseable {
         return open.keySet().stream().map(JobId::wire).limit(MAX_OPEN).toList();
     }
 
-    /** Lets go of all running steps, without waiting for them: their commands go on, and so do they after a restart. */
+    /** Abandons the running steps without waiting. Their commands keep running, and the steps resume after a restart. */
     @Override
     public void close() {
         List<Thread> running;

@@ -36,7 +36,7 @@ final class JobReporter {
         this.stream = new StreamRedactor(secrets);
     }
 
-    /** An action comes up; said once for each. */
+    /** Reports the start of an action, once per action. */
     synchronized void begin(int nextIndex, int actionCount, String nextTitle) {
         if (!title.equals(nextTitle) || index != nextIndex) {
             index = nextIndex;
@@ -46,7 +46,7 @@ final class JobReporter {
         }
     }
 
-    /** Something to show now. */
+    /** Forwards live output. */
     synchronized void output(String text) {
         if (!text.isEmpty()) {
             show(stream.next(text));
@@ -86,7 +86,7 @@ final class JobReporter {
         return wire.build();
     }
 
-    /** Output of an action that ended well. */
+    /** Retains the output of a successful action. */
     void keep(String output) {
         if (!output.isBlank()) {
             kept.append("== ").append(title).append('\n').append(output.strip()).append('\n');
@@ -97,7 +97,7 @@ final class JobReporter {
         }
     }
 
-    /** The last part of all that was kept. */
+    /** The end of the retained output. */
     String output() {
         return kept.toString();
     }

@@ -30,7 +30,7 @@ import java.util.Optional;
 
 /** Runs or resumes one step. Persists each state before causing the side effect it leads to. */
 final class JobRunner {
-    /** Even a proof whose time is over is looked for once, for this long. */
+    /** The minimum time for evaluating {@code until}, which is checked once even after its deadline. */
     private static final Duration SHORTEST_LOOK = Duration.ofSeconds(2);
 
     private static final Duration REPORT_EVERY = Duration.ofSeconds(2);
@@ -55,7 +55,7 @@ final class JobRunner {
     /** The tail of the product's log before that work started; empty after an agent restart. */
     private String earlierLog = "";
 
-    /** Whether a restarted agent, going on from what is on the disk, would do nothing again that has ended. */
+    /** Whether an agent that resumed from the persisted state would repeat no completed work. */
     private boolean upToDate = true;
 
     JobRunner(
@@ -78,10 +78,10 @@ final class JobRunner {
     }
 
     /**
-     * Goes on to the end.
+     * Runs the step to its end.
      *
-     * @throws IOException if the state cannot be recorded; nothing was begun that is not
-     * @throws InterruptedException if the agent is going down; the step goes on after its restart
+     * @throws IOException if the state cannot be persisted; the work that follows that state has not started
+     * @throws InterruptedException if the agent is shutting down; the step resumes after the restart
      */
     JobState.Finished run() throws IOException, InterruptedException {
         Optional<JobState> saved = directory.progress();
@@ -107,9 +107,8 @@ final class JobRunner {
     }
 
     /**
-     * Whether a restarted agent would do harm if it did not know about this state. Asking nothing and waiting can be done again; so
-     * can the beginning of work of which nothing is left behind to be picked up: it would be repeated anyway. Work that has ended must
-     * not be: its input may be gone once the next action has begun.
+     * Whether a restarted agent needs this state on disk. Waits and empty {@code unless} checks are safe to repeat, and work that cannot be
+     * resumed is repeated anyway. Completed work must not be repeated, because its input may be gone once the next action has begun.
      */
     private boolean needsRecord(JobState state) {
         if (state instanceof JobState.Asking s) {
@@ -199,7 +198,7 @@ final class JobRunner {
         return evidence.isBlank() ? output : output.isBlank() ? evidence : output.stripTrailing() + "\n" + evidence;
     }
 
-    /** The agent is going down, which breaks reading and writing: the action has not failed. */
+    /** The agent's shutdown interrupts I/O. The action has not failed. */
     private static InterruptedException interrupted(IOException e) {
         InterruptedException interrupted = new InterruptedException(String.valueOf(e.getMessage()));
         interrupted.initCause(e);

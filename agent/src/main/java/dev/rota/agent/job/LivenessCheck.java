@@ -13,7 +13,7 @@ import java.util.Optional;
  * Ends a wait early when the action's {@code alive} conditions fail, for example when a server exits during startup.
  */
 final class LivenessCheck {
-    /** A process may be replaced by another one, and need not be there the moment its starter has ended. */
+    /** Tolerates a process that is being replaced, or that appears only after its launcher has exited. */
     private static final Duration BROKEN_AFTER = Duration.ofSeconds(3);
 
     private static final Duration EVERY = Duration.ofMillis(500);
@@ -32,7 +32,7 @@ final class LivenessCheck {
         this.next = clock.instant();
     }
 
-    /** What is gone, if it has been for a while. */
+    /** The failing {@code alive} condition, once it has been failing for {@link #BROKEN_AFTER}. */
     Optional<ConditionEvaluator.Answer> broken() throws InterruptedException {
         if (alive.isEmpty() || clock.instant().isBefore(next)) {
             return Optional.empty();

@@ -54,7 +54,7 @@ public final class ModuleLister {
         this.stale = stale;
     }
 
-    /** Asks the product; the answer has the code of what went wrong, if anything did. Takes three minutes at most, and as long for each that waits. */
+    /** Queries the product. A failure is returned as an error code. Takes at most three minutes, plus as long for each queued request. */
     public ModuleList list(ListModules request) throws InterruptedException {
         ContextFactory contexts = subjects.of(request.getRecipe(), request.getRecipeDigest());
         if (!request.getRecipe().isEmpty()
@@ -167,7 +167,7 @@ public final class ModuleLister {
                 .build();
     }
 
-    /** A product that does not compare has digests or versions all the same. */
+    /** Falls back to comparing digests or versions if the product does not report the change itself. */
     private static String change(Map<String, String> found) {
         String loaded = found.getOrDefault("loaded", "");
         String offered = found.getOrDefault("offered", "");

@@ -22,34 +22,34 @@ final class ModuleSteps {
         this.stale = stale;
     }
 
-    /** The modules a step is about; none if it is about the whole product. */
+    /** The modules that a step targets; empty if it targets the whole product. */
     static List<String> names(RunStep order) {
         return Arrays.stream(order.getValuesOrDefault(Values.MODULE_NAMES, "").split("\\s+"))
                 .filter(name -> order.getModules() && !name.isEmpty())
                 .toList();
     }
 
-    /** Whether it names as many modules as it may. */
+    /** Whether a module step names between 1 and {@link #MAX_NAMES} modules. True for any other step. */
     static boolean isBounded(RunStep order) {
         int count = names(order).size();
         return !order.getModules() || (count > 0 && count <= MAX_NAMES);
     }
 
-    /** Before a step begins or goes on. */
+    /** Called before a step starts or resumes. */
     void begin(RunStep order, Phase phase) throws IOException {
         if (order.getModules() && CHANGING.contains(phase)) {
             stale.begin(names(order));
         }
     }
 
-    /** After it has ended or was interrupted. */
+    /** Called after a step has ended or was interrupted. */
     void end(RunStep order, Phase phase) {
         if (order.getModules() && CHANGING.contains(phase)) {
             stale.end();
         }
     }
 
-    /** After it has ended well: what verify has proven is stale no more, unless it says so of a module. */
+    /** Called after a successful step. The phase {@code verify} clears the stale mark of each module that it does not report as stale. */
     void done(RunStep order, Phase phase, Map<String, String> facts) throws IOException {
         if (phase == Phase.VERIFY) {
             Collection<String> proven = names(order).stream()

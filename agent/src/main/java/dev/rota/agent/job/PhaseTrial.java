@@ -45,12 +45,12 @@ public final class PhaseTrial {
     private final Set<String> unknown = new TreeSet<>();
 
     /**
-     * Plans it.
+     * Prepares a trial.
      *
-     * @param contexts with a data directory of its own
-     * @param part which phase, and whether it is that of a node that goes back, or what takes the phase back
-     * @param values what a coordinator would say, by name; what is missing is shown by its name, and refused when it is needed
-     * @param artifact the release's artifact; nothing if there is none
+     * @param contexts must have a data directory of their own
+     * @param part the phase, its rollback variant, or its undo actions
+     * @param values the values that a coordinator would send; a missing one is previewed by its name, and refused if a run needs it
+     * @param artifact the release's artifact, if any
      * @throws IOException if the artifact cannot be read
      */
     public PhaseTrial(ContextFactory contexts, Part part, Map<String, String> values, Optional<Path> artifact)
@@ -94,9 +94,9 @@ public final class PhaseTrial {
         unknown.remove(Values.STATE_DIR);
     }
 
-    /** What of a recipe is tried. */
+    /** The part of a recipe to try. */
     public record Part(Phase phase, boolean back, boolean undo) {
-        /** It in a recipe, if that has it. */
+        /** Finds this part in a recipe. */
         public Optional<Recipe.PhaseSpec> in(Recipe recipe) {
             Optional<Recipe.PhaseSpec> spec = recipe.phase(phase, back);
             return undo
@@ -133,7 +133,7 @@ public final class PhaseTrial {
         return new TreeMap<>(order.getValuesMap());
     }
 
-    /** What would be done, in order, and what of it is done already; nothing is changed. */
+    /** Describes the actions in order, and which of them are already done. Changes nothing. */
     public List<String> preview(Recipe.PhaseSpec phase) throws InterruptedException {
         RunStep.Builder shown = order.toBuilder();
         unknown.forEach(name -> shown.putValues(name, "<" + name + ">"));
@@ -145,9 +145,9 @@ public final class PhaseTrial {
     }
 
     /**
-     * Carries it out; returns when it has ended.
+     * Runs the phase and waits for it to end.
      *
-     * @param progress hears of every action as it begins, and of output
+     * @param progress receives the start of each action, and output
      */
     public StepResult run(Consumer<StepProgress> progress) throws IOException, InterruptedException {
         BlockingQueue<StepResult> results = new ArrayBlockingQueue<>(4);
@@ -171,7 +171,7 @@ public final class PhaseTrial {
         }
     }
 
-    /** Steps that an agent with these places has begun and not ended, whether or not it runs now. */
+    /** The unfinished steps in an agent's data directory, whether or not that agent is running. */
     public static List<String> inProgress(DataLayout places) throws IOException {
         if (!Files.isDirectory(places.jobs())) {
             return List.of();

@@ -29,7 +29,7 @@ final class Prefetcher {
 
     private record Running(String sha256, Thread thread) {}
 
-    /** Begins to fetch the context's artifact, instead of another one that is on its way. */
+    /** Starts fetching the artifact, and cancels the prefetch of any other. */
     synchronized void begin(ArtifactRef artifact, StepContext context) {
         if (running.filter(
                         r -> r.sha256().equals(artifact.sha256()) && r.thread().isAlive())
@@ -43,7 +43,7 @@ final class Prefetcher {
         thread.start();
     }
 
-    /** A step is about to begin: whatever it does not need must not be in its way. */
+    /** Cancels a prefetch that the step about to start does not need. */
     synchronized void yieldTo(Optional<ArtifactRef> artifact) {
         if (running.filter(r -> !artifact.map(ArtifactRef::sha256).equals(Optional.of(r.sha256())))
                 .isPresent()) {

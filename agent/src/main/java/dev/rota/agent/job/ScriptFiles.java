@@ -25,7 +25,7 @@ final class ScriptFiles {
 
     private ScriptFiles() {}
 
-    /** Where each script is, by the name of its value. */
+    /** The path of each script, by template value name. */
     static Map<String, String> values(Recipe recipe, DataLayout places) {
         Map<String, String> values = new TreeMap<>();
         recipe.scripts()

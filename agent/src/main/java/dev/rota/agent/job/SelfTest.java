@@ -48,10 +48,10 @@ public final class SelfTest {
     }
 
     /**
-     * Runs the test; at most a few seconds on a host that is well.
+     * Runs the test, which takes at most a few seconds on a healthy host.
      *
-     * @param real the contexts of real steps: the test has their user, data directory and limits
-     * @return what does not work, or nothing
+     * @param real supplies the user, data directory and limits of real steps
+     * @return the problem, if any
      */
     public static Optional<String> run(ContextFactory real) throws InterruptedException {
         Path root = real.places()

@@ -19,18 +19,17 @@ public final class StaleModules {
     private int changing;
     private long changes;
 
-    /** Reads what an earlier agent process has left. */
+    /** Loads the names saved by an earlier agent process. */
     StaleModules(DataLayout places) throws IOException {
         this.file = places.staleModules();
         DurableFiles.readText(file).ifPresent(text -> text.lines().forEach(names::add));
     }
 
-    /** Their names, in order. */
     public synchronized List<String> names() {
         return List.copyOf(names);
     }
 
-    /** Files of these modules are about to be changed, or loaded; when this returns that survives a power failure. */
+    /** Durably marks modules as stale, before their files are changed or loaded. */
     synchronized void begin(Collection<String> modules) throws IOException {
         if (names.addAll(modules)) {
             save();
@@ -39,24 +38,24 @@ public final class StaleModules {
         changes++;
     }
 
-    /** What {@link #begin} announced is over, well or not. */
+    /** Ends the change announced by {@link #begin}, whether or not it succeeded. */
     synchronized void end() {
         changing--;
     }
 
-    /** What runs of these modules is what their files hold. */
+    /** Clears the mark of modules whose running code matches their files. */
     synchronized void proven(Collection<String> modules) throws IOException {
         if (names.removeAll(modules)) {
             save();
         }
     }
 
-    /** To be asked before a look at the product and handed to {@link #seenAlike}. */
+    /** The change counter. Read it before querying the product, and pass it to {@link #seenAlike}. */
     synchronized long changes() {
         return changes;
     }
 
-    /** The product was seen running what these modules' files hold; nothing follows from it if files were changed since the look began. */
+    /** Clears the mark of modules that were observed to match their files, unless files have changed since the query began. */
     synchronized void seenAlike(Collection<String> modules, long changesBefore) throws IOException {
         if (changing == 0 && changes == changesBefore) {
             proven(modules);

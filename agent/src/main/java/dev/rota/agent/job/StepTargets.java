@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 /**
  * Selects the recipe and context for a step's target: the product or the operating system.
  *
- * @param system the packages of the operating system; absent: this agent leaves them alone
+ * @param system the contexts for operating system packages; empty if this agent does not manage them
  * @param earlier earlier revisions of both recipes
  */
 public record StepTargets(ContextFactory product, Optional<ContextFactory> system, List<ContextFactory> earlier) {
-    /** The product alone. */
+    /** Targets with only the product. */
     public static StepTargets of(ContextFactory product) {
         return new StepTargets(product, Optional.empty(), List.of());
     }
@@ -38,7 +38,7 @@ public record StepTargets(ContextFactory product, Optional<ContextFactory> syste
                 product, system, Stream.concat(earlier.stream(), kept).toList());
     }
 
-    /** Whether that is about the operating system and not about the product. */
+    /** Whether the recipe name selects the operating system rather than the product. */
     boolean isSystem(String recipe) {
         return system.filter(s -> s.recipe().name().equals(recipe)).isPresent()
                 && !product.recipe().name().equals(recipe);

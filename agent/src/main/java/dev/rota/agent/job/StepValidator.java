@@ -24,12 +24,11 @@ final class StepValidator {
 
     private final ContextFactory contexts;
 
-    /** For orders about this subject. */
     StepValidator(ContextFactory contexts) {
         this.contexts = contexts;
     }
 
-    /** Why the order is refused, if it is. */
+    /** The reason to refuse the request, if any. */
     Optional<Verdict> refusal(JobId id, RunStep order) throws IOException {
         Recipe recipe = contexts.recipe();
         if (!order.getRecipe().equals(recipe.name()) || !order.getRecipeDigest().equals(recipe.digest())) {
@@ -93,7 +92,7 @@ final class StepValidator {
         }
     }
 
-    /** Only what writes is refused: a full disk must not keep a product from being stopped or started. */
+    /** Refuses only phases that write, because a full disk must not prevent stopping or starting the product. */
     private Optional<Verdict> diskRefusal(Recipe.PhaseSpec phase) throws IOException {
         // A conditional restore may not run at all, and enforces the floor itself if it does.
         boolean writes = phase.actions().stream()

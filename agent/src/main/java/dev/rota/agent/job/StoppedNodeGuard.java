@@ -34,7 +34,7 @@ final class StoppedNodeGuard {
 
     private StoppedNodeGuard() {}
 
-    /** What stops the node, if the phase needs a stopped one and the recipe says how it is proven. */
+    /** The actions that stop the node, if the phase needs it stopped and the recipe has conditions that confirm the stop. */
     private static Optional<Recipe.PhaseSpec> before(
             Recipe recipe, Recipe.PhaseSpec phase, boolean back, boolean stoppedBackup) {
         boolean needsOne = NEED_ONE.contains(phase.phase()) || (phase.phase() == Phase.BACKUP && stoppedBackup);
@@ -43,7 +43,7 @@ final class StoppedNodeGuard {
                 : Optional.empty();
     }
 
-    /** Without what only a product that runs can answer. */
+    /** The stop conditions, without those that need a running product. */
     private static List<Condition> proof(Recipe.PhaseSpec stop) {
         return stop.actions().stream()
                 .flatMap(a -> a.until().stream())
@@ -51,7 +51,7 @@ final class StoppedNodeGuard {
                 .toList();
     }
 
-    /** Both as one phase, to be shown. */
+    /** Combines the stop actions and the phase into one phase, for display. */
     static Recipe.PhaseSpec shown(Recipe recipe, Recipe.PhaseSpec phase, boolean back) {
         return before(recipe, phase, back, false)
                 .map(stop -> phase.with(Stream.concat(stop.actions().stream(), phase.actions().stream())
@@ -60,9 +60,9 @@ final class StoppedNodeGuard {
     }
 
     /**
-     * Stops the node again if the step needs a stopped one and it runs.
+     * Stops the node again if it is running and the step needs it stopped.
      *
-     * @return why the node runs on; empty when the step can go on
+     * @return the failure if the node is still running; empty if the step can proceed
      */
     static Optional<JobState.Finished> ensure(
             JobDirectory step,
@@ -93,13 +93,13 @@ final class StoppedNodeGuard {
                 "{} is running although it was stopped; stopping it again",
                 order.getId().getNode());
         JobDirectory own = new JobDirectory(step.path().resolve("stop"));
-        FileTrees.delete(own.path()); // of a try before: to stop a node twice does no harm
+        FileTrees.delete(own.path()); // Replaces the record of an earlier attempt. Stopping a node twice is harmless.
         own.create(order);
         JobState.Finished end = new JobRunner(own, stop, context, actions, stop.within(), reporter, false).run();
         return Optional.of(end).filter(e -> e.verdict().outcome() != Outcome.DONE);
     }
 
-    /** The step's own command outlives the agent, and must be picked up, not left behind. */
+    /** The step's own command outlives the agent, and must be resumed rather than abandoned. */
     private static boolean mayBeAtWork(JobDirectory step) throws IOException {
         return step.progress()
                 .filter(state ->

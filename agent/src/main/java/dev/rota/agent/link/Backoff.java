@@ -12,7 +12,7 @@ public final class Backoff {
     private static final Duration FIRST = Duration.ofMillis(50);
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration LAST = Duration.ofSeconds(5);
-    /** About ten seconds: an election takes less, so what is missing now is more than a leader. */
+    /** About ten seconds of attempts. An election takes less, so a longer outage has another cause. */
     private static final int SOON_TRIES = 14;
 
     private static final Duration LONGEST = Duration.ofMinutes(1);
@@ -23,25 +23,24 @@ public final class Backoff {
     private int failures;
     private int overloads;
 
-    /** Of a link that has not failed yet. */
     public Backoff(RandomGenerator random) {
         this.random = random;
     }
 
     /**
-     * What the coordinator asked for in its welcome.
+     * Sets the reconnect spread from the coordinator's welcome.
      *
-     * @param window the time over which its agents come back when all are cut off at once
+     * @param window the period over which agents reconnect after all were disconnected at once
      */
     public void spread(Duration window) {
         spread = window.compareTo(LONGEST) < 0 ? window : LONGEST;
     }
 
     /**
-     * The wait before the next try: after a good connection any part of the current step, else between half of and all of it since the last
-     * try began.
+     * The delay before the next attempt. It is a random half to all of the current step, counted from the start of a failed attempt. After
+     * a stable connection with a spread, it is any part of the step.
      *
-     * @param took how long the last connection was there, or the last try lasted
+     * @param took the duration of the last connection or attempt
      */
     public Duration next(Duration took) {
         long own = step();
@@ -54,7 +53,7 @@ public final class Backoff {
         return Duration.ofMillis(first ? wait : Math.max(own / 2, wait - took.toMillis()));
     }
 
-    /** The wait before going where the agent was sent: any part of the spread when all were sent at once from a good connection, else none. */
+    /** The delay before following a redirect: a random part of the spread after a stable connection, otherwise zero. */
     Duration turn() {
         return failures == 0 ? Duration.ofMillis(random.nextLong(spread.toMillis() + 1)) : Duration.ZERO;
     }
@@ -64,12 +63,12 @@ public final class Backoff {
         return Math.min(most.toMillis(), FIRST.toMillis() << Math.min(failures, MAX_DOUBLINGS));
     }
 
-    /** The last try was taken and not answered in time: it comes sooner if all try less often. */
+    /** Records that the coordinator accepted a connection but did not respond in time. Longer delays reduce its load. */
     public void overloaded() {
         overloads++;
     }
 
-    /** The last connection was a good one. */
+    /** Resets the delays after a stable connection. */
     public void reset() {
         failures = 0;
         overloads = 0;

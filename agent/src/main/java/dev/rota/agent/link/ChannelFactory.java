@@ -8,11 +8,11 @@ import java.util.concurrent.Executor;
 @FunctionalInterface
 public interface ChannelFactory {
     /**
-     * Opens a channel; connecting goes on in the background.
+     * Opens a channel; it connects in the background.
      *
      * @param coordinator {@code host:port}
      * @param executor runs all callbacks
-     * @throws IOException if it cannot even be tried (certificate files)
+     * @throws IOException if the certificate files are unusable
      */
     ManagedChannel open(String coordinator, Executor executor) throws IOException;
 }

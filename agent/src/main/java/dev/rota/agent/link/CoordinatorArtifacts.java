@@ -19,7 +19,7 @@ import java.util.Optional;
 final class CoordinatorArtifacts implements ArtifactSource {
     private volatile Optional<Channel> channel = Optional.empty();
 
-    /** From now on artifacts come over this channel, or from nowhere. */
+    /** Sets the channel for downloads; empty while disconnected. */
     void use(Optional<Channel> connected) {
         channel = connected;
     }
@@ -33,7 +33,7 @@ final class CoordinatorArtifacts implements ArtifactSource {
                 .setSha256(sha256)
                 .setOffset(offset)
                 .build();
-        // cancelled in any case, so that a sink that gives up does not leave the stream open
+        // Always cancelled, so that a failing sink does not leave the stream open.
         try (Context.CancellableContext scope = Context.current().withCancellation()) {
             Context before = scope.attach();
             try {

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class CoordinatorLink implements JobListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLink.class);
     private static final Duration RESEND_EVERY = Duration.ofSeconds(3);
-    /** A connection that held this long was a good one: the next try comes at once. */
+    /** A connection that lasts this long counts as stable, and resets the backoff. */
     private static final Duration GOOD = Duration.ofSeconds(5);
 
     private static final int MAX_QUEUED_PROGRESS = 64;
@@ -77,7 +77,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private long connectedNanos;
 
     /**
-     * A link that is not started yet.
+     * Creates a link without starting it.
      *
      * @param thread a single thread that belongs to this link
      */
@@ -101,12 +101,12 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         return artifacts;
     }
 
-    /** Begins to connect; returns at once. */
+    /** Starts connecting in the background. */
     public void start(JobManager steps, ContextFactory contexts, ExecutorService pool, Clock time) {
         start(steps, contexts, sender -> new RehearsalManager(steps, terms, sender), pool, time);
     }
 
-    /** The same with a manager of rehearsals, which is given the means to send messages. */
+    /** Starts connecting with a custom rehearsal manager, whose factory receives the message sender. */
     public void start(
             JobManager steps,
             ContextFactory contexts,
@@ -210,7 +210,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         return AgentMessage.newBuilder().setHello(hello).build();
     }
 
-    /** Goes on with the next coordinator, or with the leader if it was named. */
+    /** Reconnects to the leader if one was named, otherwise to the next coordinator. */
     private void reconnect(Optional<String> leader) {
         artifacts.use(Optional.empty());
         timers.forEach(t -> t.cancel(false));
@@ -411,14 +411,14 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         timers.add(thread.scheduleWithFixedDelay(() -> onThread(task), ms, ms, TimeUnit.MILLISECONDS));
     }
 
-    /** Ends the connection; running steps are not touched. */
+    /** Closes the connection without affecting running steps. */
     @Override
     public void close() {
         onThread(() -> disconnect("the agent is stopping"));
         thread.shutdown();
     }
 
-    /** Ends the connection for good unless a step is running. No step can begin between the check and the end. */
+    /** Disconnects permanently unless a step is running. No step can start between the check and the disconnect. */
     public CompletableFuture<Boolean> disconnectIfIdle() {
         CompletableFuture<Boolean> idle = new CompletableFuture<>();
         onThread(() -> {

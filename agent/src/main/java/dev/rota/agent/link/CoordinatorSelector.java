@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * thread.
  */
 final class CoordinatorSelector {
-    /** So many times in a row the agent goes at once where it is sent; coordinators that disagree must not keep it busy. */
+    /** The number of consecutive redirects followed without backoff. Coordinators that disagree must not cause a busy loop. */
     private static final int MAX_REDIRECTS = 3;
 
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9._:\\[\\]-]{1,260}:\\d{1,5}");
@@ -32,12 +32,12 @@ final class CoordinatorSelector {
     }
 
     /**
-     * The connection to the current coordinator has ended, or none was made.
+     * Selects the next coordinator after a connection has ended or failed.
      *
-     * @param named where it says the leader is; followed also when it is none of the configured coordinators, since it must show a
-     *     certificate of the same authority
-     * @param took how long it was there, or the try lasted
-     * @return how long to wait before the next one is tried
+     * @param named the leader's address from a redirect; followed even if it is not configured, because it must present a certificate from
+     *     the same CA
+     * @param took the duration of the connection or attempt
+     * @return the delay before the next attempt
      */
     Duration ended(Optional<String> named, Duration took) {
         Optional<String> elsewhere = named.filter(
@@ -53,17 +53,15 @@ final class CoordinatorSelector {
         return redirects <= MAX_REDIRECTS ? backoff.turn() : backoff.next(took);
     }
 
-    /** The last try was taken and not answered in time. */
     void overloaded() {
         backoff.overloaded();
     }
 
-    /** Over how long the coordinator wants its agents to come back when all are cut off at once. */
     void spread(Duration window) {
         backoff.spread(window);
     }
 
-    /** The last connection was a good one: the next tries come at once. */
+    /** Resets the backoff and the redirect count after a stable connection. */
     void good() {
         backoff.reset();
         redirects = 0;

@@ -30,16 +30,16 @@ final class LinkSession implements ClientResponseObserver<AgentMessage, Coordina
         this.events = events;
     }
 
-    /** What happens on the stream. */
+    /** The stream's callbacks. */
     interface Events {
         void message(LinkSession session, CoordinatorMessage message);
 
-        /** The stream is over; said once. */
+        /** Called once, when the stream ends. */
         void ended(LinkSession session, Status.Code code, String why, Optional<String> leader);
     }
 
     void open() {
-        // the requests are handed over in beforeStart
+        // The request stream is passed to beforeStart.
         Object unused = AgentLinkGrpc.newStub(channel).connect(this);
     }
 
@@ -54,7 +54,7 @@ final class LinkSession implements ClientResponseObserver<AgentMessage, Coordina
         }
     }
 
-    /** Sends what is not worth filling memory for when the coordinator is slow. */
+    /** Drops the message instead of buffering it if the coordinator is slow. */
     void sendIfReady(AgentMessage message) {
         ClientCallStreamObserver<AgentMessage> out = requests;
         if (out != null && !ended && out.isReady()) {
@@ -62,7 +62,7 @@ final class LinkSession implements ClientResponseObserver<AgentMessage, Coordina
         }
     }
 
-    /** Everything that the agent reports passes through here. */
+    /** Redacts and sends a message. All outgoing messages pass through here. */
     private static void write(ClientCallStreamObserver<AgentMessage> out, AgentMessage message) {
         out.onNext(new MessageRedactor(KnownSecrets.redactor()).redact(message));
     }
@@ -75,7 +75,7 @@ final class LinkSession implements ClientResponseObserver<AgentMessage, Coordina
     private void end(Status.Code code, String why, Optional<String> leader) {
         if (!ended) {
             ended = true;
-            // also cancels the stream
+            // This also cancels the stream.
             channel.shutdownNow();
             events.ended(this, code, why, leader);
         }

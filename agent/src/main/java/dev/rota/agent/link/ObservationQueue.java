@@ -60,7 +60,7 @@ final class ObservationQueue {
         this.clock = clock;
     }
 
-    /** What to ask beside the usual. */
+    /** The optional queries of an observation. */
     record Questions(
             boolean replicas,
             boolean master,
@@ -79,7 +79,7 @@ final class ObservationQueue {
         revision = contexts;
     }
 
-    /** Asks for a look that begins after this call; 0 for one nobody asked for. */
+    /** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
     void request(long requestId, Questions also) {
         lanes.computeIfAbsent(also, Lane::new).request(requestId);
     }

@@ -15,7 +15,7 @@ final class RejectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionLog.class);
     private static final Duration AGAIN = Duration.ofMinutes(5);
 
-    /** How long to wait before the next try when every coordinator has refused. */
+    /** The retry delay after every coordinator has rejected the agent. */
     static final Duration PAUSE = Duration.ofSeconds(30);
 
     private final String node;
@@ -31,7 +31,7 @@ final class RejectionLog {
         this.nanos = nanos;
     }
 
-    /** Looks at the end of a connection; false when it is none of these and is for the caller to tell. */
+    /** Logs a disconnect that needs an operator. Returns false for any other, which the caller must log. */
     boolean ended(String coordinator, Status.Code code, String why, Optional<String> leader) {
         if (code == Status.Code.ABORTED) {
             say(coordinator + " ended the connection: " + why + "; two agents use the certificate of node " + node
@@ -46,12 +46,12 @@ final class RejectionLog {
         return true;
     }
 
-    /** The wait before the next try, if it is not worth trying soon. */
+    /** The delay before the next attempt, if every coordinator has rejected the agent. */
     Optional<Duration> pause() {
         return inRow >= coordinators ? Optional.of(PAUSE) : Optional.empty();
     }
 
-    /** A coordinator has taken this agent. */
+    /** Records that a coordinator has accepted this agent. */
     void welcomed() {
         inRow = 0;
     }

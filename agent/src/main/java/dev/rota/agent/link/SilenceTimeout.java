@@ -9,10 +9,10 @@ import java.util.function.LongSupplier;
  * attempt so that reconnecting agents do not further overload a slow coordinator. Confined to the link thread.
  */
 public final class SilenceTimeout {
-    /** How often to look. */
+    /** The interval between timeout checks. */
     static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
-    /** The wait for a welcome or for the answer to a heartbeat; doubled twice at most. */
+    /** The initial timeout for a welcome or a heartbeat reply. It doubles at most twice. */
     static final Duration FIRST = Duration.ofSeconds(4);
 
     private static final int MOST_DOUBLED = 2;
@@ -25,35 +25,35 @@ public final class SilenceTimeout {
     private int late;
     private Duration spread = Duration.ZERO;
 
-    /** Of a link that has waited for nothing yet; {@code nanos} is the time. */
+    /** Creates a timeout that reads the time from {@code nanos}. */
     public SilenceTimeout(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** How long an answer may take now. */
+    /** The current timeout for a reply. */
     Duration limit() {
         return FIRST.multipliedBy(1L << Math.min(late, MOST_DOUBLED));
     }
 
     /**
-     * How long a welcome may take now: when all agents come back at once, the last one is served so much later. Whoever gives up before has
-     * waited for nothing, and goes to the end of the queue.
+     * The current timeout for a welcome. It includes the spread, because the last agent waits that long when all reconnect at once. An
+     * agent that gave up earlier would lose its place in the queue.
      */
     public Duration welcomeLimit() {
         return limit().plus(spread);
     }
 
-    /** Over how long the coordinator wants its agents to come back when all are cut off at once. */
+    /** Sets the period over which agents reconnect after all were disconnected at once. */
     public void spread(Duration window) {
         spread = window.compareTo(LONGEST_SPREAD) < 0 ? window : LONGEST_SPREAD;
     }
 
-    /** A connection begins. */
+    /** Called when a connection starts. */
     void begin() {
         waiting = false;
     }
 
-    /** A heartbeat is sent. */
+    /** Called when a heartbeat is sent. */
     void asked() {
         if (!waiting) {
             waiting = true;
@@ -61,7 +61,7 @@ public final class SilenceTimeout {
         }
     }
 
-    /** The coordinator has said something, which answers a heartbeat. */
+    /** Called for every message from the coordinator. Any message counts as a heartbeat reply. */
     void heard() {
         if (waiting && nanos.getAsLong() - askedNanos < PROMPT.toNanos()) {
             late = 0;
@@ -69,12 +69,12 @@ public final class SilenceTimeout {
         waiting = false;
     }
 
-    /** The connection is given up because no answer has come; the next one is given more time. */
+    /** Called when a connection has timed out. The next one gets a longer timeout. */
     public void gaveUp() {
         late++;
     }
 
-    /** Why the connection is to be given up, if it is. */
+    /** The reason to drop the connection, if it has timed out. */
     Optional<String> lost() {
         Duration limit = limit();
         return waiting && nanos.getAsLong() - askedNanos > limit.toNanos()

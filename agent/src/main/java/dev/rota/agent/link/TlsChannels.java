@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Direct channels over mutual TLS 1.3, all on one event loop. Certificates that were renewed on disk are used from the next connection on. */
 public final class TlsChannels implements ChannelFactory, AutoCloseable {
-    /** Bytes a coordinator may have sent that were not read yet. */
+    /** The maximum of unread bytes from a coordinator. */
     public static final int FLOW_CONTROL_WINDOW = 1024 * 1024;
 
     private static final int MAX_MESSAGE_BYTES = 1024 * 1024;
@@ -38,7 +38,6 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
     private @Nullable SslContext context;
     private List<Long> contextOf = List.of();
 
-    /** Uses these PEM files. */
     public TlsChannels(File ca, File certificate, File key) {
         this.ca = ca;
         this.certificate = certificate;
@@ -72,7 +71,7 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
             return known;
         }
         try {
-            // the JDK's own TLS is several times slower to connect
+            // The JDK's TLS is several times slower to connect.
             SslProvider provider = OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
             SslContextBuilder builder = SslContextBuilder.forClient()
                     // Netty passes the key through a key store in memory. PKCS12 would derive a password key twice.

@@ -92,8 +92,8 @@ public final class SchemaComparison {
     }
 
     /**
-     * Old nodes cannot violate a key that contains an earlier one, or a new column that they leave NULL. A key of one new column
-     * with a default is taken for a generated id.
+     * Old nodes cannot violate a key that contains an earlier one, or a new column that they leave NULL. A key of one new column with a
+     * default is assumed to be a generated id.
      */
     private static boolean rejectsOldWrites(Set<String> key, Schema.Table old, Schema.Table fresh) {
         boolean implied = Stream.concat(Stream.of(old.primaryKey), old.uniqueKeys.stream())

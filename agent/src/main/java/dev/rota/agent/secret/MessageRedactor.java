@@ -31,7 +31,6 @@ public final class MessageRedactor {
 
     private final Redactor secrets;
 
-    /** Removes the secrets of that redactor. */
     public MessageRedactor(Redactor secrets) {
         this.secrets = secrets;
     }

@@ -6,26 +6,26 @@ import java.util.Map;
 /** An input to the step state machine. */
 public sealed interface JobEvent {
     /**
-     * The action's {@code unless} holds.
+     * The action's {@code unless} conditions pass.
      *
-     * @param askedMs how long the product took to answer
+     * @param askedMs the time spent evaluating them
      */
     record AlreadyDone(long askedMs) implements JobEvent {}
 
     /**
-     * The action's work is about to be started.
+     * The action's work is about to start.
      *
-     * @param askedMs how long the product took to answer that it is not done already
+     * @param askedMs the time spent evaluating {@code unless}
      */
     record Begin(Instant at, String bootId, long askedMs) implements JobEvent {}
 
-    /** The work ended well. */
+    /** The work succeeded. */
     record WorkEnded(Instant at, long spentMs, Map<String, String> facts) implements JobEvent {}
 
-    /** After a restart: what had been started is gone, or its kind of work cannot be picked up again. */
+    /** After an agent restart, the started work has vanished or cannot be resumed. */
     record Lost() implements JobEvent {}
 
-    /** The action's {@code until} holds. */
+    /** The action's {@code until} conditions pass. */
     record Proven(Instant at) implements JobEvent {}
 
     /** The action, or the step as a whole, has failed. */

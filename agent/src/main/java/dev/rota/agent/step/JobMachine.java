@@ -6,7 +6,7 @@ import java.time.Instant;
 public final class JobMachine {
     private final int actions;
 
-    /** A machine for a step of so many actions, 0 or more. */
+    /** Creates the machine for a step with zero or more actions. */
     public JobMachine(int actions) {
         this.actions = actions;
     }

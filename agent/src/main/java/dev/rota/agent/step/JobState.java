@@ -14,7 +14,7 @@ import java.time.Instant;
  * </pre>
  */
 public sealed interface JobState {
-    /** What has been found and spent so far. */
+    /** The facts and timings so far. */
     StepMeasurements ledger();
 
     /** Calls the function for this kind of state. */
@@ -32,9 +32,9 @@ public sealed interface JobState {
     }
 
     /**
-     * The action's {@code unless} is to be asked; nothing of this round has been started.
+     * The action's {@code unless} is due to be evaluated. No work of this round has started.
      *
-     * @param index of the action, from 0
+     * @param index the action's index, from 0
      * @param round how often the action's work was lost before
      */
     record Asking(int index, int round, StepMeasurements ledger) implements JobState {
@@ -49,10 +49,10 @@ public sealed interface JobState {
     }
 
     /**
-     * The action's work may have been started, by this agent process or one before it.
+     * The action's work may have been started, by this agent process or an earlier one.
      *
-     * @param since when its intent was recorded; the action's deadline counts from here
-     * @param bootId the boot it was started in: a process of another boot is gone for certain
+     * @param since when the intent was recorded; the action's deadline counts from here
+     * @param bootId the boot in which the work started; no process survives from another boot
      */
     record Working(int index, int round, Instant since, String bootId, StepMeasurements ledger) implements JobState {
         @Override
@@ -70,7 +70,7 @@ public sealed interface JobState {
     }
 
     /**
-     * The work has ended well; the action's {@code until} is to be asked until it holds.
+     * The work has succeeded, and the action's {@code until} is polled until it passes.
      *
      * @param since when the action began
      * @param ended when its work ended; waiting counts from here
@@ -86,7 +86,7 @@ public sealed interface JobState {
         }
     }
 
-    /** The step has ended; nothing follows. */
+    /** The terminal state. */
     record Finished(Verdict verdict, StepMeasurements ledger) implements JobState {
         @Override
         public <R> R match(Cases<R> cases) {

@@ -2,9 +2,9 @@ package dev.rota.agent.step;
 
 /** The final status of a step. */
 public enum Outcome {
-    /** All actions are done and proven. */
+    /** All actions succeeded and their conditions passed. */
     DONE,
-    /** An action failed or was not proven in its time. */
+    /** An action failed, or its conditions did not pass in time. */
     FAILED,
     /** A command or the whole step was cut off at its deadline. */
     TIMED_OUT,

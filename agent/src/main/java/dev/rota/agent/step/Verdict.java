@@ -10,14 +10,14 @@ import dev.rota.contract.StepCode;
  * @param output last part of the output of that action, at most {@value #MAX_OUTPUT} characters
  */
 public record Verdict(Outcome outcome, StepCode code, String message, String failedAction, String output) {
-    /** Bound of the wire contract. */
+    /** The protocol's limit. */
     public static final int MAX_MESSAGE = 2_000;
-    /** Bound of the wire contract. */
+    /** The protocol's limit. */
     public static final int MAX_OUTPUT = 32_768;
 
     private static final int MAX_ACTION = 1_000;
 
-    /** Cuts what is too long: message and action at their end, the output at its start. */
+    /** Truncates the message and the action at the end, and the output at the start. */
     public Verdict {
         failedAction =
                 failedAction.length() <= MAX_ACTION ? failedAction : failedAction.substring(0, MAX_ACTION - 3) + "...";
@@ -25,17 +25,15 @@ public record Verdict(Outcome outcome, StepCode code, String message, String fai
         output = output.length() <= MAX_OUTPUT ? output : output.substring(output.length() - MAX_OUTPUT);
     }
 
-    /** All actions are done. */
     public static Verdict done(String output) {
         return new Verdict(Outcome.DONE, StepCode.OK, "", "", output);
     }
 
-    /** Nothing was started, and why. */
     public static Verdict refused(StepCode code, String message) {
         return new Verdict(Outcome.REFUSED, code, message, "", "");
     }
 
-    /** An action failed, and why. */
+    /** A failure, or a timeout if the code is {@code TIMED_OUT}. */
     public static Verdict failed(StepCode code, String message, String action, String output) {
         Outcome outcome = code == StepCode.TIMED_OUT ? Outcome.TIMED_OUT : Outcome.FAILED;
         return new Verdict(outcome, code, message, action, output);

@@ -7,30 +7,29 @@ import java.util.List;
 /** Performs one kind of recipe work. Implementations are idempotent. */
 public interface Action<W extends Work> {
     /**
-     * Does the work.
+     * Performs the work.
      *
-     * @param work with all values put in
-     * @throws ActionFailure if it did not succeed
-     * @throws IOException if reading or writing failed
-     * @throws InterruptedException if the agent is going down: the work goes on, or is repeated, after its restart
+     * @param work with its templates expanded
+     * @throws ActionFailure if the work fails
+     * @throws InterruptedException if the agent is shutting down; the work is resumed or repeated after the restart
      */
     ActionResult perform(W work, ActionTask task) throws ActionFailure, IOException, InterruptedException;
 
     /**
-     * After a restart of the agent: whether {@link #perform} would pick up what was started before instead of repeating it.
+     * Whether {@link #perform} would resume work started before an agent restart, instead of repeating it.
      *
-     * @param sameBoot whether the host has been up all the time; if not, traces may have been lost with it
+     * @param sameBoot false if the host has rebooted since, which may have lost the work's status files
      */
     default boolean canResume(W work, ActionTask task, boolean sameBoot) throws IOException {
         return false;
     }
 
-    /** Whether {@link #canResume} can ever be true, so that the beginning must be on the disk before anything is started. */
+    /** Whether {@link #canResume} can ever be true. If so, the start of the work must be persisted before it runs. */
     default boolean leavesTraces() {
         return false;
     }
 
-    /** The newest of what the product itself wrote; asked for when the work failed or its proof has not come. */
+    /** The product's latest log output. Requested when the work fails or its {@code until} conditions do not pass. */
     default String evidence(W work) throws IOException {
         return "";
     }

@@ -6,18 +6,17 @@ import java.util.Map;
 /**
  * The timing, facts and output of a successful action.
  *
- * @param endedAt when it ended, which may be earlier than when that was noticed
+ * @param endedAt when the action ended, which may be before the agent noticed
  * @param spentMs milliseconds inside the product's own commands and endpoints
- * @param facts what was found
  * @param output of the command or endpoint; may be empty
  */
 public record ActionResult(Instant endedAt, long spentMs, Map<String, String> facts, String output) {
-    /** Work of the agent itself, which the product has no part in. */
+    /** A result for work that did not involve the product. */
     public static ActionResult at(Instant now) {
         return new ActionResult(now, 0, Map.of(), "");
     }
 
-    /** Work of the agent itself that found something. */
+    /** A result with facts, for work that did not involve the product. */
     public static ActionResult at(Instant now, Map<String, String> facts) {
         return new ActionResult(now, 0, facts, "");
     }

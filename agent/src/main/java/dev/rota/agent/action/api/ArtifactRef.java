@@ -6,11 +6,10 @@ import dev.rota.contract.BundleManifest;
  * Identifies a release artifact by digest, size and file name.
  *
  * @param sha256 64 hexadecimal digits, lower case
- * @param sizeBytes its size
  * @param fileName a plain file name
  */
 public record ArtifactRef(String sha256, long sizeBytes, String fileName) {
-    /** Refuses what could not be a digest or could leave its directory. */
+    /** Rejects a malformed digest, and a file name that could escape its directory. */
     public ArtifactRef {
         if (!sha256.matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException("'" + sha256 + "' is not a valid SHA-256");

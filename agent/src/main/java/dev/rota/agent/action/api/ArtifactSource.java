@@ -7,27 +7,25 @@ import java.time.Duration;
 /** Supplies the bytes of release artifacts. */
 public interface ArtifactSource {
     /**
-     * Reads an artifact from an offset to its end, in order.
+     * Streams an artifact from an offset to its end.
      *
-     * @param limit the longest this may take
-     * @throws UnavailableException if the source is away or the connection broke; what was passed on is good
+     * @param limit the timeout for the whole read
+     * @throws UnavailableException if the source is unreachable or the connection broke; the bytes delivered so far are valid
      * @throws ActionFailure if the source does not have the artifact
-     * @throws IOException what the sink threw
+     * @throws IOException if the sink throws it
      */
     void read(String sha256, long offset, Duration limit, Sink sink)
             throws IOException, ActionFailure, InterruptedException;
 
-    /** Takes the bytes. */
     @FunctionalInterface
     interface Sink {
         void accept(ByteBuffer bytes) throws IOException, ActionFailure;
     }
 
-    /** The source cannot be asked now; trying again may help. */
+    /** The source is temporarily unreachable; a retry may succeed. */
     final class UnavailableException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        /** Says what is the matter. */
         public UnavailableException(String message) {
             super(message);
         }

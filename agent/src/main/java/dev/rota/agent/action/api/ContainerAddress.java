@@ -18,7 +18,7 @@ public final class ContainerAddress {
 
     private ContainerAddress() {}
 
-    /** The request with the current address; any other request is returned as it is. */
+    /** Substitutes the container's current address. Returns requests to other hosts unchanged. */
     public static Work.Http resolve(Work.Http request, StepContext context) throws IOException {
         Matcher url = URL.matcher(request.url());
         if (!context.isComposeService() || !url.matches()) {

@@ -7,10 +7,9 @@ import java.util.Set;
 
 /** The paths inside the agent's data directory. */
 public record DataLayout(Path data) {
-    /** Mode of a hop's directory of backups: the recipe's user passes through it to its own. */
+    /** The mode of a hop's backup directory, which the recipe's user must traverse to reach its own backups. */
     public static final Set<PosixFilePermission> BACKUPS_OF_A_HOP = PosixFilePermissions.fromString("rwx--x--x");
 
-    /** Job directories. */
     public Path jobs() {
         return data.resolve("jobs");
     }
@@ -20,22 +19,21 @@ public record DataLayout(Path data) {
         return data.resolve("scripts").resolve(recipeDigest.substring(0, Math.min(16, recipeDigest.length())));
     }
 
-    /** Names of modules whose files may be newer than the code that runs. */
+    /** The file that lists modules whose files may be newer than the running code. */
     public Path staleModules() {
         return data.resolve("stale-modules");
     }
 
-    /** What recipes keep between steps: a directory for each. */
+    /** The state that recipes keep between steps, with one directory per recipe. */
     public Path state() {
         return data.resolve("state");
     }
 
-    /** Fetched artifacts. */
     public Path artifacts() {
         return data.resolve("artifacts");
     }
 
-    /** Staged and secured packages: a directory for each product. */
+    /** Staged and secured packages, with one directory per product. */
     public Path packages() {
         return data.resolve("packages");
     }
@@ -46,27 +44,27 @@ public record DataLayout(Path data) {
         return download(artifact).resolveSibling(artifact.isBundle() ? name.substring(0, name.lastIndexOf('.')) : name);
     }
 
-    /** Where a complete artifact is kept; its own name is kept for programs that go by the suffix. */
+    /** The path of a complete download. It keeps the artifact's file name, because some programs depend on the suffix. */
     public Path download(ArtifactRef artifact) {
         return artifacts().resolve(artifact.sha256()).resolve(artifact.fileName());
     }
 
-    /** Where an artifact is unpacked before a step asks for it. */
+    /** The directory into which a prefetched artifact is unpacked. */
     public Path unpacked(ArtifactRef artifact) {
         return artifacts().resolve(artifact.sha256()).resolve("tree");
     }
 
-    /** Where an artifact grows while it is being fetched. */
+    /** The path of a partial download. */
     public Path artifactPart(ArtifactRef artifact) {
         return artifacts().resolve(artifact.sha256() + ".part");
     }
 
-    /** Backups of a node in a hop; both names are checked to be plain. */
+    /** The backup directory of a node in a hop. Both names must have been validated as plain file names. */
     public Path backup(String hop, String node) {
         return backups().resolve(hop).resolve(node);
     }
 
-    /** All backups: a directory for each hop. */
+    /** The root of all backups, with one directory per hop. */
     public Path backups() {
         return data.resolve("backups");
     }

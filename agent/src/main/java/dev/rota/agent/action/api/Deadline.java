@@ -6,24 +6,22 @@ import java.time.Instant;
 
 /** A deadline in wall-clock time, so that it stays valid across agent restarts. */
 public record Deadline(Instant at, Clock clock) {
-    /** A deadline some time from now. */
     public static Deadline in(Duration duration, Clock clock) {
         return new Deadline(clock.instant().plus(duration), clock);
     }
 
-    /** What is left; zero when it has passed. */
+    /** The remaining time; zero once the deadline has passed. */
     public Duration remaining() {
         Duration left = Duration.between(clock.instant(), at);
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /** What is left, but at most so much. */
+    /** The remaining time, capped at {@code atMost}. */
     public Duration remaining(Duration atMost) {
         Duration left = remaining();
         return left.compareTo(atMost) < 0 ? left : atMost;
     }
 
-    /** Whether it has passed. */
     public boolean passed() {
         return remaining().isZero();
     }

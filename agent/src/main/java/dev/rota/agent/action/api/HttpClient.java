@@ -28,11 +28,11 @@ public final class HttpClient {
     private static final int MAX_BODY_BYTES = 1024 * 1024;
 
     static {
-        // the JDK would send a POST again by itself when the connection breaks
+        // The JDK would otherwise resend a POST when the connection breaks.
         System.setProperty("sun.net.http.retryPost", "false");
-        // and keep a connection that the server is about to close, unless the server says that it will
+        // It would reuse a connection that the server is about to close without announcing it.
         System.setProperty("http.keepAlive", "false");
-        // and silently drop Host, Origin, Via and others
+        // It would silently drop Host, Origin, Via and other restricted headers.
         System.setProperty("sun.net.http.allowRestrictedHeaders", "true");
     }
 
@@ -42,10 +42,10 @@ public final class HttpClient {
     public record Answer(int status, String body, String location, boolean truncated) {}
 
     /**
-     * Sends an expanded request and reads the answer.
+     * Sends an expanded request and reads the response.
      *
-     * @param limit of the whole exchange; a connection is given at most five seconds of it
-     * @throws IOException if there was no answer in time; {@link ConnectException} when nothing was sent
+     * @param limit the timeout for the whole exchange; connecting may take at most five seconds of it
+     * @throws IOException if no response arrives in time; {@link ConnectException} if nothing was sent
      */
     public static Answer send(Work.Http request, Duration limit) throws IOException {
         long end = System.nanoTime() + limit.toNanos();
@@ -143,7 +143,7 @@ public final class HttpClient {
         return (int) Math.max(1, Math.min(duration.toMillis(), Integer.MAX_VALUE));
     }
 
-    /** Why an answer does not count as success, if it does not. */
+    /** The reason why a response is not a success; empty if it is one. */
     public static Optional<String> refusal(Work.Http request, Answer answer) {
         boolean accepted = request.status().isEmpty()
                 ? answer.status() / 100 == 2

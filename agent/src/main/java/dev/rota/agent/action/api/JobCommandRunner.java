@@ -23,19 +23,19 @@ public final class JobCommandRunner {
     private static final Duration SHOW_EVERY = Duration.ofMillis(250);
     private static final Duration SAMPLE_EVERY = Duration.ofSeconds(2);
     private static final int SHOW_BYTES = 8 * 1024;
-    /** How long a command may take to end by itself after its deadline, before it is killed. */
+    /** The grace period before a command that has exceeded its deadline is killed. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final int TAIL = 32 * 1024;
 
     private JobCommandRunner() {}
 
-    /** How a command ended. */
+    /** The result of a command. */
     public record Ended(int exit, String output, long spentMs, Instant at) {}
 
     /**
-     * Whether the command of this directory runs, has left its exit code, or was certainly never started: without traces it may
-     * have been, if the host went down since.
+     * Whether the command is running, has recorded its exit code, or certainly never started. Missing status files prove the latter only if
+     * the host has not rebooted.
      */
     public static boolean canResume(ActionTask task, boolean sameBoot) throws IOException {
         return switch (new JobCommand(task.directory()).status()) {
@@ -55,7 +55,7 @@ public final class JobCommandRunner {
         try (DumpMonitor dumps = new DumpMonitor(task.context().places().backups(), task.progress())) {
             return awaitEnd(job, wrapper, command, task, dumps);
         } catch (IOException e) {
-            // a step that is reported as failed leaves no command running behind it
+            // A failed step must not leave its command running.
             try {
                 job.end(GRACE);
             } catch (IOException suppressed) {
@@ -109,7 +109,7 @@ public final class JobCommandRunner {
         }
     }
 
-    /** Output that cannot be shown now does not end the step: its command runs on, and all of it is read when it has ended. */
+    /** A read error does not fail the step: the command keeps running, and its output is read in full when it exits. */
     private static void show(JobOutput shown, ActionTask task) {
         try {
             task.output().accept(shown.more(SHOW_BYTES));
@@ -131,7 +131,8 @@ public final class JobCommandRunner {
         if (wrapper == null || !wrapper.isAlive()) {
             Thread.sleep(ms);
         } else {
-            // returns at once when the wrapper ends; the result does not matter, the traces are looked at
+            // Returns as soon as the wrapper exits. The result is irrelevant, because the caller reads the status
+            // files.
             boolean ended = wrapper.waitFor(ms, TimeUnit.MILLISECONDS);
             assert ended || ms > 0;
         }

@@ -12,7 +12,7 @@ public final class OutputExpectations {
     private OutputExpectations() {}
 
     /**
-     * The first mismatch of an answer, if any. The patterns are multi-line regular expressions with their values.
+     * Returns the first mismatch, if any. The patterns are expanded multi-line regular expressions.
      *
      * @param subject names the answer, such as "the output of 'ls'"
      */
@@ -43,7 +43,7 @@ public final class OutputExpectations {
         return Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).find();
     }
 
-    /** A pattern as its author wrote it, with values put in: without the marks that make values literal. */
+    /** Removes the quoting that makes expanded values literal, so that the pattern reads as its author wrote it. */
     public static String readable(String pattern) {
         return pattern.replace("\\Q", "").replace("\\E", "");
     }
@@ -57,7 +57,7 @@ public final class OutputExpectations {
     /** Why the result of a command is not the expected one. */
     public record Mismatch(StepCode code, String text) {}
 
-    /** Judges exit code and output of a command, also for conditions and queries. */
+    /** Checks a command's exit code and output. Also used for conditions and queries. */
     public static Optional<Mismatch> mismatch(String command, Work.Run work, int exit, String output) {
         List<Integer> accepted = work.exit();
         if (!accepted.isEmpty() && !accepted.contains(exit)) {

@@ -31,7 +31,7 @@ public final class PreviewText {
         return String.join(" ", words.stream().map(PreviewText::quoted).toList());
     }
 
-    /** As a shell would need it to be written. */
+    /** Quotes a word for the shell if necessary. */
     public static String quoted(String word) {
         return word.matches(PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'";
     }

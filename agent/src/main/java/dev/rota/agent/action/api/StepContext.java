@@ -16,11 +16,11 @@ import java.util.TreeMap;
 /**
  * The recipe, values and resources shared by all actions and queries of one step or observation.
  *
- * @param values what the recipe's templates stand for
- * @param user who commands run as
+ * @param values expands the recipe's templates
+ * @param user the user that runs commands
  * @param artifact the release's artifact, if the step has one
  * @param keepBytes how much of a command's output to keep from the start, and again from the end
- * @param diskFloorBytes what must stay free
+ * @param diskFloorBytes the minimum free disk space
  */
 public record StepContext(
         Recipe recipe,
@@ -40,14 +40,14 @@ public record StepContext(
         return new CommandLine(run.command(), environment, run.directory(), run.stdin(), user);
     }
 
-    /** The recipe's environment with its values. */
+    /** The recipe's environment variables, expanded. */
     public Map<String, String> environment() {
         Map<String, String> environment = new TreeMap<>();
         recipe.environment().forEach((name, value) -> environment.put(name, values.text(value)));
         return environment;
     }
 
-    /** Whether the files are on the node already, as for some reloads and rollbacks: {@code artifact.file} is known then, and empty. */
+    /** Whether the files are already on the node, as in some reloads and rollbacks. {@code artifact.file} is then defined but empty. */
     public boolean offersNothing() {
         return artifact.isEmpty() && values.isEmpty(Values.ARTIFACT_FILE);
     }
@@ -57,7 +57,7 @@ public record StepContext(
         return Compose.applies(recipe, values.asMap());
     }
 
-    /** Guards what is written below a path. */
+    /** The free-space guard for writes below a path. */
     public DiskSpace space(Path path) {
         return new DiskSpace(path, diskFloorBytes);
     }

@@ -15,17 +15,15 @@ import java.util.stream.Stream;
 public final class TemplateExpander implements Substitution {
     private final Map<String, String> values;
 
-    /** Expands with these values. */
     public TemplateExpander(Map<String, String> values) {
         this.values = Map.copyOf(values);
     }
 
-    /** Whether there is a value of that name, and it is empty. */
+    /** Whether the named value is defined and empty. */
     public boolean isEmpty(String name) {
         return "".equals(values.get(name));
     }
 
-    /** The values by name. */
     public Map<String, String> asMap() {
         return values;
     }
@@ -45,17 +43,15 @@ public final class TemplateExpander implements Substitution {
         return Template.expandPattern(template, values);
     }
 
-    /** A query's source with its values; the pattern stays. */
+    /** Expands a query's source, but not its pattern. */
     public Work source(Recipe.Query query) {
         return work(query.source());
     }
 
-    /** Work with its values. */
     public Work work(Work work) {
         return work.expand(this);
     }
 
-    /** A condition with its values. */
     public Condition condition(Condition condition) {
         return expand(condition, this);
     }
@@ -95,7 +91,6 @@ public final class TemplateExpander implements Substitution {
         throw new IllegalStateException("no expansion for " + condition.getClass());
     }
 
-    /** All conditions with their values. */
     public List<Condition> conditions(List<Condition> conditions) {
         return conditions.stream().map(this::condition).toList();
     }

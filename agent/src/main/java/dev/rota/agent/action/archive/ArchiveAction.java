@@ -44,7 +44,7 @@ public final class ArchiveAction implements Action<Work.Archive> {
             return ActionResult.at(
                     task.context().clock().instant(), BackupVerifier.facts(to, made.sha256(), made.files()));
         } finally {
-            FileTrees.sweep(to); // a worker that was killed leaves its partial archive
+            FileTrees.sweep(to); // A killed worker leaves its partial archive behind.
         }
     }
 
@@ -68,17 +68,17 @@ public final class ArchiveAction implements Action<Work.Archive> {
         return all;
     }
 
-    /** A parameter may name what another one names too. */
+    /** Normalizes the paths and removes duplicates, because two parameters may name the same path. */
     public static Set<String> distinct(List<String> paths) {
         return paths.stream()
                 .map(path -> Path.of(path).toAbsolutePath().normalize().toString())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** Fails where these cannot be in one archive at or below that place. */
+    /** Fails if the paths cannot be stored together in one archive at or below {@code to}. */
     public static void checkPaths(List<String> paths, Path to) throws ActionFailure, IOException {
         for (String text : paths) {
-            if (!text.startsWith("/")) { // an empty one would be the agent's own directory
+            if (!text.startsWith("/")) { // An empty path would mean the agent's working directory.
                 throw new ActionFailure(
                         StepCode.BAD_PATH, "'" + text + "' cannot be archived: the path must be absolute");
             }
@@ -108,7 +108,7 @@ public final class ArchiveAction implements Action<Work.Archive> {
                 : realPath(parent).resolve(path.getFileName()).normalize();
     }
 
-    /** The file beside an archive that holds its digest, in the form of {@code sha256sum}. */
+    /** The file next to an archive that holds its digest, in {@code sha256sum} format. */
     static Path sidecar(Path archive) {
         return archive.resolveSibling(archive.getFileName() + ".sha256");
     }

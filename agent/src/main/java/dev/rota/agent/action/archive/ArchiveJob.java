@@ -23,7 +23,7 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
         UNPACK
     }
 
-    /** What creating or verifying a backup has found. */
+    /** The digest and file count of a created or verified backup. */
     record Result(String sha256, long files) {}
 
     /** Receives the progress of a job's passes, which follow one another. */
@@ -38,7 +38,7 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
                 operation, archive, paths, sha256, context.places().data(), context.diskFloorBytes());
     }
 
-    /** Paths travel as URIs, which keep their bytes in any locale. */
+    /** Encodes paths as URIs, which preserve their bytes in any locale. */
     List<String> arguments() {
         return Stream.concat(
                         Stream.of(operation.name(), sha256, Long.toString(diskFloorBytes)),

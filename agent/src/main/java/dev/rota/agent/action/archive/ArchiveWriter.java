@@ -47,7 +47,7 @@ final class ArchiveWriter implements Closeable {
     private final MessageDigest digest = Digests.sha256();
     private final byte[] buffer = new byte[Digests.BUFFER];
 
-    /** Size and time tell a file from a later one with the same inode number. */
+    /** The size and modification time distinguish a file from a later one that reuses its inode number. */
     private record Inode(Object key, long size, FileTime modified) {}
 
     private record FirstName(RawPath name, int linksLeft) {}
@@ -110,7 +110,7 @@ final class ArchiveWriter implements Closeable {
                 addFile(file, name, found, unix);
             }
         } catch (NoSuchFileException deleted) {
-            // Nothing of it has been written.
+            // The file is gone, and no part of its entry has been written.
         }
     }
 
@@ -131,7 +131,7 @@ final class ArchiveWriter implements Closeable {
         }
     }
 
-    /** What is appended to the file meanwhile, as to a log, is left out. */
+    /** Omits data that is appended during the read, as to a log file. */
     private void addContent(Path file, RawPath name, TarArchiveEntry entry, long size) throws IOException {
         try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
             entry.setSize(size);

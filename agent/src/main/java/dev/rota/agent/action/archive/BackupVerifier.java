@@ -22,20 +22,19 @@ public final class BackupVerifier {
 
     private final Path data;
 
-    /** A rollback asks before the stop and again during it. The same bytes need only their digest compared. */
+    /** The latest result. A rollback verifies before the stop and again during it; the second time, comparing the digest is enough. */
     private volatile ArchiveJob.Result latest = new ArchiveJob.Result("", 0);
 
-    /** For the agent with this data directory. */
     public BackupVerifier(Path data) {
         this.data = data;
     }
 
     /**
-     * Reads a backup of a hop from its first to its last byte.
+     * Verifies a backup by reading all of it.
      *
-     * @param directory where the hop's backups of the node are
-     * @param sha256 what the archive had when it was made
-     * @return the facts of the archive, as {@link ArchiveAction} found them
+     * @param directory the node's backup directory for the hop
+     * @param sha256 the digest recorded when the archive was created
+     * @return the archive's facts, as {@link ArchiveAction} reported them
      * @throws ActionFailure BACKUP_MISSING, BACKUP_CHANGED or BACKUP_UNREADABLE
      */
     public SortedMap<String, String> verify(Path directory, String sha256, Progress progress)

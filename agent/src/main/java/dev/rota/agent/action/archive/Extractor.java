@@ -22,7 +22,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Writes entries that have passed {@link EntryRules} into an empty directory in which nobody else writes. */
+/** Writes entries that have passed {@link EntryRules} into an empty directory that no other process writes to. */
 final class Extractor implements EntrySink {
     private final Path root;
     private final DiskSpace space;
@@ -30,7 +30,9 @@ final class Extractor implements EntrySink {
     private final boolean privileged = RunAs.agentIsRoot();
     private final byte[] buffer = new byte[Digests.BUFFER];
 
-    /** The directories around the current entry. Writing into one changes its time, so that is set when it is left. */
+    /**
+     * The ancestors of the current entry. A directory's modification time is set on leaving it, because writing into it changes that time.
+     */
     private final Deque<Directory> open = new ArrayDeque<>();
 
     /** Directories that their owner may not write to get their mode last, the innermost first. */
@@ -56,7 +58,7 @@ final class Extractor implements EntrySink {
     public void accept(ArchiveEntry entry, InputStream content) throws IOException {
         Path path = root.resolve(entry.name().toPath());
         if (backup && path.equals(root)) {
-            return; // the staging directory stays private
+            return; // The staging directory stays private.
         }
         leaveDirectoriesFor(path);
         switch (entry.kind()) {

@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 
 /** Writes the list of a backup's entries, one {@code sha256 size name} line each, and hashes it. */
 final class Manifest {
-    /** Its name inside the archive. */
+    /** The manifest's entry name in the archive. */
     static final String NAME = ".rota-manifest";
 
     private final OutputStream out;

@@ -68,7 +68,7 @@ public final class RestoreAction implements Action<Work.Restore> {
         return List.of("restore " + work.from(), "to " + work.to());
     }
 
-    /** What was out of others' sight where it was saved stays so, but the recipe's commands get at it. */
+    /** Creates a missing destination as a private directory of the recipe's user, so that restored files are not exposed to other users. */
     private static void makeRoom(Path to, RunAs user) throws IOException {
         if (Files.isDirectory(to)) {
             return;

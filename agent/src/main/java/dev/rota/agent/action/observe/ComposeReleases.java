@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The images that Rota has recorded for a Compose service, as they are at the first question. */
+/** The images that Rota has recorded for a Compose service, cached at the first query. */
 final class ComposeReleases {
     private static final Duration LIMIT = Duration.ofSeconds(7);
 
@@ -36,7 +36,7 @@ final class ComposeReleases {
         return versions("available").collect(Collectors.toSet());
     }
 
-    /** The release that the Compose files lead to. */
+    /** The release that the Compose files select. */
     Optional<Version> installed() throws IOException, InterruptedException {
         List<Version> found = versions("installed").toList();
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();

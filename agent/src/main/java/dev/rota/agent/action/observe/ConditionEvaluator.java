@@ -43,14 +43,13 @@ public final class ConditionEvaluator {
     private final ProductQueries product;
     private long answeringNanos;
 
-    /** Asks with the values and as the user of a context. */
     public ConditionEvaluator(StepContext context) {
         this.context = context;
         this.product = new ProductQueries(context);
     }
 
     /**
-     * An answer.
+     * The result of evaluating a condition.
      *
      * @param found what was observed; if the condition fails, also what was expected, or why it cannot be checked
      * @param output what the condition's command or request returned, if the condition fails
@@ -72,7 +71,7 @@ public final class ConditionEvaluator {
         return Optional.empty();
     }
 
-    /** All conditions that do not hold, each with what was seen. */
+    /** Describes every failing condition with its observed value. */
     public List<String> allMissing(List<Condition> conditions, Deadline deadline) throws InterruptedException {
         List<String> all = new ArrayList<>();
         for (Condition condition : conditions) {
@@ -81,12 +80,12 @@ public final class ConditionEvaluator {
         return all;
     }
 
-    /** How long the product has taken to answer so far. */
+    /** The total time spent waiting for the product so far. */
     public Duration answering() {
         return Duration.ofNanos(answeringNanos);
     }
 
-    /** Asks one condition whose values are put in. */
+    /** Evaluates one expanded condition. */
     public Answer evaluate(Condition condition, Deadline deadline) throws InterruptedException {
         long begun = System.nanoTime();
         try {
@@ -190,7 +189,7 @@ public final class ConditionEvaluator {
                 size(free) + " free");
     }
 
-    /** A port counts as closed only when the connection is refused: silence may be a broken network. */
+    /** A port counts as closed only if the connection is refused, because a timeout may be a network failure. */
     private static Answer port(Condition.TcpPort c, Deadline deadline) throws IOException {
         int colon = c.address().lastIndexOf(':');
         String host = c.address().substring(0, Math.max(0, colon)).replaceAll("^\\[|]$", "");

@@ -30,7 +30,6 @@ public final class InstalledReleases {
     private final StepContext context;
     private final ComposeReleases images;
 
-    /** Inspects the node with the values of an observation. */
     public InstalledReleases(StepContext context) {
         this.context = context;
         this.images = new ComposeReleases(context);

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Lists the product's modules using the recipe's query. */
 public final class ModuleQuery {
-    /** Comparing all modules of two releases takes longer than a look at the product may. */
+    /** Longer than the observation timeout, because comparing all modules of two releases is slow. */
     public static final Duration LIMIT = Duration.ofMinutes(1);
 
     private static final List<String> GROUPS =
@@ -26,14 +26,14 @@ public final class ModuleQuery {
     private ModuleQuery() {}
 
     /**
-     * What the product answered.
+     * The result of the module query.
      *
-     * @param modules for each module the groups of the recipe's pattern that were found; {@code name} is always there
-     * @param problems what could not be found out, one sentence each
+     * @param modules the matched groups of the recipe's pattern for each module; {@code name} is always present
+     * @param problems one sentence for each thing that could not be determined
      */
     public record Answer(List<Map<String, String>> modules, List<String> problems) {}
 
-    /** Asks now. Fails when the product does not answer. */
+    /** Runs the query. Fails if the product does not respond. */
     public static Answer ask(StepContext context, Recipe.Query list, Deadline deadline)
             throws ActionFailure, InterruptedException {
         String text = output(context, list, deadline);

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /** Finds where this node gets its releases: its image's registry, its package repositories, or a source of the recipe. */
 public final class OriginQuery {
-    /** Less than the coordinator waits. */
+    /** Shorter than the coordinator's timeout. */
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
     private static final int MAX_VERSIONS = 500;

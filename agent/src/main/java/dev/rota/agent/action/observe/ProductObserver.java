@@ -27,25 +27,25 @@ public final class ProductObserver {
     private final StepContext context;
     private final ExecutorService pool;
 
-    /** Looks with the values of a context; the pool runs up to six questions at once. */
+    /** Creates an observer that runs up to six queries at once on the pool. */
     public ProductObserver(StepContext context, ExecutorService pool) {
         this.context = context;
         this.pool = pool;
     }
 
     /**
-     * What was seen.
+     * One observation of the product.
      *
-     * @param member this node's name inside the product's cluster
-     * @param version of the product that runs; empty when it does not run or does not answer
-     * @param artifact SHA-256 of the artifact the current release was installed from; empty when unknown
-     * @param unhealthy why not all health conditions hold; empty when they do
-     * @param members as the product reports them; empty when it was not asked or did not answer
-     * @param replicas what the replica query answered; empty when it was not asked or did not answer
-     * @param master the member that leads the others; empty when it was not asked or not answered
+     * @param member this node's name in the product's cluster
+     * @param version the running version; empty if the product is stopped or does not respond
+     * @param artifact SHA-256 of the artifact the current release was installed from; empty if unknown
+     * @param unhealthy the failing health conditions; empty if all pass
+     * @param members as the product reports them; empty if the query was skipped or failed
+     * @param replicas the result of the replica query; empty if it was skipped or failed
+     * @param master the product's leading member; empty if the query was skipped or failed
      * @param notStopped see {@link StopChecks#notStopped}; evaluated only if the product has no version and is not healthy
-     * @param problems what could not be found out
-     * @param productMs milliseconds the product's own commands and endpoints took, all together
+     * @param problems what could not be determined
+     * @param productMs total milliseconds spent in the product's commands and endpoints
      */
     public record Result(
             String member,
@@ -60,12 +60,12 @@ public final class ProductObserver {
             List<String> problems,
             long productMs) {}
 
-    /** Looks now, without asking who leads; takes at most a little over ten seconds. */
+    /** Observes the product without querying its master. */
     public Result observe(boolean withReplicas) throws InterruptedException {
         return observe(withReplicas, false);
     }
 
-    /** Looks now; takes at most a little over ten seconds. */
+    /** Observes the product. Takes at most a little over ten seconds. */
     public Result observe(boolean withReplicas, boolean withMaster) throws InterruptedException {
         List<String> problems = new ArrayList<>();
         ProductQueries product = new ProductQueries(context);
@@ -116,7 +116,7 @@ public final class ProductObserver {
                 productMs);
     }
 
-    /** A recipe without health conditions leaves only one sign of life: that the version could be asked. */
+    /** Without health conditions, the product counts as healthy if its version query succeeds. */
     private String unhealthy(Optional<List<String>> health, Optional<String> version, List<String> problems) {
         if (health.isEmpty()) {
             return "cannot check health";
@@ -160,7 +160,7 @@ public final class ProductObserver {
         return text.length() <= max ? text : text.substring(0, max - 3) + "...";
     }
 
-    /** What was seen, name to value, in the order a reader wants it. */
+    /** The observation as labelled values, in display order. */
     public static Map<String, String> describe(Result seen) {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("member", seen.member());

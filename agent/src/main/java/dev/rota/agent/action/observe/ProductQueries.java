@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 
 /** Runs the recipe's queries against the local product, with limits on time and response size. */
 public final class ProductQueries {
-    /** No single question may take longer, however long the caller could wait. */
+    /** The timeout of a single command, even if the caller's deadline is later. */
     static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
 
     static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
@@ -35,12 +35,11 @@ public final class ProductQueries {
 
     private final StepContext context;
 
-    /** Asks with the values and as the user of a context. */
     public ProductQueries(StepContext context) {
         this.context = context;
     }
 
-    /** The running version. Fails when the product does not run or does not say. */
+    /** The running version. Fails if the product is stopped or reports none. */
     public String version(Deadline deadline) throws ActionFailure, InterruptedException {
         Matcher found = ask(context.recipe().detect(), deadline, "the version");
         if (!found.find()) {
@@ -74,7 +73,7 @@ public final class ProductQueries {
         return members;
     }
 
-    /** What the replica query answers: name to value. */
+    /** The result of the replica query, by name. */
     public SortedMap<String, String> replicas(Deadline deadline) throws ActionFailure, InterruptedException {
         Recipe.Query query = context.recipe().replicas().orElseThrow(() -> noQuery("replicas"));
         SortedMap<String, String> replicas = new TreeMap<>();
@@ -107,7 +106,7 @@ public final class ProductQueries {
         }
     }
 
-    /** The member that leads the others, as this node's product reports it. */
+    /** The leading member, as this node's product reports it. */
     public String master(Deadline deadline) throws ActionFailure, InterruptedException {
         Recipe.Query query = context.recipe().master().orElseThrow(() -> noQuery("master"));
         Matcher found = ask(query, deadline, "the master");
@@ -150,7 +149,7 @@ public final class ProductQueries {
         return pattern.matcher(answer(query, deadline, limit, what));
     }
 
-    /** What the source of a query answers; fails when it does not, or not well. */
+    /** Runs a query's command or request and returns its output. Fails if there is no valid response. */
     String answer(Recipe.Query query, Deadline deadline, Duration limit, String what)
             throws ActionFailure, InterruptedException {
         Work source = context.values().source(query);
@@ -171,14 +170,14 @@ public final class ProductQueries {
         return asked.answer();
     }
 
-    /** An answer, and why it does not count if it does not. */
+    /** The output of a query, with the reason if it failed. */
     record QueryResult(String answer, Optional<String> refusal, boolean truncated) {
         static QueryResult failed(String answer, String cause) {
             return new QueryResult(answer, Optional.of(cause), false);
         }
     }
 
-    /** Runs an expanded command and judges its end. */
+    /** Runs an expanded command and checks its result. */
     QueryResult command(Work.Run run, Deadline deadline) throws InterruptedException {
         return command(run, deadline.remaining(COMMAND_LIMIT));
     }
@@ -204,7 +203,7 @@ public final class ProductQueries {
         }
     }
 
-    /** Sends an expanded request and judges the answer. */
+    /** Sends an expanded request and checks the response. */
     QueryResult http(Work.Http request, Deadline deadline) {
         return http(request, deadline.remaining(HTTP_LIMIT));
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** The questions about a stop: who votes, whether the product can spare this node, and whether it has stopped. */
+/** The checks around a stop: which members vote, whether the product can spare this node, and whether it has stopped. */
 public final class StopChecks {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int MAX_OBJECTION = 2_000;
@@ -98,7 +98,7 @@ public final class StopChecks {
         }
     }
 
-    /** What holds after the stop of a unit or a daemon. */
+    /** The condition implied by stopping a unit or a daemon. */
     private static Optional<Condition> implied(Work work) {
         if (!(work instanceof Work.Service service)
                 || !String.valueOf(service.verb()).equals("STOP")) {

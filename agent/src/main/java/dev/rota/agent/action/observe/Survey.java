@@ -32,7 +32,6 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
     private static final int MAX_WARNINGS = 20;
     private static final int MAX_TEXT = 500;
 
-    /** Surveys the node now. */
     public static Survey of(StepContext context) throws InterruptedException {
         SortedMap<String, String> facts = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
@@ -67,7 +66,7 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
         if (!context.isComposeService()) {
             return query.isEmpty() ? List.of() : product.pairs(query.get(), deadline, "the installation");
         }
-        // Both ask Docker many times, and one after the other they would not fit the limit on a busy host.
+        // Both run many Docker commands. In sequence they would exceed the time limit on a busy host.
         FutureTask<List<Map.Entry<String, String>>> own = new FutureTask<>(
                 () -> query.isEmpty() ? List.of() : product.pairs(query.get(), deadline, "the installation"));
         new Thread(own, "survey").start();

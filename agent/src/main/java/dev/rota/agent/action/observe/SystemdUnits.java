@@ -20,7 +20,7 @@ public final class SystemdUnits {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final Pattern SERVICE = Pattern.compile("^\\s*(\\S+\\.service)\\s", Pattern.MULTILINE);
     private static final Path BOOTED = Path.of("/run/systemd/system");
-    /** In the record: the services could not be listed, so any may have run. */
+    /** Recorded if the services could not be listed, so that any of them may have been running. */
     private static final String UNKNOWN = "*";
 
     /** The rollout's id, then one service on each line. */

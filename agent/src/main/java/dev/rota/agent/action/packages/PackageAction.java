@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The {@code package} action. After an agent restart, an installation is picked up; staging and cleaning are repeated. */
+/** The {@code package} action. After an agent restart, an installation is resumed; staging and cleaning are repeated. */
 public final class PackageAction implements Action<Work.Packages> {
     private final FetchAction fetch;
 

@@ -35,7 +35,8 @@ public final class PackageLocks {
                 Matcher lock = LOCK.matcher(line);
                 for (Path file : lock.matches() ? files : List.<Path>of()) {
                     Path process = Path.of("/proc", lock.group("pid"));
-                    // The table has the device below an overlay, so the open file tells the file systems apart.
+                    // /proc/locks shows the device underneath an overlay, so the process's open files identify the file
+                    // system.
                     if (Files.exists(file)
                             && String.valueOf(Files.getAttribute(file, "unix:ino"))
                                     .equals(lock.group("inode"))

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Works out which packages a release needs on this node, and puts their files in the store. Used for one release. */
+/** Determines which packages a release needs on this node, and stores their files. An instance is used for one release. */
 final class PackageResolver {
     private final String product;
     private final Version release;
@@ -184,7 +184,7 @@ final class PackageResolver {
         return new Resolution(set, transaction);
     }
 
-    /** Leaves the repositories alone if the files at hand are enough. */
+    /** Contacts the repositories only if the local files are insufficient. */
     private PackageManager.Transaction simulate(Map<String, String> versions)
             throws ActionFailure, IOException, InterruptedException {
         List<String> specs = specs(versions);
@@ -255,7 +255,7 @@ final class PackageResolver {
                         new ActionFailure(StepCode.NO_ARTIFACT, "the package manager downloaded no file of " + name));
     }
 
-    /** A repository that fails is no obstacle as long as the others have the requested versions. */
+    /** Tolerates a failing repository as long as the others have the requested versions. */
     private void refresh() throws IOException, InterruptedException {
         if (!refreshed) {
             refreshed = true;

@@ -85,7 +85,7 @@ final class PackageStaging {
         resolution.transaction().removals().forEach(name -> task.output().accept("will remove " + name + "\n"));
     }
 
-    /** Stages what is installed, as for a restart. No package changes, so one that cannot be had is not an error. */
+    /** Stages the installed packages, as for a restart. No package changes, so an unavailable one is not an error. */
     void keepInstalled() throws IOException, InterruptedException {
         try {
             new RollbackPackages(product, manager, store, task.context()).secure(release, List.of(), product::equals);

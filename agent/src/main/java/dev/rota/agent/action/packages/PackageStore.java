@@ -59,7 +59,7 @@ public final class PackageStore {
         return directory.resolve("files").resolve(file);
     }
 
-    /** Copies a package file in, and returns its name here, which begins with its digest. */
+    /** Copies a package file into the store and returns its stored name, which begins with its digest. */
     String add(Path file) throws IOException {
         String name = Digests.of(file)
                 + (file.toString().endsWith(".rebuilt.deb") ? ".rebuilt" : "")
@@ -188,7 +188,7 @@ public final class PackageStore {
         }
     }
 
-    /** Records the rollback obstacle that a plan was told about; empty for none. */
+    /** Records the rollback obstacle that was reported for planning; empty for none. */
     public void recordObstacle(String obstacle) throws IOException {
         if (obstacle.isEmpty()) {
             Files.deleteIfExists(directory.resolve("obstacle"));

@@ -53,7 +53,7 @@ public final class HaproxyAction implements Action<Work.Haproxy> {
         return List.of(work.describe(), "through " + HaproxyStatisticsPage.redacted(work.socket()));
     }
 
-    /** A backend that is in the map shows its page. */
+    /** A backend serves its maintenance page while it is listed in the map. */
     private static void page(Work.Haproxy work, String map, HaproxySocket socket) throws ActionFailure, IOException {
         boolean wanted = work.state() == ProxyState.MAINTENANCE;
         if (isIn(map, work.backend(), socket) != wanted) {

@@ -25,7 +25,7 @@ final class HaproxySocket implements HaproxyAdmin {
     private final String address;
     private final Deadline deadline;
 
-    /** Speaks to {@code host:port} or to a socket file. */
+    /** Creates a client for {@code host:port} or a Unix socket path. */
     HaproxySocket(String address, Deadline deadline) {
         this.address = address;
         this.deadline = deadline;
@@ -46,7 +46,7 @@ final class HaproxySocket implements HaproxyAdmin {
         return query("show stat");
     }
 
-    /** Gives an order, which haproxy answers with nothing, or with what is wrong with it. */
+    /** Runs a command for which HAProxy returns nothing on success, and an error message otherwise. */
     void execute(String command) throws ActionFailure, IOException {
         String answer = query(command).strip();
         boolean refused = answer.toLowerCase(Locale.ROOT).contains("permission denied");
@@ -59,7 +59,7 @@ final class HaproxySocket implements HaproxyAdmin {
         }
     }
 
-    /** What haproxy answers. */
+    /** Runs a command and returns HAProxy's response. */
     String query(String command) throws ActionFailure, IOException {
         Deadline end = Deadline.in(deadline.remaining(LIMIT).plusMillis(100), deadline.clock());
         boolean file = address.startsWith("/");

@@ -134,8 +134,8 @@ public final class NginxAction implements Action<Work.Nginx> {
     }
 
     /**
-     * For a {@code server} block: everything is answered with the page, and with 503, so that nobody takes it for the service. A location
-     * with a name would refuse what is posted.
+     * The directives for a {@code server} block. In maintenance, every request gets the page with status 503, so that clients do not
+     * mistake it for the service. A named location would reject POST requests.
      */
     private static String page(String page, ProxyState state) {
         return state == ProxyState.READY ? "# Written by Rota: no maintenance.\n" : """
@@ -152,7 +152,7 @@ public final class NginxAction implements Action<Work.Nginx> {
                 """.formatted(page);
     }
 
-    /** For an {@code upstream} block: the server's line with or without the word {@code down}, all else as it was. */
+    /** Adds or removes {@code down} on the server's line of an {@code upstream} block, and preserves all other text. */
     private static String servers(String text, String server, Work.Nginx work) throws ActionFailure {
         Matcher line = Pattern.compile("(?md)^(\\s*server\\s+" + Pattern.quote(server) + ")((?:\\s[^;#\\n]*)?);")
                 .matcher(text);
@@ -167,7 +167,7 @@ public final class NginxAction implements Action<Work.Nginx> {
         });
     }
 
-    /** Nginx is the system's: the recipe's user does not apply. */
+    /** Runs nginx as the agent's user, because it is a system service. */
     private static CommandRunner.Result nginx(Work.Nginx work, ActionTask task, String... arguments)
             throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(work.program());
@@ -177,7 +177,7 @@ public final class NginxAction implements Action<Work.Nginx> {
                 task.deadline().remaining(COMMAND_LIMIT));
     }
 
-    /** A worker, and the master that started it: there may be several on a host. */
+    /** A worker and its master process. A host may run several masters. */
     private record Worker(long pid, long master) {}
 
     private static List<Worker> workers() {
@@ -197,7 +197,7 @@ public final class NginxAction implements Action<Work.Nginx> {
                     .toList();
             List<Long> there = all.stream().map(ProcessTable.Running::pid).toList();
             if (master.isEmpty()) {
-                // the first that leaves tells whose workers are replaced
+                // The first worker to shut down identifies the master that is reloading.
                 master = old.stream()
                         .filter(w -> leaving.contains(w.pid()) || !there.contains(w.pid()))
                         .map(Worker::master)

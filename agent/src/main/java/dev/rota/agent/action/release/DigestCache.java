@@ -17,7 +17,7 @@ public final class DigestCache {
 
     private final Map<Path, Entry> known = new ConcurrentHashMap<>();
 
-    /** What tells a file from a changed one. */
+    /** The attributes that reveal a modified file. */
     private record Stamp(
             long size, FileTime changed, @Nullable Object key) {
         static Stamp of(Path file) throws IOException {

@@ -128,7 +128,7 @@ public final class FetchAction implements Action<Work.Fetch> {
         }
     }
 
-    /** One artifact on its way into its part file. */
+    /** One download into an artifact's part file. */
     private static final class Transfer {
         private final ArtifactRef artifact;
         private final ActionTask task;

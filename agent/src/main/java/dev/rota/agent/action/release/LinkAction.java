@@ -40,7 +40,7 @@ public final class LinkAction implements Action<Work.Link> {
         } else {
             Path old = Files.readSymbolicLink(link);
             if (!old.equals(target)) {
-                // first the way back, then the switch: a crash in between leaves both right
+                // Save the rollback target before switching, so that a crash in between leaves both links valid.
                 point(previous(link), old);
                 point(link, target);
                 return ActionResult.at(task.context().clock().instant(), Map.of("link.previous", old.toString()));

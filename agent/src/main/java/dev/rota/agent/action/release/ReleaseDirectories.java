@@ -37,7 +37,7 @@ public final class ReleaseDirectories {
         return path;
     }
 
-    /** Stands in for unpacking or copying the artifact in a step that has none: the release must be on the disk already. */
+    /** Replaces unpacking or copying in a step without an artifact: fails unless the release is already on disk. */
     static ActionResult requireKept(Path path, StepContext context) throws ActionFailure {
         if (!Files.exists(path)) {
             throw new ActionFailure(
@@ -59,7 +59,7 @@ public final class ReleaseDirectories {
                 : link.resolveSibling(".").normalize().relativize(found);
     }
 
-    /** The existing paths that have a version where the given path has the placeholder for the last time. */
+    /** Finds existing paths that have a version in place of the last occurrence of the placeholder. */
     public static SortedMap<Version, Path> find(Path path, String placeholder) throws IOException {
         SortedMap<Version, Path> found = new TreeMap<>();
         Matcher parts = Pattern.compile("(.*/)([^/]*)" + Pattern.quote(placeholder) + "([^/]*)(.*)")
@@ -70,7 +70,7 @@ public final class ReleaseDirectories {
                 Matcher name = sibling.matcher(String.valueOf(entry.getFileName()));
                 Path candidate = entry.resolve(parts.group(4).replaceFirst("^/", ""));
                 if (name.matches() && Files.exists(candidate)) {
-                    // 1.0-old parses as 1.0, but is somebody's copy.
+                    // 1.0-old parses as 1.0, but is a manual copy.
                     Version.tryParse(name.group(1))
                             .filter(version -> version.text().equals(name.group(1)))
                             .ifPresent(version -> found.putIfAbsent(version, candidate));

@@ -29,7 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Unpacks an archive into a directory that appears all at once and names the archive's digest in {@code .rota-artifact}. */
 public final class UnpackAction implements Action<Work.Unpack> {
-    /** The file that says which artifact a directory was unpacked from. */
+    /** The file that holds the digest of the artifact a directory was unpacked from. */
     static final String MARKER = ".rota-artifact";
 
     private final DigestCache verified;
@@ -116,7 +116,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
         }
     }
 
-    /** Unpacks the context's artifact, which is complete, where a step that is to unpack it will look for it. */
+    /** Unpacks the context's downloaded artifact in advance, for a later step to reuse. */
     public void prepare(StepContext context) throws ActionFailure, IOException, InterruptedException {
         ArtifactRef artifact = context.artifact().orElseThrow();
         Path tree = context.places().unpacked(artifact);
@@ -161,7 +161,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
         }
     }
 
-    /** Whether there was a prepared tree; it is moved, which works on one file system only. */
+    /** Moves a prepared tree into place and returns whether it did. The move works only within one file system. */
     private static boolean takePrepared(StepContext context, String digest, Path fresh) throws IOException {
         Optional<Path> tree = context.artifact()
                 .filter(a -> a.sha256().equals(digest))
@@ -190,7 +190,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
         return found;
     }
 
-    /** The digest of the artifact a directory was unpacked from, if it says so. */
+    /** The digest in a directory's marker file, if it has one. */
     public static Optional<String> marker(Path directory) throws IOException {
         return Files.isDirectory(directory)
                 ? DurableFiles.readText(directory.resolve(MARKER)).map(String::strip)

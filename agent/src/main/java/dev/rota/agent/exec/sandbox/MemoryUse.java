@@ -17,7 +17,7 @@ public final class MemoryUse {
 
     private MemoryUse() {}
 
-    /** What the host can give to new processes without swapping. */
+    /** The memory available to new processes without swapping. */
     public static long available() throws IOException {
         Long bytes = fields(Path.of("/proc/meminfo")).get("MemAvailable");
         if (bytes == null) {

@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * @param directory holds the scratch directories; empty: the agent's data directory
  * @param diskBytes the largest scratch directory; empty: half of the free space
- * @param reserveBytes what must stay free on that file system
- * @param memoryBytes of all processes together; empty: half of the available memory
+ * @param reserveBytes the minimum free space on that file system
+ * @param memoryBytes the limit for all processes together; empty: half of the available memory
  * @param nice the niceness that is added to the agent's
  * @param hidden files and directories that the sandbox must not show
  */
@@ -23,7 +23,6 @@ public record RehearsalSettings(
         Duration time,
         int nice,
         List<Path> hidden) {
-    /** Of a configuration that says nothing. */
     public static final RehearsalSettings DEFAULT = new RehearsalSettings(
             Optional.empty(), Optional.empty(), 1L << 30, Optional.empty(), Duration.ofHours(2), 10, List.of());
 }

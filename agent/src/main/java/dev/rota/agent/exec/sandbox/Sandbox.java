@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * one scratch directory.
  */
 public final class Sandbox {
-    /** What changing user and owning files need, by bit number. */
+    /** The capabilities needed to switch users and own files, by bit number. */
     static final Map<Integer, String> CAPABILITIES = new TreeMap<>(Map.of(
             0, "CAP_CHOWN",
             1, "CAP_DAC_OVERRIDE",
@@ -169,7 +169,7 @@ public final class Sandbox {
     }
 
     /**
-     * Makes a name or an address lead to the sandbox's loopback interface.
+     * Maps a host name or an address to the sandbox's loopback interface.
      *
      * @throws IllegalArgumentException if it is neither
      */

@@ -61,7 +61,7 @@ final class CompatibilityTrial {
         }
     }
 
-    /** Adds both answers, while the new release runs. The copy is of no use afterwards. */
+    /** Adds both results to the report. The new release must be running, and the copy is unusable afterwards. */
     void answer(RehearsedHop.Builder report) throws InterruptedException {
         Optional<RehearsalAnswer> known = withoutTrial(report);
         if (known.isPresent()) {

@@ -61,7 +61,6 @@ public final class RehearsalManager {
         }
     }
 
-    /** With the default limits. */
     public RehearsalManager(JobManager jobs, TermStore terms, Consumer<AgentMessage> sender) {
         this(jobs, terms, RehearsalSettings.DEFAULT, sender);
     }

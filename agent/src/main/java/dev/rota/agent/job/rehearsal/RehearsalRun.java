@@ -62,7 +62,6 @@ public final class RehearsalRun {
     private @Nullable Thread interruptible;
     private @Nullable RehearsalFailure aborted;
 
-    /** Prepares nothing yet. */
     public RehearsalRun(
             Rehearse order,
             ContextFactory contexts,
@@ -76,7 +75,7 @@ public final class RehearsalRun {
         this.listener = listener;
     }
 
-    /** Ends the rehearsal early, from any thread; the first reason counts. */
+    /** Ends the rehearsal early, from any thread; the first reason wins. */
     synchronized void abort(RehearsalFailure reason) {
         if (aborted == null) {
             aborted = reason;

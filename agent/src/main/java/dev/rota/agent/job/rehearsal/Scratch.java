@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory of one rehearsal. Its name identifies the agent process, so that abandoned ones can be told from those of a concurrent
- * {@code rota-agent rehearse}. Its own mode keeps other users out; the sandbox sees only {@link #shared}.
+ * The directory of one rehearsal. Its name identifies the agent process, so that abandoned ones can be distinguished from those of a
+ * concurrent {@code rota-agent rehearse}. Its own mode keeps other users out; the sandbox sees only {@link #shared}.
  */
 record Scratch(Path path) {
     private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
@@ -46,7 +46,7 @@ record Scratch(Path path) {
         return new Scratch(parent.toRealPath().resolve(name));
     }
 
-    /** Distinguishes the processes that have had an id, also across reboots. */
+    /** Distinguishes processes that have had the same PID, also across reboots. */
     private static String life(long pid) {
         String life = ProcessTable.bootId() + ProcessTable.started(pid).orElse(-1);
         return Digest.sha256(life.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
@@ -101,7 +101,7 @@ record Scratch(Path path) {
         return work().resolve("backup");
     }
 
-    /** Creates the directories. Production's own processes may have to write the backup, so they can pass until {@link #seal}. */
+    /** Creates the directories. Production's own processes may have to write the backup, so they can traverse them until {@link #seal}. */
     void create(RunAs user) throws IOException {
         DurableFiles.directory(path);
         Optional<RunAs.Ids> ids = user.ids().filter(own -> own.uid() != 0);

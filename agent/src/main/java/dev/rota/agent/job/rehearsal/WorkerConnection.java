@@ -79,7 +79,7 @@ final class WorkerConnection implements AutoCloseable {
         }
     }
 
-    /** An empty message stands for the end. */
+    /** An empty message marks the end of the stream. */
     private AgentMessage next() {
         try {
             return Objects.requireNonNullElse(

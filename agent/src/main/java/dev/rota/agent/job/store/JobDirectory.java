@@ -33,23 +33,23 @@ public final class JobDirectory {
         return path;
     }
 
-    /** Writes the order; from then on the step exists. */
+    /** Persists the request, which creates the step. */
     public void create(RunStep order) throws IOException {
         Path rollout = path.resolveSibling("");
         DurableFiles.directories(rollout);
         DurableFiles.directory(path);
         file.create(order.toByteArray());
-        // the step was known to nobody before: it does not matter in which order these reach the disk
+        // The step is new, so the order in which these reach the disk does not matter.
         DurableFiles.sync(path);
         DurableFiles.sync(rollout);
     }
 
-    /** Whether the step exists: its order was written in full. */
+    /** Whether the step's request was written completely. */
     public boolean exists() throws IOException {
         return file.read().containsKey(StepFile.Kind.ORDER);
     }
 
-    /** The order, as it came. */
+    /** The request as it was received. */
     public RunStep order() throws IOException {
         byte[] bytes = file.read().get(StepFile.Kind.ORDER);
         if (bytes == null) {
@@ -87,7 +87,7 @@ public final class JobDirectory {
         return Files.getLastModifiedTime(path.resolve("step")).toInstant();
     }
 
-    /** Where the step stands; empty if it has not begun. */
+    /** The step's persisted state; empty if it has not started. */
     public Optional<JobState> progress() throws IOException {
         byte[] text = file.read().get(StepFile.Kind.STATE);
         return text == null
@@ -104,7 +104,7 @@ public final class JobDirectory {
         return OptionalLong.empty();
     }
 
-    /** Records where the step stands; when this returns it survives a power failure. */
+    /** Durably records the step's state. */
     public void save(JobState state) throws IOException {
         file.append(StepFile.Kind.STATE, JobStateCodec.encode(state).getBytes(StandardCharsets.UTF_8));
     }
@@ -115,12 +115,12 @@ public final class JobDirectory {
         return bytes == null ? Optional.empty() : Optional.of(StepResult.parseFrom(bytes));
     }
 
-    /** Records the result; when this returns it survives a power failure. */
+    /** Durably records the result. */
     public void finish(StepResult result) throws IOException {
         file.append(StepFile.Kind.RESULT, result.toByteArray());
     }
 
-    /** Records that the coordinator has committed the result. If this is lost with the power, the result is told once more. */
+    /** Records that the coordinator has committed the result. If a power failure loses this mark, the result is resent. */
     public void ack() throws IOException {
         try {
             Files.createFile(path.resolve("acked"));

@@ -21,7 +21,7 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
     private static final Pattern NAME = Pattern.compile("(?<node>.+)\\.(?<phase>[a-z]+)\\.(?<attempt>\\d{1,4})");
     private static final int MAX_ATTEMPT = 9_999;
 
-    /** Refuses names that could leave their directory. */
+    /** Rejects names that could escape their directory. */
     public JobId {
         if (!ROLLOUT.matcher(rollout).matches()) {
             throw new IllegalArgumentException("'" + rollout + "' is not a valid rollout id");
@@ -35,9 +35,9 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
     }
 
     /**
-     * Checks the id of a hop of a rollout, so that it can name a directory.
+     * Validates a hop id for use as a directory name.
      *
-     * @throws IllegalArgumentException if it cannot
+     * @throws IllegalArgumentException if it is invalid
      */
     public static String hop(String id) {
         if (!HOP.matcher(id).matches()) {
@@ -47,9 +47,9 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
     }
 
     /**
-     * Reads an identity from the wire.
+     * Converts an id from its wire form.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if it is invalid
      */
     public static JobId of(StepId id) {
         Phase phase = Phase.of(id.getPhase())
@@ -57,7 +57,7 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
         return new JobId(id.getRolloutId(), id.getNode(), phase, id.getAttempt());
     }
 
-    /** Reads an identity back from its directory's name; nothing if it is not one of ours. */
+    /** Parses the name of a job directory; empty if it is not one. */
     static Optional<JobId> of(String rollout, String name) {
         Matcher m = NAME.matcher(name);
         if (!m.matches()) {
@@ -71,12 +71,11 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
         }
     }
 
-    /** The directory of this step below the directory of all. */
+    /** This step's directory below the jobs directory. */
     Path in(Path jobs) {
         return jobs.resolve(rollout).resolve(node + "." + phase.label() + "." + attempt);
     }
 
-    /** The identity as it goes over the wire. */
     public StepId wire() {
         return StepId.newBuilder()
                 .setRolloutId(rollout)

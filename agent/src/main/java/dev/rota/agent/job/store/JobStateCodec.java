@@ -20,7 +20,7 @@ final class JobStateCodec {
 
     private JobStateCodec() {}
 
-    /** The text of a state; a finished step has a result instead. */
+    /** Encodes a state. A finished step is stored as a result instead. */
     static String encode(JobState state) {
         SortedMap<String, String> p = new TreeMap<>();
         p.put("format", FORMAT);
@@ -114,7 +114,7 @@ final class JobStateCodec {
         return Instant.parse(get(p, name));
     }
 
-    /** Properties write a comment with the time; without it, equal states have equal files. */
+    /** Omits the timestamp comment that Properties writes, so that equal states produce equal files. */
     private static String text(Map<String, String> values) {
         Properties p = new Properties();
         p.putAll(values);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /** Locates, lists and prunes job directories. */
 public final class JobStore {
-    /** A directory on its way out is renamed first: half deleted, it must not look like a step that has not ended. */
+    /** A directory is renamed before deletion, so that a partly deleted one does not look like an unfinished step. */
     private static final String DOOMED = ".doomed-";
 
     private final Path root;
@@ -34,12 +34,11 @@ public final class JobStore {
         DurableFiles.directories(root);
     }
 
-    /** The directory of a step, there or not. */
     public JobDirectory directory(JobId id) {
         return new JobDirectory(id.in(root));
     }
 
-    /** All steps that exist and whose result is not acknowledged, by identity. */
+    /** The unacknowledged steps, by id. */
     public Map<JobId, JobDirectory> open() throws IOException {
         Map<JobId, JobDirectory> open = new TreeMap<>();
         for (Map.Entry<JobId, JobDirectory> e : all().entrySet()) {
@@ -50,7 +49,7 @@ public final class JobStore {
         return open;
     }
 
-    /** All job directories, also those whose order was not written in full. */
+    /** All job directories, including those with an incomplete request. */
     public Map<JobId, JobDirectory> all() throws IOException {
         Map<JobId, JobDirectory> all = new TreeMap<>();
         for (Path rollout : entries(root)) {

@@ -17,14 +17,13 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * The append-only record file of one step. Space is preallocated so that a durable append needs no file system metadata
- * update.
+ * The append-only record file of one step. Space is preallocated so that a durable append needs no file system metadata update.
  *
- * <p>Format: {@code rota-step 2} and a line feed; then for each record its payload's length (4), CRC-32C of kind and payload (4),
- * kind (1), payload; then zeros. A record that is not whole was never acted upon: it and all behind it do not count.
+ * <p>Format: {@code rota-step 2} and a line feed; then for each record its payload's length (4), CRC-32C of kind and payload (4), kind (1),
+ * payload; then zeros. An incomplete record was never acted on, so it and everything after it are ignored.
  */
 public final class StepFile {
-    /** What a record holds; the last one of a kind counts. */
+    /** The type of a record. The last record of each kind wins. */
     public enum Kind {
         ORDER(1),
         STATE(2),
@@ -43,18 +42,18 @@ public final class StepFile {
 
     private static final byte[] MAGIC = "rota-step 2\n".getBytes(StandardCharsets.US_ASCII);
     private static final int HEADER_BYTES = 4 + 4 + 1;
-    /** Enough for the records of most steps; what goes beyond makes the file longer. */
+    /** Enough for most steps. Further records extend the file. */
     private static final int ROOM_BYTES = 32 * 1024;
 
     private final Path path;
-    /** Where the next record goes; 0: not known yet. */
+    /** The offset of the next record; 0 if not known yet. */
     private long end;
 
     public StepFile(Path path) {
         this.path = path;
     }
 
-    /** Makes the file with its first record, durable but for its entry in its directory. */
+    /** Creates and syncs the file with its first record. Does not sync the directory entry. */
     void create(byte[] order) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(MAGIC.length + HEADER_BYTES + order.length + ROOM_BYTES);
         bytes.put(MAGIC).put(record(Kind.ORDER, order));
@@ -69,7 +68,7 @@ public final class StepFile {
         end = used;
     }
 
-    /** Adds a record; when this returns it survives a power failure. */
+    /** Durably appends a record. */
     public void append(Kind kind, byte[] payload) throws IOException {
         if (end == 0) {
             read();
@@ -82,7 +81,7 @@ public final class StepFile {
     }
 
     /**
-     * The newest record of each kind; none if there is no file, or one whose making was cut short.
+     * The newest record of each kind; empty if the file is missing or its creation was interrupted.
      *
      * @throws IOException if the file cannot be read or was written by another version of the agent
      */
@@ -110,13 +109,13 @@ public final class StepFile {
         return newest;
     }
 
-    /** A file whose name reached the disk and whose content did not, or not in full. */
+    /** Whether the file's directory entry reached the disk without its complete content. */
     private static boolean isUnfinished(byte[] all) {
         return Arrays.equals(all, new byte[all.length])
                 || (all.length < MAGIC.length && Arrays.equals(all, Arrays.copyOf(MAGIC, all.length)));
     }
 
-    /** Takes the record at the buffer's position, and says whether there was one. */
+    /** Reads the record at the buffer's position, and returns whether there was one. */
     private static boolean take(ByteBuffer bytes, Map<Kind, byte[]> newest) {
         if (bytes.remaining() < HEADER_BYTES) {
             return false;

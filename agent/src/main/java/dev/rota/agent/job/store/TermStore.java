@@ -12,7 +12,7 @@ public final class TermStore {
     /**
      * Reads the term from the data directory.
      *
-     * @throws IOException if it cannot be read or is no number: guessing it would undo the fencing
+     * @throws IOException if it cannot be read or is not a number, because guessing it would undo the fencing
      */
     public TermStore(Path data) throws IOException {
         this.file = data.resolve("term");
@@ -23,15 +23,14 @@ public final class TermStore {
         this.highest = Long.parseLong(text);
     }
 
-    /** The highest term seen. */
     public synchronized long highest() {
         return highest;
     }
 
     /**
-     * Sees a term.
+     * Accepts a term unless it is lower than the highest one seen.
      *
-     * @return whether it may command: it is not lower than the highest; then it is on the disk when this returns
+     * @return whether the term was accepted; if so, it is on disk
      */
     public synchronized boolean admit(long term) throws IOException {
         if (term < highest) {
