@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The coordinators of an installation and their processes. One that is alone is called {@code demo}; several are {@code c1},
- * {@code c2} and so on. The first one has the certificate authority.
+ * The coordinators of an installation and their processes. A single one is named {@code demo}; several are {@code c1}, {@code c2} and so
+ * on. The first one has the certificate authority.
  */
 public final class Coordinators {
     private static final Gson GSON = new Gson();
@@ -25,13 +25,13 @@ public final class Coordinators {
     private final Map<String, String> consoles = new LinkedHashMap<>();
 
     /**
-     * Where one of them is.
+     * The addresses and paths of one coordinator.
      *
-     * @param process name of its process, and of its log
+     * @param process the name of its process and log
      */
     private record Place(String name, String process, String address, String peer, Path data, Path config) {}
 
-    /** Plans that many, one or at least three, below a directory; nothing is made yet. */
+    /** Describes one coordinator, or at least three, below a directory. Creates no files. */
     Coordinators(Site site, Path directory, int count, Network network) {
         this.site = site;
         this.network = network;
@@ -56,7 +56,7 @@ public final class Coordinators {
         return network.host(name) + ":" + site.ports().next();
     }
 
-    /** Has each serve a web console, on a loopback address of its own as browsers keep cookies per host. Call it before they are set up. */
+    /** Enables the web consoles, each on its own loopback address because browsers keep cookies per host. Call it before {@link #setUp}. */
     public void serveConsoles() {
         places.keySet()
                 .forEach(name -> consoles.put(
@@ -64,27 +64,24 @@ public final class Coordinators {
                         "127.0.0." + (consoles.size() + 1) + ":" + site.ports().next()));
     }
 
-    /** Their names, in order. */
     public List<String> names() {
         return List.copyOf(places.keySet());
     }
 
-    /** Where agents and operators reach them, in order. */
+    /** The addresses for agents and operators, in order. */
     public List<String> addresses() {
         return places.values().stream().map(Place::address).toList();
     }
 
-    /** The data directory of one. */
     public Path data(String name) {
         return place(name).data();
     }
 
-    /** The log file of one. */
     public Path log(String name) {
         return site.directory().resolve("log").resolve(place(name).process() + ".log");
     }
 
-    /** Starts one; it may not answer yet when this returns. */
+    /** Starts a coordinator without waiting for it to be ready. */
     public void start(String name) throws IOException {
         Place place = place(name);
         List<String> command = new ArrayList<>(network.enter(name));
@@ -96,27 +93,27 @@ public final class Coordinators {
         site.processes().start(place.process(), command, Installation.SHORT_RUN, site.directory());
     }
 
-    /** Kills the process of one without a warning; returns when it is gone. */
+    /** Kills a coordinator and waits for it to exit. */
     public void kill(String name) throws InterruptedException {
         site.processes().kill(place(name).process());
     }
 
-    /** Makes the process of one stand still until {@link #thaw}. */
+    /** Suspends a coordinator until {@link #thaw}. */
     public void freeze(String name) throws IOException, InterruptedException {
         site.processes().signal(place(name).process(), "STOP");
     }
 
-    /** Lets the process of one go on. */
+    /** Resumes a suspended coordinator. */
     public void thaw(String name) throws IOException, InterruptedException {
         site.processes().signal(place(name).process(), "CONT");
     }
 
-    /** Whether the process of one is there, standing still or not. */
+    /** Whether a coordinator's process is alive, even if suspended. */
     public boolean runs(String name) {
         return site.processes().running(place(name).process()).isPresent();
     }
 
-    /** What {@code rota-coordinator} is to be told, one command after the other, so that each has its certificate. */
+    /** The {@code rota-coordinator} commands that give each coordinator its certificate, in order. */
     List<List<String>> setUp() {
         List<List<String>> commands = new ArrayList<>();
         String authority = places.values().iterator().next().data().toString();
@@ -141,7 +138,7 @@ public final class Coordinators {
         return commands;
     }
 
-    /** Writes the configuration of each: what is said of it here, and what all have in common. */
+    /** Writes each coordinator's configuration: its own settings plus the common ones. */
     void writeSettings(Supplier<Map<String, Object>> common) throws IOException {
         for (Place place : places.values()) {
             Map<String, Object> settings = new LinkedHashMap<>();

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * New files of modules that are damaged on one node when they are in place and not loaded yet, as by a disk that is failing: a copy of a
- * recipe in which that happens. No check before can find it.
+ * A copy of a recipe that corrupts new module files on one node between their installation and loading, as a failing disk would. No earlier
+ * check can detect that.
  */
 final class Damage {
     private static final Pattern LOAD =
@@ -28,7 +28,7 @@ final class Damage {
 
     private final Path directory;
 
-    /** Writes the recipe of a product whose modules are beams. */
+    /** Writes the recipe of a product whose modules are BEAM files. */
     Damage(Path repository, Path directory, String product) throws IOException {
         this.directory = Files.createDirectories(directory.resolve("damage"));
         String recipe = RecipeSource.read(repository, product);
@@ -46,7 +46,7 @@ final class Damage {
         return directory.resolve("recipes");
     }
 
-    /** From now on, what is put in place on that node is damaged. */
+    /** Corrupts the files installed on that node from now on. */
     void on(String node) throws IOException {
         Files.writeString(mark(), node);
     }

@@ -16,10 +16,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Brings everything up, upgrades the product under load with the real command line, shows what happens and takes everything down
- * again. Arguments: the repository's directory, then the options of {@code deploy/demo.sh}. Exit codes: 0 upgraded and nothing
- * wrong, 1 something went wrong, 2 usage, 6 rolled back as it was to be, 7 held, 77 the product cannot be had on
- * this machine, otherwise that of the command that failed.
+ * Starts a cluster and Rota, upgrades the product under load with the real command line, prints the progress and shuts down. Arguments: the
+ * repository's directory, then the options of {@code deploy/demo.sh}. Exit codes: 0 upgraded without problems, 1 failure, 2 usage, 6 rolled
+ * back as intended, 7 held, 77 the product is unavailable on this machine, otherwise the code of the failed command.
  */
 public final class Demo implements Operator.Desk {
     private static final int SHORT_ID = 12;
@@ -39,7 +38,6 @@ public final class Demo implements Operator.Desk {
         this.out = out;
     }
 
-    /** Runs the demonstration. */
     public static void main(String[] args) throws InterruptedException {
         System.exit(Harness.run("demo", args, Demo::start));
     }
@@ -98,7 +96,7 @@ public final class Demo implements Operator.Desk {
         return options.keep() && options.packaged().isEmpty();
     }
 
-    /** What stays and how to be rid of it: a run that went as it was meant to leaves nothing. */
+    /** Reports what is left behind and how to remove it. A run that went as intended leaves nothing unless {@code --keep} was given. */
     private void leave(Harness harness, int exit) throws IOException, InterruptedException {
         boolean keep = options.keep() && (exit == 0 || exit == Operator.HELD || exit == Operator.ENDED_BADLY);
         if (keep) {
@@ -229,7 +227,7 @@ public final class Demo implements Operator.Desk {
         return report(plan, exit, operator.wrong()) ? exit : 1;
     }
 
-    /** Stops the clients and puts the figures together; whether everything went as it should. A hold that was to come is that too. */
+    /** Stops the clients, builds the report, and returns whether the run went as intended. An expected hold counts as intended. */
     private boolean report(JsonObject plan, int exit, List<String> wrongSoFar)
             throws IOException, InterruptedException {
         Product product = stage.product();
@@ -281,7 +279,7 @@ public final class Demo implements Operator.Desk {
         return (exit == 0 || wentBack) ? report.wrong().isEmpty() : wrongSoFar.isEmpty();
     }
 
-    /** What sessions must not notice when code is loaded: lost connections and messages; none for a product without sessions. */
+    /** The lost connections and messages, which a reload must not cause; empty for a product without sessions. */
     private static Map<String, Object> sessions(Map<String, Object> figures) {
         Map<String, Object> noticed = new LinkedHashMap<>();
         if (figures.get("xmpp") instanceof Map<?, ?> xmpp) {
@@ -291,7 +289,7 @@ public final class Demo implements Operator.Desk {
         return noticed;
     }
 
-    /** What each node ought to run now: the release the rollout is at where its turn is done, else the one before. */
+    /** The expected version of each node: the current hop's release if its turn is done, otherwise the previous one. */
     private static Map<String, String> versions(JsonObject rollout) {
         JsonArray path = Json.list(rollout, "path");
         int hop = (int) Json.number(rollout, "hop");
@@ -325,7 +323,7 @@ public final class Demo implements Operator.Desk {
         return plan;
     }
 
-    /** Has {@code rota} make a plan that is no upgrade, and shows it. */
+    /** Plans an operation other than an upgrade, and prints the plan. */
     private JsonObject plan(List<String> operation) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(operation);
         words.addAll(List.of("--stable", options.stable()));

@@ -34,7 +34,7 @@ public abstract class FaultOptions {
         }
     }
 
-    /** Returns the exit code, and has the files of a passed run removed unless {@code --keep} was given. */
+    /** Returns the exit code, and schedules the removal of a passed run's files unless {@code --keep} was given. */
     public int conclude(Harness harness, boolean passed) {
         if (passed && !keep) {
             harness.removeFilesAtExit();

@@ -9,12 +9,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A command of {@code rota} that follows a rollout while something else is done. */
+/** A {@code rota} command that follows a rollout in the background. */
 public final class Following {
-    /** Exit code of a rollout that ended, but not with success. */
+    /** The exit code for a rollout that ended without success. */
     public static final int ENDED_BADLY = 6;
 
-    /** Exit code of a rollout that waits for a person. */
+    /** The exit code for a rollout that waits for an operator. */
     public static final int HELD = 7;
 
     private static final List<Integer> ENDS = List.of(0, ENDED_BADLY, HELD);
@@ -26,7 +26,6 @@ public final class Following {
         this.command = command;
     }
 
-    /** Starts the command. */
     public static Following start(Installation rota, String... words) {
         return new Following(CompletableFuture.supplyAsync(() -> {
             try {
@@ -40,15 +39,14 @@ public final class Following {
         }));
     }
 
-    /** Whether it has ended. */
     public boolean ended() {
         return command.isDone();
     }
 
     /**
-     * Whether the rollout is held, when the command has ended; otherwise it has succeeded.
+     * Whether the finished command reported a hold rather than success.
      *
-     * @throws IOException when the command failed, or has not ended
+     * @throws IOException if the command failed or is still running
      */
     public boolean held() throws IOException, InterruptedException {
         int exit = exit();
@@ -59,9 +57,9 @@ public final class Following {
     }
 
     /**
-     * Exit code of the command when it has ended: 0 the rollout succeeded, 6 it ended another way, 7 it is held.
+     * The finished command's exit code: 0 if the rollout succeeded, 6 if it ended otherwise, 7 if it is held.
      *
-     * @throws IOException when the command failed, or has not ended
+     * @throws IOException if the command failed or is still running
      */
     public int exit() throws IOException, InterruptedException {
         try {

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 
 /** The process behind {@code demo.sh}, {@code crash.sh} and {@code chaos.sh}: its options, exit codes, work directory and clean-up. */
 public final class Harness {
-    /** The exit code when this machine cannot have the product. */
+    /** The exit code when the product is unavailable on this machine. */
     public static final int UNAVAILABLE = 77;
 
     private static final int USAGE = 2;
@@ -22,7 +22,6 @@ public final class Harness {
 
     /** One of the three programs. */
     public interface Program {
-        /** Returns the exit code. */
         int run(Harness harness, List<String> arguments)
                 throws IOException, InterruptedException, Unavailable, UsageException;
     }

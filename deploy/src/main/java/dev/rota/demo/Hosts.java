@@ -15,12 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Nodes that have packages of their own, as if each were a host: the real apt and dpkg, each in a root directory (chroot) and mount
- * namespace of its own. A host that is told to reboot loses all of its processes without a warning, and then has its agent started again.
+ * Simulates a host for each node, with the real apt and dpkg in its own chroot and mount namespace. A reboot kills all of the host's
+ * processes, and then restarts its agent.
  */
 public final class Hosts {
     private static final List<String> NEEDED = List.of("apt-get", "dpkg-deb", "bash", "unshare", "nsenter");
-    /** What every host ought to have when it is patched; one of them is held. */
+    /** The available package updates. One of the packages is held. */
     private static final Map<String, String> UPDATES =
             new TreeMap<>(Map.of("demo-kernel", "1.1", "demo-libc", "1.1", "demo-tls", "1.0.1", "demo-held", "1.0"));
 
@@ -32,7 +32,7 @@ public final class Hosts {
     private final Installation rota;
     private final Map<String, Integer> reboots = new ConcurrentHashMap<>();
 
-    /** The nodes of a product, whose agents are those of an installation; nothing is made yet. */
+    /** Describes a host for each of the product's nodes. Creates no files. */
     Hosts(Site site, Product product, Installation rota) {
         this.site = site;
         this.product = product;
@@ -40,9 +40,9 @@ public final class Hosts {
     }
 
     /**
-     * Makes and boots the hosts, and makes updates for them.
+     * Creates and boots the hosts, and builds their package updates.
      *
-     * @throws Unavailable where there is no apt, or where this user cannot have root directories of his own
+     * @throws Unavailable if apt is missing or this user cannot use chroot
      */
     public void prepare() throws IOException, InterruptedException, Unavailable {
         for (String program : NEEDED) {
@@ -93,7 +93,7 @@ public final class Hosts {
         }
     }
 
-    /** Words that run a command on a node's host, which follows them. */
+    /** The prefix that runs a command on a node's host. */
     List<String> enter(String node) {
         long pid = site.processes().running(first(node)).orElseThrow().process().pid();
         return List.of("nsenter", "--target", String.valueOf(pid), "--mount", "--root", "--wd", "--");
@@ -112,16 +112,15 @@ public final class Hosts {
                 .orThrow("building the nodes' packages");
     }
 
-    /** Parameters of the recipe of operating systems, for the agent of a node: only what turns the power off is not as anywhere. */
+    /** The parameters of the system recipe for a node's agent. Only the reboot command differs from a real host. */
     Map<String, String> parameters(String node) {
         return Map.of("reboot", "touch " + home(node).resolve("reboot-asked"));
     }
 
     /**
-     * Reboots those that were told to: all they run is killed, and their agents are started again. What a recipe starts is left to the
-     * agent.
+     * Reboots the hosts that requested it: kills their processes and restarts their agents. Starting the product is left to the agent.
      *
-     * @throws IOException also when a host does not come up again
+     * @throws IOException also if a host fails to boot
      */
     public void reboot() throws IOException, InterruptedException {
         for (String node : product.nodes()) {
@@ -138,7 +137,7 @@ public final class Hosts {
         }
     }
 
-    /** Kills everything that runs on a host. The product's first process was started before there was an agent, beside the host. */
+    /** Kills all processes of a host. The product is killed separately, because it was first started outside the host's namespace. */
     private void turnOff(String node) throws IOException, InterruptedException {
         Path host = namespace(site.processes()
                         .running(first(node))
@@ -165,7 +164,7 @@ public final class Hosts {
         }
     }
 
-    /** Has {@link #reboot} done at once whenever a host is told to, until this process ends. */
+    /** Handles reboot requests in the background until this process exits. */
     void rebootWhenTold() {
         Thread power = new Thread(
                 () -> {
@@ -185,7 +184,7 @@ public final class Hosts {
         power.start();
     }
 
-    /** For the report: the packages each node has now, and how often it was rebooted. */
+    /** Each node's package versions and reboot count, for the report. */
     Map<String, Object> figures() throws IOException, InterruptedException {
         Map<String, Object> packages = new LinkedHashMap<>();
         for (String name : UPDATES.keySet()) {
@@ -202,7 +201,7 @@ public final class Hosts {
                 product.nodes().stream().mapToInt(this::reboots).sum());
     }
 
-    /** What is not as it ought to be when all nodes are patched. */
+    /** The differences from the expected state after all nodes are patched. */
     List<String> wrong() throws IOException, InterruptedException {
         List<String> wrong = new ArrayList<>();
         for (String node : product.nodes()) {
@@ -222,12 +221,10 @@ public final class Hosts {
         return wrong;
     }
 
-    /** How often a node was rebooted. */
     public int reboots(String node) {
         return reboots.getOrDefault(node, 0);
     }
 
-    /** The version of a package on a node. */
     public String version(String node, String name) throws IOException, InterruptedException {
         return site.processes()
                 .run(
@@ -245,7 +242,7 @@ public final class Hosts {
                 .orThrow("dpkg-query");
     }
 
-    /** Whether the node has its packages updated by itself every night, as it had in the beginning. */
+    /** Whether the node's nightly automatic updates are enabled, as they are initially. */
     public boolean automaticUpdates(String node) {
         return Files.exists(home(node).resolve("system/etc/cron.d/nightly-updates"));
     }

@@ -8,7 +8,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Short questions to servers on loopback. */
+/** Short HTTP requests to servers on loopback. */
 public final class Http {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final HttpClient CLIENT = HttpClient.newBuilder()
@@ -18,12 +18,12 @@ public final class Http {
 
     private Http() {}
 
-    /** The body of a good answer; nothing when there was none. */
+    /** The response body; empty unless the request succeeded. */
     public static Optional<String> get(String url) throws InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build());
     }
 
-    /** The body of a good answer to a request with that Authorization header; nothing when there was none. */
+    /** Like {@link #get(String)}, with an Authorization header. */
     public static Optional<String> get(String url, String authorization) throws InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(url))
                 .header("Authorization", authorization)
@@ -31,7 +31,7 @@ public final class Http {
                 .build());
     }
 
-    /** The body of a good answer to an empty POST, which is waited for that long. */
+    /** Sends an empty POST with a timeout. Returns the response body; empty unless the request succeeded. */
     public static Optional<String> post(String url, Duration within) throws InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(url))
                 .timeout(within)
@@ -39,7 +39,7 @@ public final class Http {
                 .build());
     }
 
-    /** The body of a good answer to a PUT. */
+    /** The response body; empty unless the request succeeded. */
     public static Optional<String> put(String url, String body) throws InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(url))
                 .timeout(PATIENCE)
@@ -47,7 +47,7 @@ public final class Http {
                 .build());
     }
 
-    /** The status of the answer to a form that is sent with that Authorization header; 0 when there was none. */
+    /** Submits a form with an Authorization header, and returns the status; 0 if there was no response. */
     public static int form(String url, String authorization, String fields) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .header("Authorization", authorization)

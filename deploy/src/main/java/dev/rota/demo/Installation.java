@@ -14,10 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Coordinators and an agent for each of a product's nodes, set up and started with their own command lines, and the operator's
- * command line to drive them.
- */
+/** The coordinators, one agent per node and the operator's command line, all set up through Rota's own commands. */
 public final class Installation {
     /** For a JVM that does not run long enough to gain from the optimizing compiler. */
     static final Map<String, String> SHORT_RUN = Map.of("ROTA_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
@@ -39,11 +36,10 @@ public final class Installation {
     private Optional<Hosts> hosts = Optional.empty();
 
     /**
-     * Plans the installation below the site's directory; nothing is made yet.
+     * Describes the installation below the site's directory. Creates no files.
      *
-     * @param recipes directory with recipes that take the place of the built-in ones
-     * @param count how many coordinators
-     * @param network where they are reached
+     * @param recipes a directory of recipes that override the built-in ones
+     * @param count the number of coordinators
      */
     public Installation(Site site, Product product, Optional<Path> recipes, int count, Network network) {
         this.site = site;
@@ -54,24 +50,23 @@ public final class Installation {
         this.coordinators = new Coordinators(site, directory, count, this.network);
     }
 
-    /** The coordinators, each by its name. */
     public Coordinators coordinators() {
         return coordinators;
     }
 
-    /** The zones of nodes, by node, for the configuration that {@link #prepare} makes. */
+    /** Sets the zone of each node. Call it before {@link #prepare}. */
     public void zones(Map<String, String> byNode) {
         zones.putAll(byNode);
     }
 
-    /** Has every node be a host with packages of its own; before {@link #prepare}. */
+    /** Gives every node a simulated host with its own packages. Call it before {@link #prepare}. */
     public Hosts withHosts() {
         Hosts made = new Hosts(site, product, this);
         hosts = Optional.of(made);
         return made;
     }
 
-    /** Makes certificates and configuration files. */
+    /** Creates the certificates and configuration files. */
     public void prepare() throws IOException, InterruptedException, Unavailable {
         Files.createDirectories(directory);
         if (hosts.isPresent()) {
@@ -88,14 +83,13 @@ public final class Installation {
         coordinators.writeSettings(this::coordinatorSettings);
     }
 
-    /** Starts every coordinator; they may not answer yet when this returns. */
+    /** Starts every coordinator without waiting for it to be ready. */
     public void startCoordinator() throws IOException {
         for (String name : coordinators.names()) {
             coordinators.start(name);
         }
     }
 
-    /** Starts a node's agent. */
     public void startAgent(String node) throws IOException {
         Optional<SystemdHosts> systemd = product.systemdHosts();
         if (systemd.isEmpty()) {
@@ -118,7 +112,7 @@ public final class Installation {
         startAgent(node, "run", "--config", config.toString());
     }
 
-    /** Starts the coordinators and every agent, and waits until every node is seen serving. */
+    /** Starts the coordinators and every agent, and waits until every node is observed serving. */
     public void start() throws IOException, InterruptedException {
         startCoordinator();
         for (String node : product.nodes()) {
@@ -160,29 +154,26 @@ public final class Installation {
                 .orElse(List.of());
     }
 
-    /** Kills the process of every coordinator without a warning. */
+    /** Kills every coordinator. */
     public void killCoordinator() throws InterruptedException {
         for (String name : coordinators.names()) {
             coordinators.kill(name);
         }
     }
 
-    /** Kills the process of a node's agent without a warning. */
     public void killAgent(String node) throws InterruptedException {
         site.processes().kill(agent(node));
     }
 
-    /** Ends the process of a node's agent. */
+    /** Stops a node's agent gracefully. */
     public void stopAgent(String node) throws InterruptedException {
         site.processes().stop(agent(node));
     }
 
-    /** Log file of a node's agent. */
     public Path agentLog(String node) {
         return site.directory().resolve("log").resolve(agent(node) + ".log");
     }
 
-    /** Whether the process of a node's agent runs. */
     public boolean agentRuns(String node) {
         return site.processes().running(agent(node)).isPresent();
     }
@@ -192,7 +183,7 @@ public final class Installation {
         return coordinators.data(coordinators.names().get(0));
     }
 
-    /** The directories in which a node's agent keeps its steps. */
+    /** The jobs directory of a node's agent. */
     public Path jobs(String node) {
         return directory.resolve(node + "-data").resolve("jobs");
     }
@@ -204,7 +195,6 @@ public final class Installation {
         }
     }
 
-    /** Adds one release. */
     public Processes.Outcome addRelease(ReleaseFile release) throws IOException, InterruptedException {
         return rota(addReleaseWords(release).toArray(String[]::new));
     }
@@ -298,7 +288,7 @@ public final class Installation {
         return EmbeddedPrograms.rota(List.of(words), environment, site.directory());
     }
 
-    /** Runs {@code rota} as a process, and hands each line of its output on as it comes. */
+    /** Runs {@code rota} as a process, and streams its output line by line. */
     public Processes.Outcome rota(Consumer<String> lines, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(commandLine());
         command.addAll(List.of(words));
@@ -311,7 +301,7 @@ public final class Installation {
                 .toList();
     }
 
-    /** What a person's shell needs so that {@code rota} speaks to these coordinators. */
+    /** The environment variables that connect {@code rota} to these coordinators. */
     public Map<String, String> environment() {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("ROTA_COORDINATOR", String.join(",", coordinators.addresses()));
@@ -366,7 +356,7 @@ public final class Installation {
         // Four missed heartbeats end a connection. Agents must leave a frozen leader soon, but a busy machine can
         // stall one for two seconds.
         settings.put("heartbeat", coordinators.names().size() > 1 ? "500ms" : "2s");
-        // One observation of ejabberd starts dozens of processes. Gates do not wait for it, but ask.
+        // One observation of ejabberd starts dozens of processes. Gates request their own observations.
         settings.put("observe", product.name().equals("ejabberd") ? "10s" : "2s");
         recipes.ifPresent(own -> settings.put("recipes", own.toString()));
         settings.put("clusters", Map.of(product.cluster(), cluster));

@@ -5,13 +5,13 @@ import dev.rota.load.KeyValueLoad;
 /**
  * What the clients counted.
  *
- * @param requests requests that were sent and answered or failed
- * @param failedRequests requests without a good answer, and answers with a wrong value
+ * @param requests completed requests, including failed ones
+ * @param failedRequests requests that failed or returned a wrong value
  * @param lostWrites accepted writes that cannot be read at the end
  * @param maxGapMs longest time between two successes
  */
 public record LoadFigures(long requests, long failedRequests, long lostWrites, long maxGapMs) {
-    /** What clients of keys and values counted. */
+    /** Converts the figures of a key-value load. */
     public static LoadFigures of(KeyValueLoad.Figures figures) {
         return new LoadFigures(
                 figures.tally().requests(),

@@ -3,9 +3,9 @@ package dev.rota.demo;
 import java.io.IOException;
 import java.util.List;
 
-/** Where the coordinators are reached. */
+/** The network in which the coordinators run. */
 public interface Network {
-    /** All on the loopback address of this machine. */
+    /** All coordinators on this machine's loopback address. */
     Network LOOPBACK = new Network() {
         @Override
         public String host(String coordinator) {
@@ -21,7 +21,7 @@ public interface Network {
     /** The address a coordinator listens on. */
     String host(String coordinator);
 
-    /** The words before a command that make it run where that address is. */
+    /** The prefix that runs a command in a coordinator's network. */
     List<String> enter(String coordinator);
 
     /** The prefix that runs a command where it can reach the coordinators. */

@@ -6,14 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The person at the command line while a rollout is under way: confirms what only a person can do, and takes a cause away that was put
- * there on purpose. A rollout that is held for anything else stays held.
- */
+/** Simulates the operator during a rollout: confirms manual steps and repairs injected faults. Leaves any other hold in place. */
 final class Operator {
-    /** Exit code of {@code rota} when a rollout waits for a person. */
+    /** The exit code of {@code rota} for a rollout that waits for an operator. */
     static final int HELD = 7;
-    /** Exit code of {@code rota} when a rollout ended badly; one that went back by itself did. */
+    /** The exit code of {@code rota} for an unsuccessful rollout, including an automatic rollback. */
     static final int ENDED_BADLY = 6;
 
     private static final String MANUAL_STEP = "MANUAL_STEP";
@@ -29,35 +26,35 @@ final class Operator {
     /** A phase that is going to fail on a node. */
     record Fault(String node, String phase) {
         boolean caused(JsonObject hold) {
-            // One node migrates the database of all, whichever was named.
+            // One node migrates the shared database, whichever node the fault names.
             return (phase.equals("migrate") || Json.text(hold, "node").equals(node))
                     && Json.text(hold, "phase").equals(phase);
         }
     }
 
-    /** What the person has before them. */
+    /** The operator's tools. */
     interface Desk {
-        /** Shows a command of {@code rota}, runs it and shows what it prints; its exit code. */
+        /** Runs a {@code rota} command, prints it with its output, and returns its exit code. */
         int rota(String... words) throws IOException, InterruptedException;
 
         /** The rollout as {@code rota rollouts show --output json} prints it. */
         JsonObject rollout() throws IOException, InterruptedException;
 
-        /** Shows what the nodes say when they are asked directly. */
+        /** Queries the nodes directly and prints their responses. */
         void askNodes() throws InterruptedException;
 
-        /** Takes the cause of the fault away. */
+        /** Removes the injected fault. */
         void heal() throws IOException;
 
-        /** Says what is going on. */
+        /** Prints a status line. */
         void say(String line);
     }
 
     /**
-     * Somebody who looks after that cluster.
+     * Creates the operator of a cluster.
      *
-     * @param fault what is going to fail, as this person knows
-     * @param heal take the cause away and let the rollout go on
+     * @param fault the injected fault to expect
+     * @param heal whether to repair the fault and resume the rollout
      */
     Operator(Desk desk, String cluster, Optional<Fault> fault, boolean heal) {
         this.desk = desk;
@@ -66,7 +63,7 @@ final class Operator {
         this.heal = heal;
     }
 
-    /** Carries a plan out; the exit code of the last command that mattered. */
+    /** Applies a plan, and returns the exit code of the command that decided the outcome. */
     int carryOut(String plan) throws IOException, InterruptedException {
         int exit = desk.rota("apply", plan, "--wait");
         while (exit == HELD) {
@@ -105,7 +102,7 @@ final class Operator {
         return exit;
     }
 
-    /** Whether something else happened than what was to happen. */
+    /** The deviations from the expected course of the rollout. */
     List<String> wrong() {
         return List.copyOf(wrong);
     }
@@ -121,7 +118,7 @@ final class Operator {
         return then("retry", cluster);
     }
 
-    /** Gives the rollout an answer and follows it again, unless the answer was refused. */
+    /** Answers a hold and follows the rollout again, unless the answer is refused. */
     private int then(String answer, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("rollouts", answer));
         command.addAll(List.of(words));

@@ -9,21 +9,19 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /**
- * What {@code deploy/demo.sh} was asked for.
+ * The options of {@code deploy/demo.sh}.
  *
  * @param product one of {@link Products#NAMES}
- * @param operation what is done to the cluster
- * @param mode soft or full-stop; empty: what the decision says
- * @param nodes how many nodes
- * @param coordinators how many coordinators, 1 or 3
- * @param to target version; empty: the product's next release
- * @param stable how long a node must stay healthy before the next is touched
- * @param failure the phase that is made to fail, and on which node
- * @param heal take the cause away again and let the rollout finish
- * @param onFailure what the plan is to do about it: hold, rollback-node or rollback-all
- * @param report where the figures are written
- * @param keep stop nothing at the end
- * @param packaged the installation from packages on systemd hosts; empty: directories on this machine
+ * @param mode soft or full-stop; empty to let the planner decide
+ * @param coordinators 1 or 3
+ * @param to the target version; empty for the product's next release
+ * @param stable how long a node must stay healthy before the next turn
+ * @param failure the phase and node at which to inject a fault
+ * @param heal repair the fault and let the rollout finish
+ * @param onFailure the plan's failure policy: hold, rollback-node or rollback-all
+ * @param report the report file
+ * @param keep leave everything running at the end
+ * @param packaged the installation from packages on systemd hosts; empty for directories on this machine
  * @param rollback roll the upgrade back after it has succeeded
  * @param verbose print every command with its full output
  * @param setupOnly start everything, change nothing and leave it running; implies {@code keep}
@@ -49,15 +47,13 @@ record Options(
     private static final List<String> ROLLOUT_OPTIONS = List.of(
             "--operation", "--mode", "--to", "--stable", "--fail", "--heal", "--on-failure", "--report", "--rollback");
 
-    /** What is done to the cluster. */
     enum Operation {
-        /** It gets another release. */
         UPGRADE("upgrade"),
-        /** Changed modules are loaded while it runs. */
+        /** Loads changed modules into the running product. */
         RELOAD("reload"),
-        /** Its nodes are restarted in turn. */
+        /** Restarts the nodes one at a time. */
         RESTART("restart"),
-        /** The packages of its nodes' operating systems are updated, and the nodes rebooted. */
+        /** Updates the operating system packages and reboots the nodes. */
         PATCH("patch");
 
         private final String label;
@@ -259,7 +255,7 @@ record Options(
                 && failure.filter(f -> f.phase().equals("reload")).isPresent();
     }
 
-    /** What the product has no such thing of is refused here and not by a cluster that was started for nothing. */
+    /** Rejects options that the product does not support, before a cluster is started. */
     private void checkAgainstProduct() throws UsageException {
         if (failure.isPresent() && Products.phases(product).isEmpty()) {
             throw new UsageException("--fail is not available for " + product);

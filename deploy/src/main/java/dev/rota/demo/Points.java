@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stops a step at a known point, or makes it fail there: a copy of a recipe in which every phase begins and ends with a command that
- * says it was reached and then waits while a file is there. Every run of such a command leaves a line behind, so that it can be counted.
+ * Pauses or fails a step at a known point. In a copy of the recipe, every phase begins and ends with a command that signals its arrival and
+ * waits while a hold file exists. Each run of that command logs a line, so that runs can be counted.
  */
 public final class Points {
     /** Before the phase's own actions. */
@@ -39,24 +39,22 @@ public final class Points {
     private final String place;
 
     /**
-     * Writes the changed recipe of the sample product.
+     * Writes the instrumented recipe of the sample product.
      *
-     * @param repository has the recipe
-     * @param directory where everything is written
-     * @param change what else is changed in it
+     * @param change further edits to the recipe
      */
     public Points(Path repository, Path directory, UnaryOperator<String> change) throws IOException {
         this(repository, directory, "sample", "${root}", change);
     }
 
     /**
-     * Writes the changed recipe.
+     * Writes the instrumented recipe.
      *
-     * @param repository has the recipe
-     * @param directory where everything is written
-     * @param product name of the recipe
-     * @param place a value of the recipe whose last part tells the agents' nodes apart
-     * @param change what else is changed in it
+     * @param repository contains the original recipe
+     * @param directory receives all files
+     * @param product the recipe's name
+     * @param place a recipe value whose last path element identifies the agent's node
+     * @param change further edits to the recipe
      */
     public Points(Path repository, Path directory, String product, String place, UnaryOperator<String> change)
             throws IOException {
@@ -74,30 +72,29 @@ public final class Points {
         Files.writeString(recipes().resolve(product + ".yaml"), recipe(change.apply(builtIn)));
     }
 
-    /** Directory with the changed recipe. */
     public Path recipes() {
         return directory.resolve("recipes");
     }
 
-    /** The next time the point is reached, it waits there. */
+    /** Makes the next step that reaches the point wait there. */
     public void set(String phase, String node, String point) throws IOException {
         String key = key(phase, node, point);
         Files.deleteIfExists(directory.resolve("reached").resolve(key));
         Files.writeString(directory.resolve("hold").resolve(key), "");
     }
 
-    /** The next time the point is reached, and only then, the step fails there. */
+    /** Makes the next step that reaches the point fail there, once. */
     public void fail(String phase, String node, String point) throws IOException {
         Files.writeString(directory.resolve("fail").resolve(key(phase, node, point)), "");
     }
 
-    /** What tells the node whose agent is at the point, once it is reached. */
+    /** Identifies the node whose agent has reached the point; empty until then. */
     public Optional<String> reached(String phase, String node, String point) throws IOException {
         Path reached = directory.resolve("reached").resolve(key(phase, node, point));
         return Files.exists(reached) ? Optional.of(Files.readString(reached).strip()) : Optional.empty();
     }
 
-    /** Waits until the point is reached; returns what tells the node whose agent is there. */
+    /** Waits until the point is reached, and identifies the node whose agent reached it. */
     public String awaitReached(String phase, String node, String point) throws IOException, InterruptedException {
         Until.holds(
                 phase + " of " + node + ", " + point,
@@ -106,7 +103,7 @@ public final class Points {
         return reached(phase, node, point).orElseThrow();
     }
 
-    /** Lets what waits at the point go on. */
+    /** Releases the step that waits at the point. */
     public void release(String phase, String node, String point) throws IOException {
         Files.deleteIfExists(directory.resolve("hold").resolve(key(phase, node, point)));
     }
@@ -158,7 +155,7 @@ public final class Points {
         return String.join("\n", lines) + "\n";
     }
 
-    /** A phase of the recipe and how far its name is from the margin. */
+    /** A phase of the recipe and the indentation of its name. */
     private record Place(String phase, String indent) {}
 
     private String action(Place at, String point) {

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Starts child processes and stops them by their process id, the newest first. All carry the mark of the work directory, so that they
- * can be found when nobody knows their ids any more.
+ * Starts child processes and stops them by their process id, the newest first. All carry the mark of the work directory, so that they can
+ * be found when their ids are no longer known.
  */
 public final class Processes implements AutoCloseable {
     /** How long a process may take to end after TERM before it is killed. */
@@ -32,12 +32,11 @@ public final class Processes implements AutoCloseable {
     private final Deque<Child> children = new ArrayDeque<>();
     private boolean closed;
 
-    /** A process that was started here. */
     public record Child(String name, Process process, Path log) {}
 
-    /** How a command ended. */
+    /** The result of a command. */
     public record Outcome(int exit, String output) {
-        /** The output of a command that must have ended with 0. */
+        /** Returns the output, or throws if the exit code is not 0. */
         public String orThrow(String what) {
             if (exit != 0) {
                 throw new IllegalStateException(what + " ended with exit code " + exit + ":\n" + output.strip());
@@ -46,7 +45,7 @@ public final class Processes implements AutoCloseable {
         }
     }
 
-    /** For the processes of that work directory; log files are written to {@code log} below it, which is made if it is not there. */
+    /** Manages the processes of a work directory. Logs go to its subdirectory {@code log}, which is created if needed. */
     public Processes(Path directory) throws IOException {
         this.logs = Files.createDirectories(directory.resolve("log"));
         this.mark = new WorkDirectory(directory).mark();
@@ -55,7 +54,7 @@ public final class Processes implements AutoCloseable {
     /**
      * Starts a process in the background; its output is appended to {@code <name>.log}, its input is closed.
      *
-     * @throws IllegalStateException after {@link #close}: nothing would end it
+     * @throws IllegalStateException after {@link #close}, because nothing would stop the process
      */
     public synchronized Child start(String name, List<String> command, Map<String, String> environment, Path directory)
             throws IOException {
@@ -77,7 +76,7 @@ public final class Processes implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Ends the process of that name, by TERM, then by KILL; returns when it is gone. */
+    /** Stops the named process with TERM, then KILL, and waits for it to exit. */
     public void stop(String name) throws InterruptedException {
         Optional<Child> child = running(name);
         if (child.isPresent()) {
@@ -85,7 +84,7 @@ public final class Processes implements AutoCloseable {
         }
     }
 
-    /** Kills the process of that name without a warning; returns when it is gone. */
+    /** Kills the named process and waits for it to exit. */
     public void kill(String name) throws InterruptedException {
         Optional<Child> child = running(name);
         if (child.isPresent()) {
@@ -109,7 +108,7 @@ public final class Processes implements AutoCloseable {
         }
     }
 
-    /** Ends the process whose id is in that file, if it runs; returns when it is gone. */
+    /** Stops the process of a PID file, if it runs, and waits for it to exit. */
     public static void stopByFile(Path pidFile, Duration grace) throws InterruptedException {
         Optional<ProcessHandle> handle = handleIn(pidFile);
         if (handle.isPresent()) {
@@ -129,7 +128,7 @@ public final class Processes implements AutoCloseable {
         }
     }
 
-    /** The variable of the environment that every process of this run has, also those that others start for it. */
+    /** The environment variable that marks every process of this run, including indirectly started ones. */
     public Map<String, String> mark() {
         return mark;
     }
@@ -145,7 +144,7 @@ public final class Processes implements AutoCloseable {
     }
 
     /**
-     * Runs a command to its end and returns its output; each line is also handed on at once. It is killed at the deadline.
+     * Runs a command, streams its output line by line, and returns the result. Kills the command at the deadline.
      *
      * @throws IllegalStateException after {@link #close}
      */
@@ -181,7 +180,7 @@ public final class Processes implements AutoCloseable {
         }
     }
 
-    /** Ends every process that was started here in the background, the newest first; none is started any more. */
+    /** Stops all background processes, newest first, and refuses to start new ones. */
     @Override
     public void close() {
         List<Child> all;

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A product the demonstration can upgrade: how its cluster is made, loaded, broken, mended and judged. The methods are called in
- * the order they are listed here; {@link #close} is called in any case, also when a method before it failed.
+ * A product that the demo can upgrade: creates its cluster, applies load, injects and repairs faults, and verifies the result. The methods
+ * are called in the order listed here. {@link #close} is always called, even after a failure.
  */
 public interface Product extends AutoCloseable {
     /** Name of the recipe, and of the product in the report. */
     String name();
 
-    /** The directory its recipe is in; nothing if that is a built-in one. */
+    /** The directory of the recipe; empty for a built-in one. */
     default Optional<Path> recipes() {
         return Optional.empty();
     }
@@ -29,17 +29,17 @@ public interface Product extends AutoCloseable {
     /** Version the cluster runs at first. */
     String installedVersion();
 
-    /** Version the cluster is upgraded to when none is asked for. */
+    /** The target version if none is given. */
     String defaultTarget();
 
     /**
-     * Checks what the product needs on this machine, makes its releases and its node directories, starts nothing.
+     * Checks the prerequisites, and creates the releases and node directories. Starts nothing.
      *
-     * @throws Unavailable when something it needs cannot be had here
+     * @throws Unavailable if a prerequisite is missing on this machine
      */
     void prepare() throws IOException, InterruptedException, Unavailable;
 
-    /** Releases for the coordinator, oldest first, up to and with the target; the installed one is among them. Made by {@link #prepare}. */
+    /** The releases from the installed one to the target, oldest first. Available after {@link #prepare}. */
     List<ReleaseFile> releases();
 
     /** The options of {@code rota releases add} that say where a release comes from. */
@@ -53,48 +53,48 @@ public interface Product extends AutoCloseable {
     }
 
     /**
-     * Writes release notes for the coordinator, also of releases nobody goes to.
+     * Writes release notes for the coordinator, including those of skipped releases.
      *
-     * @return the directory they are in; nothing when the product has none
+     * @return their directory; empty if the product has none
      */
     Optional<Path> notes() throws IOException;
 
-    /** What is known about the cluster where release notes ask for it, such as {@code storage} and {@code mnesia}. */
+    /** Facts about the cluster that release notes depend on, such as {@code storage} and {@code mnesia}. */
     Map<String, String> assumptions();
 
-    /** Has the coordinators watch the cluster from outside, where the product knows how; before they are started. */
+    /** Enables external checks of the cluster, if the product has any. Call it before the coordinators start. */
     default void watch() {}
 
-    /** How the coordinators watch the cluster from outside: {@code probe} and {@code blockers} of their configuration. */
+    /** The external checks: {@code probe} and {@code blockers} in the coordinators' configuration. */
     default Map<String, Object> watching() {
         return Map.of();
     }
 
-    /** Starts the nodes as one cluster, and what stands in front of it; returns when clients are served. */
+    /** Starts the cluster and its load balancer, and waits until it serves clients. */
     void startCluster() throws IOException, InterruptedException;
 
     /** Values for the recipe's parameters in the configuration of that node's agent. */
     Map<String, String> agentParameters(String node);
 
-    /** What the environment of that node's agent has beside this process's own, such as a PATH with the node's programs. */
+    /** Extra environment variables for a node's agent, such as a PATH with the node's programs. */
     default Map<String, String> agentEnvironment(String node) {
         return Map.of();
     }
 
-    /** Kills what the product runs on a node, without a warning; returns when it is gone. */
+    /** Kills the product's processes on a node and waits for them to exit. */
     default void kill(String node) throws IOException, InterruptedException {
         throw new UnsupportedOperationException(name() + " does not support simulated power loss");
     }
 
-    /** Words that run a command on that node's machine, which follows them; none where this is the machine. */
+    /** The prefix that runs a command on a node's host; empty if that is this machine. */
     default List<String> enter(String node) {
         return List.of();
     }
 
-    /** Starts the clients; returns when they are at work. */
+    /** Starts the clients and waits until they are active. */
     void startLoad() throws IOException, InterruptedException;
 
-    /** Stops the clients and checks every write they were told had been accepted. */
+    /** Stops the clients and verifies every acknowledged write. */
     LoadFigures stopLoad() throws IOException, InterruptedException;
 
     /**
@@ -105,23 +105,23 @@ public interface Product extends AutoCloseable {
      */
     void injectFault(String phase, String node, String target) throws IOException;
 
-    /** Takes away the cause of every injected fault. */
+    /** Removes all injected faults. */
     void heal() throws IOException;
 
-    /** The shell command that does what {@link #heal} does, to be printed for a person. */
+    /** The shell command equivalent to {@link #heal}, for display. */
     String healCommand();
 
-    /** One line for each node: what it answers when asked directly. */
+    /** One line for each node with its response to a direct query. */
     List<String> describeNodes() throws InterruptedException;
 
-    /** What is wrong with the cluster, which ought to run this version on every node; empty when nothing is. */
+    /** The cluster's problems, given that every node must run this version. */
     default List<String> verify(String version) throws InterruptedException {
         Map<String, String> versions = new LinkedHashMap<>();
         nodes().forEach(node -> versions.put(node, version));
         return verify(versions);
     }
 
-    /** What is wrong with the cluster, whose nodes ought to run these versions; empty when nothing is. */
+    /** The cluster's problems, given that the nodes must run these versions. */
     List<String> verify(Map<String, String> versions) throws InterruptedException;
 
     /** What this product adds to the report; values are numbers, strings, lists and maps. */

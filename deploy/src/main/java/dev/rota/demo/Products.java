@@ -11,7 +11,7 @@ import java.util.List;
 
 /** The products that can be demonstrated, by name. */
 final class Products {
-    /** The one that needs least first. */
+    /** The product with the fewest prerequisites comes first. */
     static final List<String> NAMES =
             List.of("sample", "ejabberd", "seafile", "mattermost", "appcircle", "nextcloud", "rabbitmq", "etcd");
 
@@ -53,7 +53,7 @@ final class Products {
         };
     }
 
-    /** Phases that can be made to fail, in the order of the alphabet. */
+    /** The phases that support fault injection, in alphabetical order. */
     static List<String> phases(String name) {
         return switch (name) {
             case "appcircle" -> AppcircleProduct.phases();
@@ -68,17 +68,17 @@ final class Products {
         };
     }
 
-    /** Whether it runs on one host only. */
+    /** Whether the product runs on a single host. */
     static boolean alone(String name) {
         return name.equals("appcircle");
     }
 
-    /** Whether parts of it can be loaded again here while it runs. */
+    /** Whether the demo can reload the product's modules. */
     static boolean reloads(String name) {
         return name.equals("sample") || name.equals("ejabberd");
     }
 
-    /** Whether its nodes can have operating systems of their own here, which are updated. */
+    /** Whether the demo can patch the operating systems of the product's nodes. */
     static boolean patches(String name) {
         return reloads(name) || name.equals("rabbitmq");
     }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Changed modules on their way into a running cluster: what each node says and runs before and after. */
+/** A reload of changed modules, with each node's responses before and after it. */
 final class Reload {
     private final Reloadable product;
     private final List<String> nodes;
@@ -19,7 +19,7 @@ final class Reload {
     private final Map<String, Map<String, Long>> own = new LinkedHashMap<>();
     private final List<String> wrong = new ArrayList<>();
 
-    /** Makes the changed modules, asks every node for what it says now, and measures the product's own commands. */
+    /** Builds the changed modules, records each node's current responses, and times the product's own commands. */
     Reload(Reloadable product, List<String> nodes, Path files) throws IOException, InterruptedException {
         this.product = product;
         this.nodes = nodes;
@@ -31,7 +31,7 @@ final class Reload {
         }
     }
 
-    /** What {@code rota} is told. */
+    /** The arguments of {@code rota}. */
     List<String> words(String cluster) {
         return List.of("reload", cluster, "--modules", String.join(",", modules), "--from", files.toString());
     }
@@ -87,7 +87,7 @@ final class Reload {
     }
 
     /**
-     * The figures of a reload that failed on its first node: what that went back to, and that no other was touched.
+     * The figures of a reload that failed on its first node: the version it rolled back to, and the nodes left untouched.
      *
      * @param rollout as {@code rota rollouts show --output json} prints it, when it has ended
      */
@@ -129,7 +129,7 @@ final class Reload {
         return answers.getOrDefault(node, Map.of()).getOrDefault(module, "");
     }
 
-    /** What was not as it should be, as far as the figures showed. */
+    /** The problems found while collecting the figures. */
     List<String> wrong() {
         return List.copyOf(wrong);
     }
@@ -155,7 +155,7 @@ final class Reload {
         return figures;
     }
 
-    /** The facts of all steps of a node; later ones count. */
+    /** Merges the facts of all steps of a node. Later values win. */
     private static JsonObject facts(JsonObject node) {
         JsonObject all = new JsonObject();
         for (JsonElement step : Json.list(node, "steps")) {

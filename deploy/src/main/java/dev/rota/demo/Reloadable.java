@@ -5,26 +5,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A product whose modules can be loaded again while it runs, with changed ones to load. */
+/** A product that can reload modules while it runs, and supplies changed ones. */
 public interface Reloadable {
-    /** Has the cluster made so that there is something to load again; before it is prepared. */
+    /** Adds reloadable modules to the cluster. Call it before the cluster is prepared. */
     default void withModules() {}
 
     /**
-     * Makes new versions of some modules, each with a change that can be seen from outside.
+     * Builds new versions of some modules, each with an externally visible change.
      *
-     * @param directory gets their files and nothing else
-     * @return their names
+     * @param directory receives only their files
+     * @return the module names
      */
     List<String> changeModules(Path directory) throws IOException, InterruptedException;
 
-    /** What a node answers by that module; another text when another version runs. */
+    /** A node's response from that module, which differs between module versions. */
     String answer(String node, String module) throws InterruptedException;
 
     /**
-     * Has a node do by the product's own commands what a reload of these modules takes, with nothing changed: for the time alone.
+     * Times the product's own commands for reloading these modules on a node, without changing them.
      *
-     * @return milliseconds by command; none when the product has no such commands
+     * @return milliseconds by command; empty if the product has no such commands
      */
     Map<String, Long> ownCommands(String node, List<String> modules) throws IOException, InterruptedException;
 }

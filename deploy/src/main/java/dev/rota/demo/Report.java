@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The figures of one run, and what was not as it should be. */
+/** The figures and problems of one run. */
 public final class Report {
     private static final Gson GSON = new GsonBuilder().setPrettyPrinting().create();
     private static final String FULL_STOP = "full-stop";
@@ -29,12 +29,12 @@ public final class Report {
     }
 
     /**
-     * Puts the figures together.
+     * Builds the report.
      *
      * @param rollout as {@code rota rollouts show --output json} prints it
      * @param load what the clients counted
-     * @param extras what the product adds
-     * @param wrong what the product found wrong afterwards
+     * @param extras product-specific figures
+     * @param wrong the problems that the product's verification found
      */
     public static Report of(JsonObject rollout, LoadFigures load, Map<String, Object> extras, List<String> wrong) {
         String mode = Json.text(rollout, "mode");
@@ -74,12 +74,11 @@ public final class Report {
         return new Report(fields, all);
     }
 
-    /** Whether there may be nobody to ask for what was written. */
+    /** Whether a held full stop may have left no node running to verify the writes. */
     private static boolean stillStopped(Map<String, Object> fields) {
         return FULL_STOP.equals(fields.get("mode")) && "held".equals(fields.get("state"));
     }
 
-    /** What was not as it should be; empty when everything was. */
     public List<String> wrong() {
         return List.copyOf(wrong);
     }
@@ -93,12 +92,11 @@ public final class Report {
         return value;
     }
 
-    /** Writes the file. */
     public void write(Path file) throws IOException {
         Files.writeString(file, GSON.toJson(fields) + "\n");
     }
 
-    /** The result of the short story: mode, duration, downtime, failed requests, lost writes, and any problems. */
+    /** The result for the short transcript: mode, duration, downtime, failed requests, lost writes, and any problems. */
     public List<String> result() {
         String versions = figure("from").equals(figure("to")) ? "" : " -> " + figure("to");
         List<String> lines = new ArrayList<>();
@@ -186,7 +184,7 @@ public final class Report {
         String started = Json.text(rollout, "startedAt");
         String ended = Json.text(rollout, "endedAt");
         if (ended.isEmpty()) {
-            // a rollout that is held has not ended, yet nothing happens in it since
+            // A held rollout has no end time, so the start of the hold is used.
             ended = Json.text(Json.object(rollout, "hold"), "since");
         }
         if (started.isEmpty() || ended.isEmpty()) {

@@ -6,12 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Where the figures go. */
+/** Validates the path of the report file. */
 final class ReportFile {
     private ReportFile() {}
 
     /**
-     * Makes sure that the report can be written, before a whole upgrade is made for it; what is in the file stays.
+     * Checks that the report can be written before the upgrade starts. Preserves the file's content.
      *
      * @throws UsageException naming the option, the file and the reason
      */

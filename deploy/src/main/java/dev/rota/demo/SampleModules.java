@@ -9,15 +9,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Other versions of the sample product's modules, without a compiler: the class files this program runs with, in which a word is written over
- * by one of the same length.
+ * Builds variants of the sample product's modules without a compiler, by replacing a word in their class files with one of equal length.
  */
 public final class SampleModules {
     private static final String SUFFIX = ".class";
 
     private SampleModules() {}
 
-    /** The file of a module as the releases have it. */
+    /** The class file of a module as the releases ship it. */
     static byte[] original(String module) throws IOException {
         try (InputStream in = Extension.class.getResourceAsStream("module/" + module + SUFFIX)) {
             if (in == null) {
@@ -27,7 +26,7 @@ public final class SampleModules {
         }
     }
 
-    /** Writes the version in which {@code instead} stands for {@code word}; both have as many letters, all of them ASCII. */
+    /** Writes a variant with {@code word} replaced by {@code instead}. Both must be ASCII and of equal length. */
     public static void write(Path directory, String module, String word, String instead) throws IOException {
         String text = new String(original(module), StandardCharsets.ISO_8859_1);
         if (word.length() != instead.length() || !text.contains(word)) {
@@ -39,7 +38,7 @@ public final class SampleModules {
                 directory.resolve(module + SUFFIX), text.replace(word, instead).getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Writes only the beginning of a module's file. */
+    /** Writes a truncated class file. */
     public static void writeCutOff(Path directory, String module) throws IOException {
         Files.createDirectories(directory);
         byte[] whole = original(module);

@@ -53,7 +53,7 @@ final class SampleNodes {
         return home(node).resolve("run/sample.pid");
     }
 
-    /** Makes every node's directory with that release installed, as the recipe would have installed it. */
+    /** Creates every node's directory with that release installed, as the recipe would have installed it. */
     void make(Release release, Path artifact) throws IOException {
         for (String node : names()) {
             Path home = home(node);
@@ -96,7 +96,7 @@ final class SampleNodes {
         }
     }
 
-    /** Starts one node in the background and notes its process id where the recipe looks for it. */
+    /** Starts one node in the background and writes the PID file that the recipe expects. */
     void start(String node) throws IOException {
         Path home = home(node);
         ProcessBuilder builder = new ProcessBuilder(
@@ -116,7 +116,7 @@ final class SampleNodes {
                 () -> Http.get(url(node) + "/ready").isPresent());
     }
 
-    /** What was counted on a node: lines of time, operation and who asked, separated by tabs. */
+    /** A node's log lines for an operation: time, operation and requester, separated by tabs. */
     List<String> counted(String node, String operation) throws IOException {
         Path file = home(node).resolve("counters.log");
         return Files.exists(file)
@@ -126,7 +126,7 @@ final class SampleNodes {
                 : List.of();
     }
 
-    /** Ends every node's process; none is left when this returns. */
+    /** Stops all nodes and waits for them to exit. */
     void stopAll() throws InterruptedException {
         List<ProcessHandle> running = new ArrayList<>();
         for (String node : names()) {

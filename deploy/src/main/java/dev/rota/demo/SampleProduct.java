@@ -22,14 +22,14 @@ public final class SampleProduct implements Product, Reloadable {
     private static final Release INSTALLED = Release.V1_0;
     private static final String BALANCER = "balancer";
 
-    /** How far off the measured unavailability may be at either end of an outage. */
+    /** The probe interval, which bounds the measurement error at each end of an outage. */
     private static final Duration PROBE_EVERY = Duration.ofMillis(200);
 
     private static final Duration BALANCER_WITHIN = Duration.ofSeconds(20);
     private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(10, 60, Duration.ofMinutes(15));
-    /** Phases this product can be made to fail in: each has a fault of its name. */
+    /** The phases that support fault injection. Each has a fault of the same name. */
     private static final List<String> PHASES = List.of("backup", "check", "join", "leave", "start");
-    /** Those the new release carries out: it is the one that fails, and a node that goes back does not. */
+    /** The phases that the new release runs. Their faults affect only that release, so a rollback succeeds. */
     private static final Set<String> RUN_BY_NEW = Set.of("join", "start");
 
     private final Site site;
@@ -42,7 +42,6 @@ public final class SampleProduct implements Product, Reloadable {
     private boolean watched;
     private Map<String, Object> settings = Map.of();
 
-    /** Plans the cluster; nothing is made yet. */
     public SampleProduct(Site site) {
         this.site = site;
         this.nodes = new SampleNodes(site);
@@ -58,7 +57,7 @@ public final class SampleProduct implements Product, Reloadable {
                 .toList();
     }
 
-    /** Phases this product can be made to fail in, in the order of the alphabet. */
+    /** The phases that support fault injection, in alphabetical order. */
     static List<String> phases() {
         return PHASES;
     }
@@ -93,7 +92,7 @@ public final class SampleProduct implements Product, Reloadable {
         return "http://127.0.0.1:" + port;
     }
 
-    /** Where a node answers directly. */
+    /** A node's own URL, bypassing the balancer. */
     public String url(String node) {
         return nodes.url(node);
     }
@@ -103,12 +102,12 @@ public final class SampleProduct implements Product, Reloadable {
         return nodes.home(node);
     }
 
-    /** Writes a key as a client does; whether that was accepted. */
+    /** Writes a key through the balancer, and returns whether the write was accepted. */
     public boolean put(String key, String value) throws InterruptedException {
         return Http.put(url() + "/kv/" + key, value).isPresent();
     }
 
-    /** What a client reads under a key. */
+    /** Reads a key through the balancer. */
     public Optional<String> get(String key) throws InterruptedException {
         return Http.get(url() + "/kv/" + key);
     }
@@ -130,7 +129,7 @@ public final class SampleProduct implements Product, Reloadable {
         return Map.of();
     }
 
-    /** Of the data each node holds. */
+    /** The digest of each node's data. */
     public Map<String, String> digests() throws InterruptedException {
         Map<String, String> digests = new LinkedHashMap<>();
         for (String node : nodes()) {
@@ -139,13 +138,13 @@ public final class SampleProduct implements Product, Reloadable {
         return digests;
     }
 
-    /** Starts a node's process by hand, and waits until it answers. */
+    /** Starts a node without Rota, and waits until it responds. */
     public void startNode(String node) throws IOException, InterruptedException {
         nodes.start(node);
         nodes.awaitReady(node);
     }
 
-    /** How often a node was told to do that: start, stop, backup, leave, join. */
+    /** How often a node received an operation: start, stop, backup, leave or join. */
     public int counted(String node, String operation) throws IOException {
         return nodes.counted(node, operation).size();
     }
@@ -180,7 +179,7 @@ public final class SampleProduct implements Product, Reloadable {
         watched = true;
     }
 
-    /** While this file is there, no node is taken out of a cluster that is watched. */
+    /** The file that blocks the next turn in a watched cluster while it exists. */
     public Path alert() {
         return site.directory().resolve("alert");
     }
@@ -202,7 +201,7 @@ public final class SampleProduct implements Product, Reloadable {
                 : settings;
     }
 
-    /** Gives a cluster that is not watched these settings in the coordinator's configuration. */
+    /** Sets the coordinator's configuration for a cluster that is not watched. */
     public void configure(Map<String, Object> cluster) {
         settings = Map.copyOf(cluster);
     }
@@ -279,7 +278,7 @@ public final class SampleProduct implements Product, Reloadable {
         return Optional.of(states.keySet());
     }
 
-    /** Who made a node do that, as often as it was done: start, stop, backup, leave, join. */
+    /** The requester of each occurrence of an operation on a node: start, stop, backup, leave or join. */
     public List<String> askers(String node, String operation) throws IOException {
         return nodes.counted(node, operation).stream()
                 .map(line -> line.split("\t", -1)[2])
@@ -291,7 +290,7 @@ public final class SampleProduct implements Product, Reloadable {
         startLoad(LOAD);
     }
 
-    /** Like {@link #startLoad()}, as hard as asked for. */
+    /** Like {@link #startLoad()}, with custom settings. */
     public void startLoad(KeyValueLoad.Settings settings) throws IOException, InterruptedException {
         load.ifPresent(KeyValueLoad::close);
         KeyValueLoad clients = new KeyValueLoad(url(), settings);

@@ -14,7 +14,6 @@ public final class ServingMonitor implements AutoCloseable {
     private @Nullable Exception failure;
     private volatile boolean closed;
 
-    /** The source of samples. */
     public interface Probe {
         /** The nodes that serve now; empty if that is unknown. */
         Optional<Set<String>> serving() throws InterruptedException;

@@ -3,7 +3,7 @@ package dev.rota.demo;
 import java.nio.file.Path;
 
 /**
- * Where a demonstration lives.
+ * The environment of one run.
  *
  * @param repository the checked-out repository (its {@code deploy} directory has the scripts)
  * @param directory work directory of this run; everything a product writes goes below it

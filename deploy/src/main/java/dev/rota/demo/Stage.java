@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Everything a run brings up: the product's cluster, the coordinators and the agents. Closing it leaves no process behind. */
+/** The product's cluster, the coordinators and the agents of one run. Closing it leaves no process behind. */
 public class Stage implements AutoCloseable {
     private final Site site;
     private final Product product;
@@ -16,9 +16,9 @@ public class Stage implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Plans a run with one coordinator in that directory; nothing is started yet.
+     * Describes a run with one coordinator. Starts nothing.
      *
-     * @param recipes directory with recipes that take the place of the built-in ones
+     * @param recipes a directory of recipes that override the built-in ones
      */
     public Stage(Path repository, Path directory, String product, int nodes, Optional<Path> recipes)
             throws IOException {
@@ -26,11 +26,10 @@ public class Stage implements AutoCloseable {
     }
 
     /**
-     * Plans a run in that directory; nothing is started yet.
+     * Describes a run. Starts nothing.
      *
-     * @param recipes directory with recipes that take the place of the built-in ones
-     * @param coordinators how many coordinators
-     * @param network where they are reached
+     * @param recipes a directory of recipes that override the built-in ones
+     * @param coordinators the number of coordinators
      */
     public Stage(
             Path repository,
@@ -44,7 +43,7 @@ public class Stage implements AutoCloseable {
         this(repository, directory, site -> Products.of(product, site), nodes, recipes, coordinators, network);
     }
 
-    /** Plans a run of the product that the factory creates. A product on systemd hosts uses their network. */
+    /** Describes a run of the product that the factory creates. A product on systemd hosts uses their network. */
     public Stage(
             Path repository,
             Path directory,
@@ -67,7 +66,6 @@ public class Stage implements AutoCloseable {
         rota.start();
     }
 
-    /** The product. */
     public Product product() {
         return product;
     }
@@ -77,7 +75,6 @@ public class Stage implements AutoCloseable {
         return rota;
     }
 
-    /** The work directory. */
     public Path directory() {
         return site.directory();
     }

@@ -105,7 +105,7 @@ public final class SystemdHosts implements Network, AutoCloseable {
         execute(harness("boot", host)).orThrow("hosts.sh boot");
     }
 
-    /** Reboots a host in order. Its services may still be starting when this returns. */
+    /** Reboots a host gracefully. Its services may still be starting when this returns. */
     public void reboot(String host) throws IOException, InterruptedException {
         execute(harness("reboot", host)).orThrow("hosts.sh reboot");
     }

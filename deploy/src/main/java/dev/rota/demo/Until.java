@@ -4,16 +4,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Waits for something outside this process. */
+/** Polls an external condition. */
 public final class Until {
     private static final long MIN_PAUSE_MS = 50;
     private static final long MAX_PAUSE_MS = 700;
 
     private Until() {}
 
-    /** Something that becomes true. */
     public interface Condition {
-        /** Whether it is true now. */
         boolean now() throws IOException, InterruptedException;
     }
 

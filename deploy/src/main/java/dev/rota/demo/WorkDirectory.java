@@ -16,28 +16,28 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The directory everything of one run is in.
+ * The directory that holds all files of one run.
  *
- * @param path absolute
+ * @param path an absolute path
  */
 public record WorkDirectory(Path path) {
     private static final String PREFIX = "rota-demo-";
     private static final String MARK = "ROTA_SITE";
-    /** What is ended may have started something meanwhile; how often that is looked for. */
+    /** The maximum number of passes, because a process may start another one while it is being stopped. */
     private static final int ROUNDS_MAX = 10;
 
     private static final Duration LEFTOVER_GRACE = Duration.ofSeconds(2);
     private static final long MB = 1024L * 1024;
 
-    /** A fresh one. */
+    /** Creates a temporary work directory. */
     public static WorkDirectory create() throws IOException {
         return new WorkDirectory(Files.createTempDirectory(PREFIX).toRealPath());
     }
 
     /**
-     * That of an earlier run.
+     * The work directory of an earlier run.
      *
-     * @throws UsageException when the path cannot be one
+     * @throws UsageException if the path is not a work directory
      */
     static WorkDirectory of(String text) throws IOException, UsageException {
         Path path = Path.of(text).toAbsolutePath().normalize();
@@ -50,9 +50,9 @@ public record WorkDirectory(Path path) {
     }
 
     /**
-     * Ends what an earlier run left running, and removes the directory.
+     * Stops the processes of an earlier run, and removes the directory.
      *
-     * @return what was done
+     * @return a summary for the user
      * @throws UsageException when there was nothing to stop or to remove
      */
     String stop() throws IOException, InterruptedException, UsageException {
@@ -68,17 +68,17 @@ public record WorkDirectory(Path path) {
         return "stopped %d processes%s".formatted(ended, there ? " and removed " + path : "");
     }
 
-    /** What the environment of a process must have for {@link #endProcesses} to find it when its command line does not tell. */
+    /** The environment variable by which {@link #endProcesses} finds a process whose command line does not name the directory. */
     Map<String, String> mark() {
         return Map.of(MARK, path.toString());
     }
 
     /**
-     * Ends every process whose command line names the directory or whose environment has its mark: the agents' steps and the
-     * product's daemons run in sessions of their own, and what was kept running has no parent here. Spares this process and those it
-     * was started by, whose command lines may name the directory too.
+     * Stops every process whose command line names the directory or whose environment has its mark. Parentage is not enough: steps and
+     * daemons run in their own sessions, and kept processes are orphans. Spares this process and its ancestors, whose command lines may
+     * also name the directory.
      *
-     * @return how many there were
+     * @return the number of processes stopped
      */
     int endProcesses() throws InterruptedException {
         int ended = 0;
@@ -110,7 +110,7 @@ public record WorkDirectory(Path path) {
         return left.size();
     }
 
-    /** Only Linux tells, and only about processes of the same user. */
+    /** Works only on Linux, and only for processes of the same user. */
     private boolean isMarked(ProcessHandle process) {
         try {
             byte[] environment = Files.readAllBytes(Path.of("/proc", String.valueOf(process.pid()), "environ"));
@@ -121,7 +121,7 @@ public record WorkDirectory(Path path) {
         }
     }
 
-    /** Says what is in it and how to be rid of it. */
+    /** Describes the directory's size and how to remove it. */
     public String describe() {
         return "logs and data are in %s (%d MB); to remove them: rm -r %s"
                 .formatted(path, (bytes() + MB - 1) / MB, path);
@@ -148,7 +148,7 @@ public record WorkDirectory(Path path) {
         return sum[0];
     }
 
-    /** Removes it with all that is in it. */
+    /** Deletes the directory recursively. */
     public void remove() throws IOException {
         Files.walkFileTree(path, new SimpleFileVisitor<>() {
             @Override

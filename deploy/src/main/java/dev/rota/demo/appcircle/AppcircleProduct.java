@@ -26,7 +26,7 @@ import java.util.TreeMap;
 
 /** A self-hosted Appcircle server: one host with a stand-in for its script and its containers. It always stops for an upgrade. */
 public final class AppcircleProduct implements Product {
-    /** The installed one first; from there, 3.30.0 is reached only by way of 3.29.0. */
+    /** The installed version comes first. The path from it to 3.30.0 requires 3.29.0. */
     private static final List<String> VERSIONS = List.of("3.28.3", "3.29.0", "3.30.0");
 
     private static final List<String> PHASES = List.of("backup", "check", "install", "start", "stop");
@@ -42,7 +42,6 @@ public final class AppcircleProduct implements Product {
     private final List<ReleaseFile> releases = new ArrayList<>();
     private final Clients clients = new Clients(5, 25);
 
-    /** Plans it; nothing is made yet. */
     public AppcircleProduct(Site site) {
         this.site = site;
         this.tools = new Tools(site);
@@ -55,7 +54,7 @@ public final class AppcircleProduct implements Product {
         return VERSIONS.subList(1, VERSIONS.size());
     }
 
-    /** Phases it can be made to fail in, in the order of the alphabet. */
+    /** The phases that support fault injection, in alphabetical order. */
     public static List<String> phases() {
         return PHASES;
     }
@@ -118,7 +117,7 @@ public final class AppcircleProduct implements Product {
         return site.repository().resolve("deploy/standin").resolve(file).toString();
     }
 
-    /** A package that says it is one version and holds another. */
+    /** Builds a package whose name and content have different versions. */
     public Path archive(String name, String version) throws IOException {
         String script = Files.readString(Path.of(standin("appcircle/ac-self-hosted.sh")));
         return ReleasePackage.zip(
@@ -160,7 +159,7 @@ public final class AppcircleProduct implements Product {
         Until.holds("Appcircle serves", WITHIN, () -> Http.get(url() + "/ready").isPresent());
     }
 
-    /** What the script answers to a command; for {@code check} its exit code means nothing. */
+    /** The script's output for a command. The exit code of {@code check} is meaningless. */
     public String script(String command) throws IOException, InterruptedException {
         Processes.Outcome outcome = site.processes()
                 .run(
@@ -277,7 +276,7 @@ public final class AppcircleProduct implements Product {
         return home.resolve("appcircle-server");
     }
 
-    /** What is in the database of the containers, but for the keys of the load, and what it was migrated to. */
+    /** The content and migration level of the containers' database, without the load's keys. */
     public String data() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(tools.command("sqlite3"));
         command.addAll(List.of(

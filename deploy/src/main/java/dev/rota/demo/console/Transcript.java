@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The demo's output. The short form prints the story and keeps the details for a failure; the verbose form prints both. */
+/** The demo's output. The short form prints the main events and keeps the details for a failure; the verbose form prints both. */
 public final class Transcript {
     /** The documented columns of {@code rota rollouts watch} for a turn that has ended; the group is node, subject and outcome. */
     private static final Pattern TURN_ENDED = Pattern.compile("\\S+ +(\\S+ +turn +(?:done|skipped|rolled back))( .*)?");
@@ -24,7 +24,6 @@ public final class Transcript {
     private final List<String> lines = new ArrayList<>();
     private final Set<String> endedTurns = new HashSet<>();
 
-    /** Creates a transcript that prints to {@code out}. */
     public Transcript(PrintStream out, boolean verbose) {
         this.out = out;
         this.verbose = verbose;

@@ -30,7 +30,7 @@ public final class Balancer {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), c2s);
     }
 
-    /** Where API calls go. */
+    /** The address for API calls. */
     InetSocketAddress http() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), haproxy.port());
     }

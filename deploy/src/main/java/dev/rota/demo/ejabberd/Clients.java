@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 
 /**
- * The clients: users who chat, two who ask the API about accounts forty times a second together, and one who writes ten times a
- * second. A write changes a field of a user's card, so that at the end every node must have the last accepted value; table sizes stay as
- * they are, which the gate before a leave compares.
+ * The load: chatting users, two API clients that together query accounts 40 times a second, and one that writes 10 times a second. A write
+ * changes a field of a user's vCard, and every node must end with the last accepted value. Writes leave table sizes unchanged, because the
+ * gate before a leave compares them.
  */
 public final class Clients implements AutoCloseable {
     private static final String PASSWORD = "secret";
@@ -40,10 +40,10 @@ public final class Clients implements AutoCloseable {
     private final Map<String, InetSocketAddress> nodes;
     private final XmppLoad xmpp;
     private final ApiLoad api;
-    /** The values a user's card may have: the last accepted one, and those sent since whose fate is unknown. */
+    /** The valid values of each user's vCard: the last accepted one, and later ones whose outcome is unknown. */
     private final Map<Integer, Set<String>> written = new ConcurrentHashMap<>();
 
-    /** That many users, whose clients know the balancer only. */
+    /** Creates clients that connect only through the balancer. */
     public Clients(int users, Nodes nodes, Balancer balancer) {
         this(
                 users,
@@ -60,7 +60,7 @@ public final class Clients implements AutoCloseable {
         this.api = new ApiLoad(new ApiClient(http, ANSWER_WITHIN));
     }
 
-    /** Makes the accounts and gives each a card. */
+    /** Creates the accounts, each with a vCard. */
     public void register() {
         for (int u = 0; u < users; u++) {
             register("u" + u);
@@ -150,12 +150,12 @@ public final class Clients implements AutoCloseable {
         written.put(u, possible);
     }
 
-    /** Stops the callers of the API and counts. */
+    /** Stops the API clients and returns their figures. */
     public ApiFigures stopApi() throws InterruptedException {
         return api.stop();
     }
 
-    /** Ends the sessions and counts. */
+    /** Closes the sessions and returns their figures. */
     public XmppFigures stopXmpp() throws InterruptedException {
         return xmpp.stop();
     }
@@ -175,7 +175,7 @@ public final class Clients implements AutoCloseable {
         return missing;
     }
 
-    /** Accepted writes that some node does not have. A node that does not run has lost nothing, unless none runs. */
+    /** The accepted writes that some node lacks. Stopped nodes are ignored, unless all are stopped. */
     public List<String> lostWrites() {
         List<String> lost = new ArrayList<>();
         List<String> running = nodes.keySet().stream()

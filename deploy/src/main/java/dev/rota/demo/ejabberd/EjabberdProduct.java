@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A real ejabberd cluster: nodes on loopback, haproxy before them, XMPP sessions and API calls as its load. */
+/** A real ejabberd cluster: nodes on loopback, haproxy in front of them, XMPP sessions and API calls as its load. */
 public final class EjabberdProduct implements Product, Reloadable {
     private static final int USERS = 60;
 
@@ -35,7 +35,6 @@ public final class EjabberdProduct implements Product, Reloadable {
     private Optional<Clients> clients = Optional.empty();
     private Function<Node, Map<String, String>> more = node -> Map.of();
 
-    /** Plans the cluster; nothing is made yet. */
     public EjabberdProduct(Site site) {
         this.notes = site.directory().resolve("notes");
         this.kit = new Kit(site);
@@ -49,22 +48,20 @@ public final class EjabberdProduct implements Product, Reloadable {
         return Kit.VERSIONS.subList(1, Kit.VERSIONS.size());
     }
 
-    /** Phases ejabberd can be made to fail in. */
+    /** The phases that support fault injection. */
     public static List<String> phases() {
         return Faults.PHASES;
     }
 
-    /** Gives the agents these parameters as well, or instead of others; called before the installation is prepared. */
+    /** Adds or overrides the agents' parameters. Call it before the installation is prepared. */
     public void parameters(Function<Node, Map<String, String>> parameters) {
         this.more = parameters;
     }
 
-    /** The cluster's nodes, to be asked and broken. */
     public Nodes places() {
         return nodes;
     }
 
-    /** What stands before the nodes. */
     public Balancer balancer() {
         return balancer;
     }
@@ -153,7 +150,7 @@ public final class EjabberdProduct implements Product, Reloadable {
         List<String> lost = stopping.lostWrites();
         extras.putAll(stopping.figures(xmpp, api, lost));
         if (api.downtimeMs() > 0) {
-            // The measure of a full stop: what ejabberd itself needs to stop and start one node, without any load.
+            // The baseline for a full stop: the time ejabberd needs to stop and start one idle node.
             extras.put("restartMs", nodes.stopAndStart(nodes.all().get(0)).toMillis());
         }
         return new LoadFigures(api.requests(), api.failedRequests(), lost.size(), api.maxGapMs());

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Module files for a reload: one of ejabberd's own, compiled again from the debug information in its file with another text in it, and one
- * that is not ejabberd's.
+ * Builds module files for a reload: a third-party module, and one of ejabberd's own, recompiled from its debug information with a changed
+ * text.
  */
 final class ErlangModules {
-    /** Answers whoever calls {@code /hello}. */
+    /** The module that serves {@code /hello}. */
     static final String HELLO = "mod_rota_hello";
-    /** Answers every call of the API, which the clients of a demonstration make all the time. */
+    /** The module that serves the API, which the demo's clients call continuously. */
     static final String API = "mod_http_api";
 
     private static final Duration COMPILE_WITHIN = Duration.ofSeconds(60);
@@ -36,7 +36,7 @@ final class ErlangModules {
         this.erl = erl;
     }
 
-    /** Writes the module that is not ejabberd's, which answers with that number. */
+    /** Writes the third-party module, which responds with the given number. */
     void writeHello(Path directory, int number) throws IOException, InterruptedException {
         Files.createDirectories(directory);
         compile("""

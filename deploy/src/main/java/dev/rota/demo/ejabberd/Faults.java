@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Real causes of failure, and how each is taken away. */
+/** Injects realistic faults and repairs them. */
 final class Faults {
-    /** Phases there is a fault for. */
+    /** The phases that support fault injection. */
     static final List<String> PHASES = List.of("stage", "start");
 
     private static final String REFUSED = "refused.yml";
@@ -21,7 +21,7 @@ final class Faults {
     private final Map<String, String> cures = new TreeMap<>();
     private final List<Cure> open = new ArrayList<>();
 
-    /** Takes one cause away. */
+    /** Repairs one fault. */
     private interface Cure {
         void apply() throws IOException;
     }
@@ -40,10 +40,7 @@ final class Faults {
         }
     }
 
-    /**
-     * The release finds an option that it does not know, ends at once and says so in its log. Other releases start, so that a node can
-     * go back.
-     */
+    /** Gives the target release an unknown option, so that it logs an error and exits. Other releases start, so the node can roll back. */
     private void refusedConfiguration(Node node, String target) throws IOException {
         Path refused = node.config().resolve(REFUSED);
         Files.copy(node.config().resolve(NodeFiles.CONFIGURATION), refused, StandardCopyOption.REPLACE_EXISTING);
@@ -60,7 +57,7 @@ final class Faults {
         open.add(() -> Files.copy(good, control, StandardCopyOption.REPLACE_EXISTING));
     }
 
-    /** Something that Rota did not put there stands where the release is to be unpacked. */
+    /** Puts a foreign file in the directory where the release will be unpacked. */
     private void occupiedDirectory(Node node, String target) throws IOException {
         Path release = node.release(target);
         Path foreign = Files.createDirectories(release).resolve("not-by-rota");
@@ -72,7 +69,7 @@ final class Faults {
         });
     }
 
-    /** Takes every cause away. */
+    /** Repairs all faults. */
     void heal() throws IOException {
         for (Cure cure : open) {
             cure.apply();
@@ -81,7 +78,7 @@ final class Faults {
         cures.clear();
     }
 
-    /** The shell command that does the same. */
+    /** The shell command equivalent to {@link #heal}. */
     String command() {
         return cures.isEmpty() ? "true" : String.join(" && ", cures.values());
     }

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** What {@code deploy/ejabberd/prepare.sh} makes: Erlang, haproxy and the release artifacts; kept from run to run. */
+/** The output of {@code deploy/ejabberd/prepare.sh}: Erlang, haproxy and the release artifacts. It is cached between runs. */
 final class Kit {
-    /** The releases, oldest first; the cluster is made from the first. */
+    /** The releases, oldest first; the cluster starts on the first. */
     static final List<String> VERSIONS = List.of("23.01", "23.04", "24.12");
 
     private static final int CANNOT = 77;
@@ -29,9 +29,9 @@ final class Kit {
     }
 
     /**
-     * Makes what is missing.
+     * Builds whatever is not cached.
      *
-     * @throws Unavailable when this platform cannot, with the reason
+     * @throws Unavailable if this platform cannot build it
      */
     void prepare() throws IOException, InterruptedException, Unavailable {
         Processes.Outcome outcome = processes.run(

@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Where one node lives.
+ * The paths and ports of one node.
  *
  * @param number 1 for the first
- * @param home directory of everything the node has
- * @param c2s port of its XMPP clients
- * @param http port of its HTTP API
- * @param distribution first of the ports for the connections between nodes
- * @param epmd port of the name service the nodes share
+ * @param home the directory of all the node's files
+ * @param c2s the XMPP client port
+ * @param http the HTTP API port
+ * @param distribution the first Erlang distribution port
+ * @param epmd the port of the shared epmd
  */
 public record Node(int number, Path home, int c2s, int http, int distribution, int epmd) {
     /** How many ports the node and the commands that talk to it may use for distribution. */
     static final int DISTRIBUTION_PORTS = 10;
 
-    /** Name of its host in Rota's words. */
+    /** The node's name in Rota. */
     public String name() {
         return "n" + number;
     }
@@ -32,12 +32,11 @@ public record Node(int number, Path home, int c2s, int http, int distribution, i
         return "ejabberd" + number + "@localhost";
     }
 
-    /** Releases live below it, {@code current} points at one. */
+    /** The directory of the releases and the {@code current} link. */
     public Path root() {
         return home.resolve("opt");
     }
 
-    /** Directory of its configuration. */
     public Path config() {
         return home.resolve("conf");
     }
@@ -47,7 +46,6 @@ public record Node(int number, Path home, int c2s, int http, int distribution, i
         return home.resolve("database");
     }
 
-    /** Directory of its logs. */
     public Path logs() {
         return home.resolve("logs");
     }
@@ -57,12 +55,10 @@ public record Node(int number, Path home, int c2s, int http, int distribution, i
         return root().resolve("current");
     }
 
-    /** Its own ejabberdctl. */
     public Path control() {
         return current().resolve("bin/ejabberdctl");
     }
 
-    /** Directory of that release. */
     public Path release(String version) {
         return root().resolve("releases").resolve(version);
     }
@@ -72,7 +68,6 @@ public record Node(int number, Path home, int c2s, int http, int distribution, i
         return release(version).resolve("lib/ejabberd-" + version + "/ebin");
     }
 
-    /** Base of the API's addresses. */
     public String api() {
         return "http://127.0.0.1:" + http + "/api";
     }

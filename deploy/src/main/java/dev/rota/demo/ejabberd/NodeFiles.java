@@ -18,9 +18,9 @@ final class NodeFiles {
     private NodeFiles() {}
 
     /**
-     * Makes the directories and files of a node that has no release yet.
+     * Creates the directories and files of a node that has no release yet.
      *
-     * @param handlers modules that answer HTTP requests beside the API, by path
+     * @param handlers modules that serve HTTP requests in addition to the API, by path
      */
     static void write(Node node, Kit kit, String cookie, Map<String, String> mark, Map<String, String> handlers)
             throws IOException {
@@ -41,8 +41,8 @@ final class NodeFiles {
     }
 
     /**
-     * Read by ejabberdctl as a shell script, so that a command needs nothing but its {@code --config-dir}. The mark is for the name
-     * service: Erlang starts one in the background where none runs.
+     * The shell script that ejabberdctl sources, so that a command needs only {@code --config-dir}. The mark is for epmd, which Erlang
+     * starts in the background if none is running.
      */
     private static String control(Node node, Kit kit, Path modules, Map<String, String> mark) {
         return """

@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** The cluster's nodes: makes them, starts and joins them, asks them, ends them. */
+/** Creates, starts, joins, queries and stops the cluster's nodes. */
 public final class Nodes {
     private static final Duration COMMAND_WITHIN = Duration.ofSeconds(90);
     private static final Duration STATE_WITHIN = Duration.ofSeconds(60);
@@ -55,12 +55,10 @@ public final class Nodes {
                 epmdPort);
     }
 
-    /** All of them, in order. */
     public List<Node> all() {
         return List.copyOf(all);
     }
 
-    /** The node of that name. */
     public Node named(String name) {
         return all.stream()
                 .filter(n -> n.name().equals(name))
@@ -68,19 +66,19 @@ public final class Nodes {
                 .orElseThrow(() -> new IllegalArgumentException("there is no node " + name));
     }
 
-    /** Has every node made with a module that is not ejabberd's. */
+    /** Installs a third-party module on the nodes that are created afterwards. */
     void withHello() {
         more = Optional.of(new ErlangModules(site, kit));
     }
 
-    /** Makes every node's directories, with that release installed as an agent would have done it. */
+    /** Creates every node's directories, with that release installed as an agent would have done it. */
     void make(String version) throws IOException, InterruptedException {
         for (Node node : all) {
             make(node, version);
         }
     }
 
-    /** Makes one more node, which is none of the cluster's and does not run. */
+    /** Creates an extra node outside the cluster, without starting it. */
     public Node stranger(String version) throws IOException, InterruptedException {
         Node node = plan(all.size() + 1);
         make(node, version);
@@ -111,7 +109,7 @@ public final class Nodes {
         Files.createSymbolicLink(node.root().resolve("current"), release);
     }
 
-    /** Starts the name service, and the nodes as one cluster. */
+    /** Starts epmd and the cluster. */
     void startCluster() throws IOException, InterruptedException {
         site.processes()
                 .start(
@@ -127,7 +125,7 @@ public final class Nodes {
         form();
     }
 
-    /** Starts the nodes, which are empty, and lets them join the first. */
+    /** Starts the empty nodes and joins them to the first. */
     public void form() throws IOException, InterruptedException {
         for (Node node : all) {
             control(node, "start").orThrow("starting " + node.name());
@@ -155,7 +153,7 @@ public final class Nodes {
         }
     }
 
-    /** Stops a node and starts it again; how long ejabberd itself took for both, command by command. */
+    /** Restarts a node, and returns the time that ejabberd's own commands took. */
     Duration stopAndStart(Node node) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         control(node, "stop").orThrow("stopping " + node.name());
@@ -176,7 +174,7 @@ public final class Nodes {
         return site.processes().run(command, Map.of(), node.home(), COMMAND_WITHIN, line -> {});
     }
 
-    /** Asks the node's own API; nothing when it does not give a good answer. */
+    /** Calls the node's own API; empty unless the call succeeds. */
     public Optional<String> ask(Node node, String command, String json) {
         return ask(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.http()), command, json);
     }
@@ -190,7 +188,7 @@ public final class Nodes {
         }
     }
 
-    /** What the node says to a request without a command, whatever its status is. */
+    /** The node's response to a request without a command, regardless of its status. */
     String answer(Node node, String path) {
         try {
             return new ApiClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.http()), ASK_WITHIN)
@@ -210,13 +208,13 @@ public final class Nodes {
                 .toList();
     }
 
-    /** Ends everything that was started here or by an agent, at once: what the nodes hold is of no further use. */
+    /** Kills all processes started here or by an agent. The nodes' data is no longer needed. */
     void end() throws InterruptedException {
         all.forEach(Nodes::kill);
         site.processes().stop(EPMD);
     }
 
-    /** Kills a node's Erlang machine without a warning, if it runs; returns when it is gone. */
+    /** Kills a node's Erlang VM, if it runs, and waits for it to exit. */
     public static void kill(Node node) {
         Optional<ProcessHandle> machine = machine(node);
         if (machine.isPresent()) {
@@ -230,8 +228,8 @@ public final class Nodes {
     }
 
     /**
-     * Lets a node lose the others, and they it, while all of them go on: until it is started again they do not trust each other. Its
-     * name server is silenced first, or it would tell each of them to leave the other, which Erlang does against partitions that overlap.
+     * Partitions a running node from the others by changing its cookie for them, until it restarts. Its global name server is suspended
+     * first. Otherwise Erlang's protection against overlapping partitions would disconnect the other nodes from each other.
      */
     public void cutOff(Node node) throws IOException, InterruptedException {
         String others = all.stream()
@@ -262,12 +260,12 @@ public final class Nodes {
                 .orThrow("cutting " + node.name() + " off");
     }
 
-    /** Whether a node's Erlang machine runs, whatever it does. */
+    /** Whether a node's Erlang VM is alive, in any state. */
     public static boolean runs(Node node) {
         return machine(node).isPresent();
     }
 
-    /** The node's Erlang machine, found by its spool directory: its process id file goes away long before it does. */
+    /** Finds the node's Erlang VM by its spool directory, because the PID file disappears long before the VM exits. */
     private static Optional<ProcessHandle> machine(Node node) {
         String spool = "dir \"" + node.spool() + "\"";
         return ProcessHandle.allProcesses()

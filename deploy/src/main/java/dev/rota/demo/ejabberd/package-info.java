@@ -1,4 +1,4 @@
-/** The real product: an ejabberd cluster from Debian's packages on loopback, with haproxy before it and XMPP and HTTP API clients. */
+/** The real product: an ejabberd cluster from Debian's packages on loopback, with haproxy in front of it and XMPP and HTTP API clients. */
 @NullMarked
 package dev.rota.demo.ejabberd;
 

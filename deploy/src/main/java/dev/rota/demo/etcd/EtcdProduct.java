@@ -38,7 +38,6 @@ public final class EtcdProduct implements Product {
     private Optional<ServingMonitor> watch = Optional.empty();
     private Map<String, Object> extras = Map.of();
 
-    /** Plans the cluster; nothing is made yet. */
     public EtcdProduct(Site site) {
         this.site = site;
         this.members = IntStream.rangeClosed(1, site.nodeCount())
@@ -51,12 +50,11 @@ public final class EtcdProduct implements Product {
         return List.of(TARGET);
     }
 
-    /** Phases it can be made to fail in. */
+    /** The phases that support fault injection. */
     public static List<String> phases() {
         return List.of("start");
     }
 
-    /** The member of that name. */
     public Member member(String name) {
         return members.get(nodes().indexOf(name));
     }

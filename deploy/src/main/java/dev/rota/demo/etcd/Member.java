@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** One etcd member on loopback, in a directory of its own. Members take turns at being configured by file, flags and environment. */
+/** One etcd member on loopback, in a directory of its own. Members alternate between configuration by file, flags and environment. */
 public final class Member {
     private final Site site;
     private final int number;

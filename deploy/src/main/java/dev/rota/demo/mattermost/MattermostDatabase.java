@@ -4,7 +4,7 @@ import dev.rota.demo.standin.Postgres;
 import java.io.IOException;
 import java.util.stream.Collectors;
 
-/** The database all nodes share, and its owner, who is no superuser. */
+/** The database that all nodes share. Its owner is not a superuser. */
 final class MattermostDatabase {
     static final String NAME = "mattermost";
     static final String USER = "mmuser";
@@ -16,13 +16,13 @@ final class MattermostDatabase {
         this.postgres = postgres;
     }
 
-    /** Its address, with the password or without. */
+    /** The connection URL, with or without the password. */
     static String url(Postgres postgres, boolean password) {
         return "postgres://%s@127.0.0.1:%d/%s"
                 .formatted(password ? USER + ":" + PASSWORD : USER, postgres.port(), NAME);
     }
 
-    /** Starts the server and makes the database. */
+    /** Starts the server and creates the database. */
     void make() throws IOException, InterruptedException {
         postgres.start();
         postgres.sql("postgres", "CREATE USER %s PASSWORD '%s'".formatted(USER, PASSWORD));
@@ -30,8 +30,8 @@ final class MattermostDatabase {
     }
 
     /**
-     * All of it as text, but for what servers say of themselves, announcements, which come before a backup, and remarks: of the dump
-     * program, and of who has put the database back.
+     * Dumps the database as text. Omits the servers' discovery rows, announcements (posted before a backup), and the comments added by
+     * pg_dump or by a restore.
      */
     String content() throws IOException, InterruptedException {
         return postgres.client(

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** One node: its installation, its unit, and the programs its agent finds on the PATH. */
 final class MattermostNode {
-    /** The file while which is there nothing is dumped; a look at the schema alone begins with another word. */
+    /** The fault file that makes the dump fail. A schema-only dump has another first argument, and is not affected. */
     static final String NO_DUMP = "backup--no-password";
 
     /** Access token of the system administrator. */
@@ -62,7 +62,7 @@ final class MattermostNode {
         return root().resolve("config/config.json");
     }
 
-    /** For the dump program, readable by its owner alone. */
+    /** The password file for the dump program, readable only by its owner. */
     private Path password() {
         return root().resolve("config/rota-dump.secret");
     }
@@ -133,7 +133,7 @@ final class MattermostNode {
         units().systemctl("start", UNIT);
     }
 
-    /** Ends the server, whatever its unit says. */
+    /** Stops the server process, regardless of its unit's state. */
     void end() throws InterruptedException {
         Optional<ProcessHandle> server = made.flatMap(units -> units.process(UNIT));
         if (server.isPresent()) {
@@ -142,12 +142,12 @@ final class MattermostNode {
         }
     }
 
-    /** While that file is there, something fails. */
+    /** The file that activates a fault while it exists. */
     Path fault(String fault) {
         return home.resolve("fault").resolve(fault);
     }
 
-    /** While that file is there, the unit cannot be stopped. */
+    /** The file that makes stopping the unit fail while it exists. */
     Path stuck() {
         return units().fault("stop", UNIT);
     }

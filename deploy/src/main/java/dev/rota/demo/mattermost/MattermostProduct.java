@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A high-availability cluster of Mattermost: stand-ins for its servers, a real PostgreSQL that they share, and a balancer before them. */
+/** A high-availability cluster of Mattermost: stand-ins for its servers, a real PostgreSQL that they share, and a load balancer. */
 public final class MattermostProduct implements Product {
     private static final List<String> PHASES =
             List.of("announce", "backup", "check", "cleanup", "drain", "install", "start", "stop", "undrain");
@@ -34,7 +34,6 @@ public final class MattermostProduct implements Product {
     private final List<ReleaseFile> releases = new ArrayList<>();
     private final Clients clients = new Clients(10, 100);
 
-    /** Plans the cluster; nothing is made yet. */
     public MattermostProduct(Site site) {
         this.site = site;
         this.tools = new Tools(site);
@@ -51,7 +50,7 @@ public final class MattermostProduct implements Product {
         return MattermostReleases.VERSIONS.subList(1, MattermostReleases.VERSIONS.size());
     }
 
-    /** Phases it can be made to fail in, in the order of the alphabet. */
+    /** The phases that support fault injection, in alphabetical order. */
     public static List<String> phases() {
         return PHASES;
     }
@@ -212,7 +211,7 @@ public final class MattermostProduct implements Product {
         return wrong;
     }
 
-    /** Versions of the nodes that have said within the last seconds that they are there. */
+    /** The versions of the nodes that have sent a heartbeat in the last few seconds. */
     private Map<String, String> running() throws InterruptedException {
         Map<String, String> running = new LinkedHashMap<>();
         Http.get(nodes.get(0).url() + "/api/v4/cluster/status", "Bearer " + MattermostNode.TOKEN)
@@ -227,7 +226,7 @@ public final class MattermostProduct implements Product {
         return clients.failures();
     }
 
-    /** All that is in the database, as text. */
+    /** The database's content as text. */
     public String database() throws IOException, InterruptedException {
         return database.content();
     }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** Small archives with the layout of Mattermost's, whose program is the stand-in. */
 public final class MattermostReleases {
-    /** The installed one first. */
+    /** The installed version comes first. */
     static final List<String> VERSIONS = List.of("11.3.2", "11.4.2", "11.5.1");
 
     private static final String NOTES = "important-upgrade-notes.rst";

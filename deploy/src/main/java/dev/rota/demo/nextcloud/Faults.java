@@ -22,25 +22,25 @@ final class Faults {
     void inject(String phase, Node node) throws IOException {
         switch (phase) {
             case "stage" -> {
-                // Where the next release is to be unpacked is something Rota did not put there.
+                // A foreign directory occupies the path where the next release will be unpacked.
                 Path place = Files.createDirectories(node.releases().resolve(Releases.VERSIONS.get(1)));
                 mending.add("rmdir " + place);
             }
             case "check" -> {
-                // Somebody has switched maintenance mode on, and it would stay on after the upgrade.
+                // Maintenance mode is already on, and would stay on after the upgrade.
                 Path file = node.root().resolve("config/config.php");
                 Files.writeString(
                         file, Files.readString(file).replace("'maintenance' => false", "'maintenance' => true"));
                 mending.add("sed -i \"s/'maintenance' => true/'maintenance' => false/\" " + file);
             }
             case "backup" -> {
-                // Something lies where the dump is to go.
+                // A file occupies the dump's destination.
                 mending.add("rm "
                         + Files.writeString(
                                 Files.createDirectories(node.reloads()).resolve("rota-dump"), ""));
             }
             case "migrate" -> {
-                // What the upgrade to 26 adds is there already.
+                // The column that the upgrade to 26 adds already exists.
                 database.change("nextcloud", "ALTER TABLE oc_files ADD COLUMN mtime BIGINT");
                 mending.add(database.command("nextcloud", "ALTER TABLE oc_files DROP COLUMN mtime"));
             }

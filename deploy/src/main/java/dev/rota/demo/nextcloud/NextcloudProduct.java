@@ -39,7 +39,6 @@ public final class NextcloudProduct implements Product {
     private Optional<KeyValueLoad> load = Optional.empty();
     private Map<String, Object> extras = Map.of();
 
-    /** Plans the app servers; nothing is made yet. */
     public NextcloudProduct(Site site) {
         this.site = site;
         this.tools = new Tools(site);
@@ -57,7 +56,7 @@ public final class NextcloudProduct implements Product {
         return Releases.VERSIONS.subList(1, Releases.VERSIONS.size());
     }
 
-    /** Phases it can be made to fail in, in the order of the alphabet. */
+    /** The phases that support fault injection, in alphabetical order. */
     public static List<String> phases() {
         return Faults.PHASES;
     }
@@ -97,22 +96,22 @@ public final class NextcloudProduct implements Product {
         node(node).occ(words);
     }
 
-    /** All that is in the database, layout included, as statements. */
+    /** The database's schema and rows as SQL. */
     public String data() throws IOException, InterruptedException {
         return database.dump(List.of("nextcloud"));
     }
 
-    /** Writes a key as a client does; whether that was accepted. */
+    /** Writes a key through the balancer, and returns whether the write was accepted. */
     public boolean put(String key, String value) throws InterruptedException {
         return Http.put(balancer.url() + "/kv/" + key, value).isPresent();
     }
 
-    /** What a client reads under a key. */
+    /** Reads a key through the balancer. */
     public Optional<String> get(String key) throws InterruptedException {
         return Http.get(balancer.url() + "/kv/" + key);
     }
 
-    /** The app store has this version of the calendar, for these majors, from now on. */
+    /** Publishes a version of the calendar app for a range of major releases in the app store. */
     public void offerCalendar(String version, int first, int last) throws IOException {
         Path info = Files.createDirectories(store().resolve("calendar/appinfo")).resolve("info.xml");
         Files.writeString(info, Releases.app("calendar", version, first, last));
@@ -143,7 +142,7 @@ public final class NextcloudProduct implements Product {
         return releases;
     }
 
-    /** An archive with the name of one release and the files of another, which needs that PHP, {@code 80000} for 8.0. */
+    /** Builds an archive with the name of one release and the files of another. {@code leastPhp} is {@code 80000} for PHP 8.0. */
     public Path archive(String name, String release, int leastPhp) throws IOException {
         return Releases.build(site, release, leastPhp, site.directory().resolve("nextcloud-" + name + ".tar.gz"));
     }

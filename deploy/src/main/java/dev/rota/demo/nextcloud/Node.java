@@ -49,7 +49,7 @@ final class Node {
         return home.resolve("releases");
     }
 
-    /** Where apps and backups are unpacked and copied, and the database is dumped to. */
+    /** The working directory for apps, backups and database dumps. */
     Path reloads() {
         return home.resolve("reloads");
     }
@@ -80,7 +80,7 @@ final class Node {
                 "reloads", reloads().toString());
     }
 
-    /** Makes programs, an installed release and its configuration, as Nextcloud's own setup leaves them. */
+    /** Creates the programs, an installed release and its configuration, as Nextcloud's own setup would. */
     void make(Tools tools, MariaDb database, Path artifact, String version, Path store)
             throws IOException, InterruptedException {
         Path bin = home.resolve("bin");

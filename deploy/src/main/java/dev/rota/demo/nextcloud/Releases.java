@@ -16,10 +16,10 @@ import java.util.Map;
 
 /** Archives of the stand-in, laid out as Nextcloud's are. */
 final class Releases {
-    /** The newest release of three majors in turn; the first is installed. */
+    /** The newest releases of three consecutive majors. The first is installed. */
     static final List<String> VERSIONS = List.of("25.0.13", "26.0.13", "27.1.11");
 
-    /** What a major does to the database; it cannot be done twice, and no other major runs on its layout. */
+    /** Each major's migration. It is not idempotent, and no other major runs on the resulting schema. */
     private static final Map<String, String> STATEMENTS = Map.of(
             "26", "ALTER TABLE oc_files ADD COLUMN mtime BIGINT NOT NULL DEFAULT 0;\n",
             "27",
@@ -40,7 +40,7 @@ final class Releases {
         return List.copyOf(releases);
     }
 
-    /** Release {@code version}, which needs that PHP, {@code 80000} for 8.0. */
+    /** Builds a release. {@code leastPhp} is its minimum PHP version, {@code 80000} for 8.0. */
     static Path build(Site site, String version, int leastPhp, Path file) throws IOException {
         Path standin = site.repository().resolve("deploy/standin/nextcloud");
         String major = version.replaceFirst("\\..*", "");
@@ -103,7 +103,7 @@ final class Releases {
         }
     }
 
-    /** What an app says about itself: its version, and the majors it is for. */
+    /** An app's metadata: its version and the majors that it supports. */
     static String app(String id, String version, int first, int last) {
         return """
                 <info>

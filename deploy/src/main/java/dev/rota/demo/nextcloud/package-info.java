@@ -1,4 +1,4 @@
-/** Nextcloud on its stand-in: several app servers with a real database, upgraded by the recipe that is for the real one. */
+/** Nextcloud on its stand-in: several app servers with a real database, upgraded by the real product's recipe. */
 @NullMarked
 package dev.rota.demo.nextcloud;
 

@@ -39,7 +39,7 @@ final class DebianDistribution implements Distribution {
         return List.of();
     }
 
-    /** Debian's Erlang expects to be in {@code /usr}, so it is told where it is. */
+    /** Debian's Erlang expects to be in {@code /usr}, so its actual location is set explicitly. */
     @Override
     public Path install(Node node) throws IOException {
         Path erlang = tools.tree().resolve("usr/lib/erlang");

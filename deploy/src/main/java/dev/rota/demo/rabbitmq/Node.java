@@ -5,14 +5,14 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 
 /**
- * Where one node lives.
+ * The paths and ports of one node.
  *
  * @param number 1 for the first
- * @param home directory of everything the node has
- * @param amqp port of its clients
- * @param http port of its management API
- * @param distribution port for the other nodes
- * @param commands first of the ports for commands that talk to it
+ * @param home the directory of all the node's files
+ * @param amqp the client port
+ * @param http the management API port
+ * @param distribution the port for other nodes
+ * @param commands the first port for command-line tools
  */
 record Node(int number, Path home, int amqp, int http, int distribution, int commands) {
     /** How many commands can talk to the node at a time. */
@@ -21,7 +21,7 @@ record Node(int number, Path home, int amqp, int http, int distribution, int com
     /** The name of the program that runs a node, and of Debian's unit. */
     static final String SERVER = "rabbitmq-server";
 
-    /** Name of its host in Rota's words. */
+    /** The node's name in Rota. */
     String name() {
         return "n" + number;
     }
@@ -39,7 +39,7 @@ record Node(int number, Path home, int amqp, int http, int distribution, int com
         return home.resolve("rabbitmq.pid");
     }
 
-    /** Programs that are about this node, such as {@code rabbitmqctl}. */
+    /** The directory of this node's programs, such as {@code rabbitmqctl}. */
     Path bin() {
         return home.resolve("bin");
     }

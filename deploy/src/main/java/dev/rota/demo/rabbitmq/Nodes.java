@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The cluster's nodes, on loopback: made, started, asked and ended. */
+/** Creates, starts, queries and stops the cluster's nodes on loopback. */
 final class Nodes {
-    /** Header for the API: the user that RabbitMQ makes itself, who may only come from this host. */
+    /** The credentials of RabbitMQ's default user, which may connect only from localhost. */
     static final String AUTHORIZATION = "Basic Z3Vlc3Q6Z3Vlc3Q=";
 
     private static final String EPMD = "epmd";
@@ -61,7 +61,6 @@ final class Nodes {
         }
     }
 
-    /** All of them, in order. */
     List<Node> all() {
         return List.copyOf(all);
     }
@@ -145,7 +144,7 @@ final class Nodes {
         return node.bin() + ":" + Optional.ofNullable(System.getenv("PATH")).orElse("/usr/sbin:/usr/bin:/sbin:/bin");
     }
 
-    /** Starts the name service and all nodes, which find each other; returns when every node sees all. */
+    /** Starts epmd and all nodes, and waits until they have discovered each other. */
     void start() throws IOException, InterruptedException {
         site.processes()
                 .start(
@@ -188,7 +187,7 @@ final class Nodes {
                 .toList();
     }
 
-    /** What the node's API answers; empty when it does not. */
+    /** The response of the node's API; empty if there is none. */
     String ask(Node node, String path) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(node.api() + path))
                 .timeout(ASK_WITHIN)
@@ -202,7 +201,7 @@ final class Nodes {
         }
     }
 
-    /** Ends every node at once: what they hold is of no further use. */
+    /** Kills every node. Their data is no longer needed. */
     void end() throws InterruptedException {
         for (Node node : all) {
             Processes.stopByFile(node.pidFile(), Duration.ZERO);

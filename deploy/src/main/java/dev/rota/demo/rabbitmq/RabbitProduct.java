@@ -31,17 +31,17 @@ public final class RabbitProduct implements Product {
         this.nodes = new Nodes(site, distribution);
     }
 
-    /** Plans a cluster of 3.12 that the built-in recipe can upgrade to 3.13. */
+    /** Describes a cluster of 3.12 that the built-in recipe can upgrade to 3.13. */
     public static RabbitProduct fromTarballs(Site site) {
         return fromTarballs(site, TarballDistribution.INSTALLED, TarballDistribution.TARGET);
     }
 
-    /** The same for other releases of conda-forge. */
+    /** Describes a cluster with other releases from conda-forge. */
     public static RabbitProduct fromTarballs(Site site, String installed, String target) {
         return new RabbitProduct(site, new TarballDistribution(site, installed, target));
     }
 
-    /** Plans a cluster of Debian's release, which the guide's recipe can restart. */
+    /** Describes a cluster of Debian's release, which the guide's recipe can restart. */
     public static RabbitProduct fromDebian(Site site) {
         return new RabbitProduct(site, new DebianDistribution(site));
     }
@@ -51,7 +51,7 @@ public final class RabbitProduct implements Product {
         return List.of(TarballDistribution.TARGET);
     }
 
-    /** Phases it can be made to fail in: none. */
+    /** No phase supports fault injection. */
     public static List<String> phases() {
         return List.of();
     }

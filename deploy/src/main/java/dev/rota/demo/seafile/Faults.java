@@ -22,7 +22,7 @@ final class Faults {
     void inject(String phase, Node node, String target) throws IOException {
         switch (phase) {
             case "stage" -> {
-                // Where the release is to be unpacked is something Rota did not put there.
+                // A foreign directory occupies the path where the release will be unpacked.
                 Path place = Files.createDirectories(node.releases().resolve(target));
                 mending.add("rmdir " + place);
             }
@@ -46,7 +46,7 @@ final class Faults {
         }
     }
 
-    /** Something lies where the dumps are to go. */
+    /** Puts a file at the dumps' destination. */
     private void inTheWay(Path place) throws IOException {
         Files.createDirectories(place.resolveSibling(""));
         mending.add("rm " + Files.writeString(place, ""));

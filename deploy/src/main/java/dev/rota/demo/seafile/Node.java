@@ -39,7 +39,7 @@ final class Node {
         return name;
     }
 
-    /** Whether it has background tasks in the place of the web interface. */
+    /** Whether the node runs background tasks instead of the web interface. */
     boolean backend() {
         return backend;
     }
@@ -89,7 +89,7 @@ final class Node {
                 "releases", releases().toString());
     }
 
-    /** Makes programs, configuration and an installed release, as Seafile's own setup leaves them. */
+    /** Creates the programs, configuration and an installed release, as Seafile's own setup would. */
     void make(Tools tools, MariaDb database, Path artifact, String version) throws IOException, InterruptedException {
         Path bin = home.resolve("bin");
         setup.installPrograms(tools, bin);
@@ -130,10 +130,10 @@ final class Node {
                 .orThrow(command.get(0));
     }
 
-    /** Starts it by its own scripts. */
+    /** Starts Seafile with its own scripts. */
     void start() throws IOException, InterruptedException {
         String web = backend ? "seafile-background-tasks.sh" : "seahub.sh";
-        // What they leave in the background has their output: it must not be a pipe.
+        // The daemons inherit the scripts' output, so it must not be a pipe.
         host.run(
                         List.of(
                                 "sh",

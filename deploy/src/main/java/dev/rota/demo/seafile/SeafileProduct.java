@@ -45,12 +45,11 @@ public final class SeafileProduct implements Product {
     private Optional<KeyValueLoad> load = Optional.empty();
     private Map<String, Object> extras = Map.of();
 
-    /** Plans the cluster; nothing is made yet. */
     public SeafileProduct(Site site) {
         this(site, new SeafileSetup("seafile-server", VERSIONS, "ccnet_db"));
     }
 
-    /** Plans a cluster with other releases or databases than the demonstration's. */
+    /** Describes a cluster with custom releases or databases. */
     public SeafileProduct(Site site, SeafileSetup setup) {
         this.setup = setup;
         this.site = site;
@@ -70,7 +69,7 @@ public final class SeafileProduct implements Product {
         return VERSIONS.subList(1, VERSIONS.size());
     }
 
-    /** Phases it can be made to fail in, in the order of the alphabet. */
+    /** The phases that support fault injection, in alphabetical order. */
     public static List<String> phases() {
         return Faults.PHASES;
     }
@@ -100,7 +99,6 @@ public final class SeafileProduct implements Product {
         return setup.versions().get(setup.versions().size() - 1);
     }
 
-    /** Where the cluster runs. */
     public Site site() {
         return site;
     }
@@ -115,7 +113,7 @@ public final class SeafileProduct implements Product {
         return node(node).top();
     }
 
-    /** All that is in the databases, layout included, as statements. */
+    /** The databases' schemas and rows as SQL. */
     public String data() throws IOException, InterruptedException {
         return database.dump(setup.databases());
     }
@@ -140,12 +138,12 @@ public final class SeafileProduct implements Product {
         }
     }
 
-    /** Writes a key as a client does; whether that was accepted. */
+    /** Writes a key through the balancer, and returns whether the write was accepted. */
     public boolean put(String key, String value) throws InterruptedException {
         return Http.put(balancer.url() + "/kv/" + key, value).isPresent();
     }
 
-    /** What a client reads under a key. */
+    /** Reads a key through the balancer. */
     public Optional<String> get(String key) throws InterruptedException {
         return Http.get(balancer.url() + "/kv/" + key);
     }

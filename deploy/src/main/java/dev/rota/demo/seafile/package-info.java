@@ -1,4 +1,4 @@
-/** Seafile on its stand-in: a cluster with a real database, upgraded by the recipe that is for the real one. */
+/** Seafile on its stand-in: a cluster with a real database, upgraded by the real product's recipe. */
 @NullMarked
 package dev.rota.demo.seafile;
 

@@ -16,20 +16,20 @@ public final class Clients implements AutoCloseable {
     private Optional<KeyValueLoad> load = Optional.empty();
     private Map<String, Object> failures = Map.of();
 
-    /** So many, with so many requests of all together. */
+    /** The request rate is the total for all clients. */
     public Clients(int count, int requestsPerSecond) {
         this.count = count;
         this.requestsPerSecond = requestsPerSecond;
     }
 
-    /** Sets them to work at that address. */
+    /** Starts the clients against a URL. */
     public void start(String url) throws IOException, InterruptedException {
         KeyValueLoad clients = new KeyValueLoad(url, new KeyValueLoad.Settings(count, requestsPerSecond, AT_MOST));
         load = Optional.of(clients);
         clients.start();
     }
 
-    /** Stops them and looks for every accepted write. */
+    /** Stops the clients and verifies every accepted write. */
     public LoadFigures stop() throws InterruptedException {
         KeyValueLoad.Figures figures = load.orElseThrow(() -> new IllegalStateException("no load was started"))
                 .stop();
@@ -44,12 +44,12 @@ public final class Clients implements AutoCloseable {
                 figures.tally().longestGap().toMillis());
     }
 
-    /** For the report: what kept requests from being answered, if anything did. */
+    /** The causes of failed requests, for the report. */
     public Map<String, Object> failures() {
         return failures;
     }
 
-    /** Tells them to stop, without looking for anything. */
+    /** Signals the clients to stop, without verifying writes. */
     @Override
     public void close() {
         load.ifPresent(KeyValueLoad::close);

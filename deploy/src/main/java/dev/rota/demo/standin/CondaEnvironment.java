@@ -22,7 +22,6 @@ public final class CondaEnvironment {
     private final String specification;
     private final Path prefix;
 
-    /** Plans the environment; nothing is fetched yet. */
     public CondaEnvironment(Site site, String name, String version) {
         this.site = site;
         this.specification = name + "=" + version;

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The small balancer before the nodes of a product whose stand-in answers {@code /ready}. */
+/** The small load balancer for the nodes of a product whose stand-in answers {@code /ready}. */
 public final class Front {
     private static final String NAME = "balancer";
     private static final Duration WITHIN = Duration.ofSeconds(30);
@@ -20,7 +20,6 @@ public final class Front {
     private final int port;
     private final int adminPort;
 
-    /** Plans it; nothing is started yet. */
     public Front(Site site) {
         this.site = site;
         this.port = site.ports().next();
@@ -32,7 +31,7 @@ public final class Front {
         return "http://127.0.0.1:" + port;
     }
 
-    /** Starts it before these nodes, each with its own address; returns when it sees all of them serve. */
+    /** Starts the balancer for these nodes and their addresses, and waits until all of them serve. */
     public void start(Map<String, String> nodes) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
@@ -64,12 +63,11 @@ public final class Front {
                 .toList();
     }
 
-    /** A program that takes a node out and puts it back: its arguments are drain or undrain, and the node. */
+    /** The command that drains or undrains a node. Its arguments are {@code drain} or {@code undrain}, and the node. */
     public List<String> program() {
         return List.of(site.repository().resolve("deploy/standin/proxy").toString(), admin());
     }
 
-    /** Ends it. */
     public void stop() throws InterruptedException {
         site.processes().stop(NAME);
     }

@@ -35,7 +35,7 @@ public final class Haproxy {
     private final int page;
     private final String password = UUID.randomUUID().toString();
 
-    /** Takes two ports; nothing is started yet. */
+    /** Allocates two ports. Starts nothing. */
     public Haproxy(Site site) {
         this.site = site;
         this.port = site.ports().next();
@@ -117,7 +117,7 @@ public final class Haproxy {
         });
     }
 
-    /** Submits the page's form: {@code maint} takes a server out, and {@code ready} puts it back. */
+    /** Submits the page's form: {@code maint} disables a server, and {@code ready} enables it. */
     public void order(String action, String backend, String server) throws IOException, InterruptedException {
         int status =
                 Http.form(pageUrl(), authorization(password), "s=" + server + "&action=" + action + "&b=" + backend);

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A machine of its own, as far as processes go: those inside see, and can end, only each other. Products that end every process of a
- * name need that when several nodes are on one machine. Files and network are shared.
+ * A PID namespace, whose processes can see and signal only each other. Products that kill processes by name need one when several nodes
+ * share a machine. Files and the network are shared.
  */
 public final class Host {
     private static final Duration WITHIN = Duration.ofSeconds(10);
@@ -22,16 +22,15 @@ public final class Host {
     private final String name;
     private Optional<ProcessHandle> first = Optional.empty();
 
-    /** Of that node; nothing is started yet. */
     public Host(Site site, String name) {
         this.site = site;
         this.name = "host-" + name;
     }
 
     /**
-     * Starts its first process, which only looks after the others.
+     * Starts the namespace's init process.
      *
-     * @throws Unavailable when this machine or this user cannot have one
+     * @throws Unavailable if this machine or user cannot create the namespace
      */
     public void start() throws IOException, InterruptedException, Unavailable {
         Processes.Child made = site.processes()
@@ -59,14 +58,14 @@ public final class Host {
         }
     }
 
-    /** Words that run a command inside, which follows them; they end when it does. */
+    /** The prefix that runs a command in the namespace and waits for it. */
     public List<String> enter() {
         return List.of(
                 site.repository().resolve("deploy/standin/inside").toString(),
                 String.valueOf(first.orElseThrow().pid()));
     }
 
-    /** Runs a command inside to its end. */
+    /** Runs a command in the namespace and waits for it. */
     public Processes.Outcome run(List<String> command, Map<String, String> environment, Duration within)
             throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(enter());
@@ -74,7 +73,7 @@ public final class Host {
         return site.processes().run(words, environment, site.directory(), within, line -> {});
     }
 
-    /** Ends everything inside at once. */
+    /** Kills all processes in the namespace. */
     public void stop() throws InterruptedException {
         site.processes().kill(name);
     }

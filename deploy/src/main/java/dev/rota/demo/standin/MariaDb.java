@@ -12,15 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A MariaDB server of Debian on loopback, with a user {@code rota} who may do everything. */
+/** Debian's MariaDB server on loopback, with a user {@code rota} that has all privileges. */
 public final class MariaDb {
-    /** Its user. */
     public static final String USER = "rota";
 
-    /** The user's password. */
     public static final String PASSWORD = "s3cret";
 
-    /** It is written full at the start. */
+    /** A small redo log, because the server writes all of it at startup. */
     private static final String LOG = "--innodb-log-file-size=8M";
 
     private static final String SERVER = "mariadb";
@@ -31,7 +29,7 @@ public final class MariaDb {
     private final Path home;
     private final int port;
 
-    /** With its data in that directory; nothing is made yet. */
+    /** Describes a server with its data in {@code home}. Creates no files. */
     public MariaDb(Site site, Tools tools, Path home) {
         this.site = site;
         this.tools = tools;
@@ -54,7 +52,7 @@ public final class MariaDb {
         return port;
     }
 
-    /** Makes the data directory and starts the server; returns when it answers. */
+    /** Creates the data directory, starts the server and waits until it responds. */
     public void start() throws IOException, InterruptedException {
         Files.createDirectories(home);
         String base = "--basedir=" + tools.tree().resolve("usr");
@@ -96,7 +94,7 @@ public final class MariaDb {
         return run(more, "mariadb", "--defaults-extra-file=" + options(), "-N", "-B", "-e", statements);
     }
 
-    /** Like {@link #sql}, where nothing is asked and nobody can wait. */
+    /** Like {@link #sql}, but discards the result and reports an interrupt as an {@link IOException}. */
     public void change(String database, String statement) throws IOException {
         try {
             sql(database, statement);
@@ -123,7 +121,7 @@ public final class MariaDb {
         return file;
     }
 
-    /** These databases, layout and rows, as statements; the same whenever they hold the same. */
+    /** Dumps the schemas and rows of these databases as SQL. Equal content gives equal text. */
     public String dump(List<String> databases) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("--databases"));
         words.addAll(databases);
@@ -136,12 +134,11 @@ public final class MariaDb {
                 "--skip-extended-insert");
     }
 
-    /** Ends the server without waiting for it to write what it can find again. */
+    /** Kills the server without waiting for it to flush data that it can recover. */
     public void kill() throws InterruptedException {
         site.processes().kill(SERVER);
     }
 
-    /** Ends the server. */
     public void stop() throws InterruptedException {
         site.processes().stop(SERVER);
     }

@@ -7,29 +7,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Shell commands that take the causes of injected faults away: for this program, and for a person who wants to do it. */
+/** Shell commands that repair injected faults. The demo runs them, or prints them for the user. */
 public final class Mending {
     private static final Duration WITHIN = Duration.ofMinutes(1);
 
     private final Site site;
     private final List<String> commands = new ArrayList<>();
 
-    /** Nothing is to be mended yet. */
     public Mending(Site site) {
         this.site = site;
     }
 
-    /** Adds what takes a fault away that is being injected; it must be right after the fault has had its effect. */
+    /** Adds the repair for an injected fault. The command must still work after the fault has taken effect. */
     public void add(String command) {
         commands.add(command);
     }
 
-    /** All of them as one command. */
+    /** All repairs as one shell command. */
     public String command() {
         return commands.isEmpty() ? "true" : String.join("; ", commands);
     }
 
-    /** Carries them out and forgets them. */
+    /** Runs the repairs and clears the list. */
     public void carryOut() throws IOException {
         try {
             site.processes()

@@ -12,12 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A PostgreSQL server of Debian on loopback, with a superuser {@code rota}. It never runs as root: then it is {@code nobody}'s. */
+/** Debian's PostgreSQL server on loopback, with a superuser {@code rota}. If started by root, it runs as {@code nobody}. */
 public final class Postgres {
-    /** Its user. */
     public static final String USER = "rota";
 
-    /** The user's password. */
     public static final String PASSWORD = "s3cret";
 
     private static final String SERVER = "postgres";
@@ -29,7 +27,7 @@ public final class Postgres {
     private final Path home;
     private final int port;
 
-    /** With its data in that directory; nothing is made yet. */
+    /** Describes a server with its data in {@code home}. Creates no files. */
     public Postgres(Site site, Tools tools, Path home) {
         this.site = site;
         this.tools = tools;
@@ -42,12 +40,12 @@ public final class Postgres {
         return port;
     }
 
-    /** Makes the data directory and starts the server; returns when it answers. */
+    /** Creates the data directory, starts the server and waits until it responds. */
     public void start() throws IOException, InterruptedException {
         Files.createDirectories(home);
         Path password = Files.writeString(home.resolve("password"), PASSWORD + "\n");
         if (root()) {
-            // The work directory is its maker's alone, and the server has to get through it.
+            // The work directory is private to its owner, and the server must traverse it.
             Files.setPosixFilePermissions(site.directory(), PosixFilePermissions.fromString("rwx--x--x"));
             site.processes()
                     .run(List.of("chown", "-R", "nobody", home.toString()), Map.of(), home, WITHIN, l -> {})
@@ -118,12 +116,11 @@ public final class Postgres {
         return site.processes().run(command, Map.of(), home, WITHIN, line -> {});
     }
 
-    /** Words that run a program of PostgreSQL, to which its arguments are added. */
+    /** The command prefix for a PostgreSQL program. */
     public List<String> command(String program) {
         return tools.command(PROGRAMS + program);
     }
 
-    /** Ends the server. */
     public void stop() throws InterruptedException {
         site.processes().stop(SERVER);
     }

@@ -8,19 +8,19 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** A tar.gz that is the same whenever it is made from the same files. */
+/** A reproducible tar.gz: the same files always give the same bytes. */
 public final class ReleaseArchive implements AutoCloseable {
     private static final int EXECUTABLE = 0755;
 
     private final TarArchiveOutputStream tar;
 
-    /** Begins it; what is there is replaced. */
+    /** Creates the archive, replacing an existing file. */
     public ReleaseArchive(Path file) throws IOException {
         tar = new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(file)));
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     }
 
-    /** Adds a file that can be executed where the original can. */
+    /** Adds a file, preserving whether it is executable. */
     public void file(String name, Path original) throws IOException {
         add(name, Files.readAllBytes(original), Files.isExecutable(original));
     }

@@ -16,14 +16,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
-/** Packs the releases of stand-ins. Files that begin with {@code #!} can be run. */
+/** Packs the releases of stand-ins. Files that begin with {@code #!} are executable. */
 public final class ReleasePackage {
     private static final int PROGRAM = 0100755;
     private static final int FILE = 0100644;
 
     private ReleasePackage() {}
 
-    /** Makes a tar.gz of these texts, by their names; a name that ends with a slash is a directory. */
+    /** Creates a tar.gz from file contents by name. A name that ends with a slash is a directory. */
     public static Path tarGz(Path file, Map<String, String> texts) throws IOException {
         Files.createDirectories(file.resolveSibling(""));
         try (OutputStream raw = Files.newOutputStream(file);
@@ -42,7 +42,7 @@ public final class ReleasePackage {
         return file;
     }
 
-    /** The same as a zip. */
+    /** Like {@link #tarGz}, but creates a zip. */
     public static Path zip(Path file, Map<String, String> texts) throws IOException {
         Files.createDirectories(file.resolveSibling(""));
         try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(file)) {

@@ -14,7 +14,6 @@ import java.util.Map;
 /**
  * A release as some entries of a directory on this machine.
  *
- * @param version its version
  * @param directory where its files are
  * @param entries the files and directories that belong to it
  */

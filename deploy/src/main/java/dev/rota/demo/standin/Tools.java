@@ -48,9 +48,9 @@ public final class Tools {
     }
 
     /**
-     * Fetches what is missing.
+     * Downloads whatever is not cached.
      *
-     * @throws Unavailable when this platform cannot, with the reason
+     * @throws Unavailable if this platform cannot provide the packages
      */
     public void prepare() throws IOException, InterruptedException, Unavailable {
         Path script = site.repository().resolve("deploy/lib/debian.sh").toAbsolutePath();
@@ -68,7 +68,7 @@ public final class Tools {
         outcome.orThrow("fetching " + String.join(", ", packages));
     }
 
-    /** Words that run a program of the packages, to which its arguments are added: a name, or a path below the tree. */
+    /** The command prefix for a program of the packages, given by name or by its path below the tree. */
     public List<String> command(String program) {
         return List.of(
                 tree.resolve("run").toString(),
@@ -102,12 +102,14 @@ public final class Tools {
                 "PATH", bin + ":" + Optional.ofNullable(System.getenv("PATH")).orElse("/usr/sbin:/usr/bin:/sbin:/bin"));
     }
 
-    /** Makes a program of that name in a directory that runs this command with the arguments it gets. */
+    /** Writes a wrapper script that runs the command with the script's arguments. */
     public static Path program(Path bin, String name, List<String> command) throws IOException {
         return write(bin, name, "#!/bin/sh\nexec", command);
     }
 
-    /** The same, but while that file is there the program says this instead, and fails. {@code $1} in its name is the first argument. */
+    /**
+     * Writes a wrapper that prints {@code says} and fails while the fault file exists. {@code $1} in the file's name is the first argument.
+     */
     public static Path program(Path bin, String name, List<String> command, Path fault, String says)
             throws IOException {
         String begin = "#!/bin/sh%nif [ -e \"%s\" ]; then echo '%s' >&2; exit 1; fi%nexec".formatted(fault, says);

@@ -21,7 +21,6 @@ public final class Units {
     private final Site site;
     private final Path home;
 
-    /** Of the node with that directory. */
     public Units(Site site, Path home) throws IOException {
         this.site = site;
         this.home = home;
@@ -62,14 +61,14 @@ public final class Units {
         Files.writeString(home.resolve("units").resolve(unit + ".service"), text);
     }
 
-    /** Has {@code systemctl} do that with a unit. */
+    /** Runs {@code systemctl} on a unit. */
     public void systemctl(String verb, String unit) throws IOException, InterruptedException {
         site.processes()
                 .run(List.of(home.resolve("bin/systemctl").toString(), verb, unit), Map.of(), home, WITHIN, line -> {})
                 .orThrow("systemctl " + verb + " " + unit);
     }
 
-    /** A file in whose presence {@code systemctl} fails to do that with the unit. */
+    /** The file that makes this {@code systemctl} verb fail for the unit while it exists. */
     public Path fault(String verb, String unit) {
         return home.resolve("units").resolve(unit + "." + verb + "-fails");
     }
