@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Counts a node as serving if the balancer uses it and its own API knows a given account. */
 final class AccountProbe implements ServingMonitor.Probe, AutoCloseable {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(2);
-    /** Fewer wrong answers in a row may be a race between the two questions. */
+    /** Fewer consecutive wrong responses may be a race between the two queries. */
     private static final int WRONG_SAMPLES = 3;
 
     private final EjabberdProduct product;

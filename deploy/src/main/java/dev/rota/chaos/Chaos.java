@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tries every hazard on a real cluster. Arguments: the repository's directory, then the options of {@code deploy/chaos.sh}. Exit codes:
- * 0 nothing was violated, 1 something was, or the run failed, 2 usage, 77 the product cannot be had on this machine.
+ * Runs every hazard against a real cluster. Arguments: the repository's directory, then the options of {@code deploy/chaos.sh}. Exit codes:
+ * 0 no violation, 1 a violation or a failed run, 2 usage, 77 the product is unavailable on this machine.
  */
 public final class Chaos {
     private final Harness harness;
@@ -24,7 +24,6 @@ public final class Chaos {
         this.options = options;
     }
 
-    /** Tries the hazards. */
     public static void main(String[] args) throws InterruptedException {
         System.exit(Harness.run("chaos", args, (harness, words) -> {
             ChaosOptions options = Harness.parse(new ChaosOptions(), words);

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The results for people, and as JSON. */
+/** Formats the results as text and as JSON. */
 final class ChaosReport {
     private static final Gson GSON =
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
@@ -53,14 +53,14 @@ final class ChaosReport {
         return r.outcome().equals(Result.SKIPPED) ? "-" : holds ? what : "NOT";
     }
 
-    /** What was wrong, a line for each thing. */
+    /** One line for each violation. */
     List<String> wrong() {
         return results.stream()
                 .flatMap(r -> r.wrong().stream().map(w -> r.hazard().name() + ": VIOLATED: " + w))
                 .toList();
     }
 
-    /** The sums in one line. */
+    /** The totals in one line. */
     String totals(Duration wall) {
         return "%d cases: %d held as expected, %d rolled back, all of these completed; %d violated, %d skipped; %d client requests; %d s"
                 .formatted(
@@ -75,7 +75,6 @@ final class ChaosReport {
                         wall.toSeconds());
     }
 
-    /** Writes everything to a file. */
     void write(Path file, long seed, Duration wall) throws IOException {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("product", "ejabberd");

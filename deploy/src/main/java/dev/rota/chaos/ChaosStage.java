@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A coordinator, three agents and a cluster of three ejabberd nodes, which can be put back to where it began. */
+/** A coordinator, three agents and a cluster of three ejabberd nodes, which can be reset to its initial state. */
 final class ChaosStage extends Stage {
     private static final int NODES = 3;
     private static final Duration MENDED_WITHIN = Duration.ofSeconds(30);
@@ -31,7 +31,6 @@ final class ChaosStage extends Stage {
     private Estate estate;
     private boolean used;
 
-    /** Starts nothing yet. */
     ChaosStage(Path repository, Path directory) throws IOException {
         this(
                 repository,
@@ -66,7 +65,7 @@ final class ChaosStage extends Stage {
                 .orThrow("rota releases add " + target.version());
     }
 
-    /** Removes the target from the catalogue and adds it with the artifact of that version; what was typed for it. */
+    /** Replaces the target in the catalogue, using the artifact of the given version. Returns the commands that it ran. */
     List<String> exchange(String artifactOf) throws IOException, InterruptedException {
         String target = product().defaultTarget();
         rota().rota("releases", "remove", "ejabberd", target).orThrow("rota releases remove");
@@ -82,7 +81,7 @@ final class ChaosStage extends Stage {
                 .orElseThrow();
     }
 
-    /** Puts the cluster back: whole, empty, of the first release, with every agent connected and no rollout under way. */
+    /** Resets the cluster: all members present, no data, the first release, every agent connected and no active rollout. */
     void fresh() throws IOException, InterruptedException {
         if (!used) {
             used = true;
@@ -146,12 +145,12 @@ final class ChaosStage extends Stage {
         return lies;
     }
 
-    /** A node Rota knows nothing of. */
+    /** A node that Rota does not manage. */
     Stranger stranger() {
         return stranger;
     }
 
-    /** What must be found again at the end. */
+    /** The user data that must survive the upgrade. */
     Estate estate() {
         return estate;
     }
@@ -179,7 +178,7 @@ final class ChaosStage extends Stage {
         return outcome;
     }
 
-    /** Removes everything a node that does not run has in its database. */
+    /** Deletes the database of a stopped node. */
     static void wipe(Node node) throws IOException {
         try (Stream<Path> files = Files.walk(node.spool())) {
             List<Path> all = files.sorted(Comparator.reverseOrder())
@@ -191,7 +190,7 @@ final class ChaosStage extends Stage {
         }
     }
 
-    /** What the documentation says for a node whose data are not those of the cluster: away with them, then join again. */
+    /** Applies the documented repair for a node whose data has diverged: wipe it, then rejoin. */
     void joinAnew(Node node, Node through) throws IOException, InterruptedException {
         product().balancer().order("maint", node);
         if (!nodes().members(through).contains(node.member())) {

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes a recipe's deadlines so short that a run in which many pass comes to its end; nothing else of the recipe is changed. */
+/** Shortens a recipe's deadlines, so that a run with many timeouts finishes in reasonable time. Changes nothing else. */
 final class Deadlines {
     private static final Duration PHASE_AT_MOST = Duration.ofSeconds(35);
     private static final Duration ACTION_AT_MOST = Duration.ofSeconds(20);
     private static final Pattern WITHIN = Pattern.compile("^( +)within: (\\d+)(s|m|h)$");
-    /** Deadlines of phases stand less deep than those of actions. */
+    /** Phase deadlines are indented less than action deadlines. */
     private static final int PHASE_DEPTH = 4;
 
     private Deadlines() {}
 
-    /** The recipe with every deadline that is longer made as long as it may be here. */
+    /** Returns the recipe with its deadlines capped. */
     static String shorten(String recipe) {
         List<String> lines = new ArrayList<>();
         for (String line : recipe.lines().toList()) {

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A small disk of its own for each node, so that it can run full: a tmpfs where the node lives. That takes root and a mount namespace of
- * the program's own; without them nodes live on the machine's disk, and none is filled.
+ * Mounts a small tmpfs on each node's directory, so that it can be filled. This needs root and a private mount namespace. Without them,
+ * nodes use the machine's disk, which is never filled.
  */
 final class Disks {
-    /** What the launcher sets when mounts made here are seen by nobody else and vanish with the program. */
+    /** Set by the launcher when the program has a private mount namespace. */
     static final String PROPERTY = "rota.chaos.mounts";
 
     static final long MB = 1024L * 1024;
@@ -24,12 +24,11 @@ final class Disks {
 
     private Disks() {}
 
-    /** Whether nodes can have disks of their own here. */
     static boolean available() {
         return Boolean.getBoolean(PROPERTY);
     }
 
-    /** Gives the nodes their disks, where that can be done. */
+    /** Mounts the nodes' disks, if that is possible here. */
     static void mount(List<Node> nodes) throws IOException, InterruptedException {
         if (!available()) {
             return;
@@ -47,7 +46,7 @@ final class Disks {
         }
     }
 
-    /** Takes them away again, with all that is on them. */
+    /** Unmounts the disks, which discards their content. */
     static void unmount(List<Node> nodes) throws IOException, InterruptedException {
         if (!available()) {
             return;
@@ -59,7 +58,7 @@ final class Disks {
         }
     }
 
-    /** Writes a file on the node's disk until no more than that is free. */
+    /** Fills the node's disk until at most {@code leave} bytes are free. */
     static void fill(Node node, long leave) throws IOException {
         byte[] block = new byte[BLOCK];
         Path file = node.home().resolve(FILLER);
@@ -78,7 +77,7 @@ final class Disks {
         return Files.getFileStore(node.home()).getUsableSpace();
     }
 
-    /** Makes room again. */
+    /** Deletes the filler file. */
     static void empty(Node node) throws IOException {
         Files.deleteIfExists(node.home().resolve(FILLER));
     }

@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What users own and must find again on every node: accounts nobody is logged in to, and the messages stored for them. */
+/** User data that must survive on every node: idle accounts and the messages stored for them. */
 final class Estate {
-    /** A message of which there are as many in each store. */
+    /** The number of messages in each offline store. */
     private static final int MESSAGES = 2;
 
     private static final int ACCOUNTS = 20;
-    /** More of what is missing is no news. */
+    /** The maximum number of missing items to report. */
     private static final int LISTED = 6;
 
     private static final String PASSWORD = "secret";
@@ -34,7 +34,7 @@ final class Estate {
         this.nodes = nodes;
     }
 
-    /** Makes them on the first node. */
+    /** Creates the accounts and messages on the first node. */
     void make() {
         Node first = nodes.all().get(0);
         register(first, ACCOUNTS);
@@ -49,7 +49,7 @@ final class Estate {
         }
     }
 
-    /** Makes more accounts, without messages, through that node. */
+    /** Registers more accounts, without messages, through the given node. */
     void register(Node node, int more) {
         for (int i = accounts; i < accounts + more; i++) {
             ask(
@@ -66,7 +66,7 @@ final class Estate {
         }
     }
 
-    /** What some node does not have. */
+    /** Describes the data that is missing on any node. */
     List<String> missing() throws IOException, InterruptedException {
         List<String> missing = new ArrayList<>();
         Map<String, Map<String, String>> sizes = new TreeMap<>();
@@ -99,7 +99,7 @@ final class Estate {
         return missing;
     }
 
-    /** Whether all nodes count as many accounts. */
+    /** Whether all nodes report the same number of accounts. */
     boolean alike() throws IOException, InterruptedException {
         Set<String> counts = new TreeSet<>();
         for (Node node : nodes.all()) {

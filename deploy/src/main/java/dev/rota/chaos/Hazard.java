@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that goes wrong in an upgrade, what must follow, and how the documentation says it is mended.
+ * One fault in an upgrade, with its expected outcome and its documented remedy.
  *
- * @param name stable, for {@code --cases} and the report
- * @param about one line
- * @param expected the hold, or the way back, that must follow
- * @param words more arguments of {@code rota plan}
+ * @param name a stable name for {@code --cases} and the report
+ * @param about a one-line description
+ * @param expected the hold or rollback that must follow
+ * @param words extra arguments of {@code rota plan}
  * @param needsDisks whether nodes need small disks of their own
- * @param before done before the plan is made
- * @param planned done when there is a plan, before it is applied
- * @param point where the rollout waits for the deed; empty when there is none
- * @param deed done at the point
- * @param remedy takes the cause away, as the documentation says
- * @param remedyText the same in words
- * @param ending what is done after the remedy
+ * @param before runs before planning
+ * @param planned runs between planning and applying
+ * @param point where the rollout waits for {@code deed}; empty if it does not wait
+ * @param deed runs at the point
+ * @param remedy removes the cause, as the documentation describes
+ * @param remedyText describes the remedy
+ * @param ending how the rollout is finished after the remedy
  */
 record Hazard(
         String name,
@@ -35,10 +35,10 @@ record Hazard(
         String remedyText,
         Ending ending) {
 
-    /** The node of an expectation where all meet the same cause side by side: whichever is the first. */
+    /** Matches any node. Used when all nodes hit the same fault concurrently, so that any may be first. */
     static final String ANY = "any";
 
-    /** Something done to the cluster. */
+    /** An action on the cluster. */
     interface Deed {
         void to(ChaosStage rig) throws IOException, InterruptedException;
     }
@@ -46,27 +46,27 @@ record Hazard(
     /** Where a step waits: a phase of a node's turn, at its begin or end. */
     record Point(String phase, String node, String at) {}
 
-    /** How a rollout goes on when its cause was taken away. */
+    /** How the rollout is finished after the remedy. */
     enum Ending {
         /** The command that {@code rota why} prints for {@code retry}. */
         RETRY,
         /** The command that {@code rota why} prints for {@code abort}; then the right release is added, planned and applied. */
         ABORT_AND_REPLACE,
-        /** The command that {@code rota why} prints for {@code rollback}; when the node is back, it is planned and applied again. */
+        /** The command that {@code rota why} prints for {@code rollback}; after the rollback, the upgrade is planned and applied again. */
         ROLLBACK,
-        /** None: the plan's policy takes the node back, nothing is held; then it is planned and applied again. */
+        /** No command: the plan's policy rolls the node back without a hold. The upgrade is then planned and applied again. */
         POLICY
     }
 
     /**
-     * What must be seen.
+     * The expected outcome.
      *
-     * @param code of the hold, or {@link Result#BACK} where the plan's policy takes the node back
-     * @param node it is about, or {@link #ANY}
-     * @param phase it is in
-     * @param says what the sentence must name
-     * @param shows what sentence or evidence must name
-     * @param serving how many nodes serve at any time at least
+     * @param code the hold's code, or {@link Result#BACK} if the plan's policy rolls the node back
+     * @param node the affected node, or {@link #ANY}
+     * @param phase the affected phase
+     * @param says text that the message must contain
+     * @param shows text that the message or the evidence must contain
+     * @param serving the minimum number of serving nodes at any time
      * @param serversDie whether a serving node is killed, so that clients may notice
      */
     record Expectation(
@@ -82,7 +82,7 @@ record Hazard(
         return new Builder(name, about);
     }
 
-    /** Puts a hazard together; what is not said is: nothing is done, two nodes serve at any time, the answer is retry. */
+    /** Builds a hazard. By default its actions do nothing, two nodes must serve at all times, and the ending is a retry. */
     static final class Builder {
         private static final int OTHERS = 2;
 
@@ -148,7 +148,7 @@ record Hazard(
             return this;
         }
 
-        /** The deed kills nodes that serve; at least that many go on. */
+        /** Declares that the fault kills serving nodes, and that at least {@code serving} remain. */
         Builder serversDie(int serving) {
             expected = new Expectation(
                     expected.code(),

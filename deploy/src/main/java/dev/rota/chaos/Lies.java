@@ -7,10 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Stands in for the nodes' ejabberdctl: hands everything on to it, unless it was told to do something else for one of its commands, as
- * ejabberdctl has been seen to do.
- */
+/** Wraps the nodes' ejabberdctl. The wrapper delegates every command unless it is overridden to imitate a known misbehaviour. */
 final class Lies {
     private static final String SCRIPT = """
             #!/bin/sh
@@ -33,7 +30,7 @@ final class Lies {
         this.directory = directory;
     }
 
-    /** Writes the program that stands in for a node's ejabberdctl; returns where it is. */
+    /** Writes a node's wrapper and returns its path. */
     Path make(Node node) {
         Path here = directory.resolve(node.name());
         Path script = here.resolve(NAME);
@@ -49,12 +46,12 @@ final class Lies {
         return script;
     }
 
-    /** From now on these lines of shell come before the command on that node; {@code $real} is the true ejabberdctl. */
+    /** Runs these shell lines before the command on that node from now on. {@code $real} is the real ejabberdctl. */
     void tell(Node node, String command, String lines) throws IOException {
         Files.writeString(directory.resolve(node.name()).resolve(command), lines + "\n");
     }
 
-    /** The command is true again on all those nodes. */
+    /** Removes the overrides on these nodes. */
     void tellTruth(List<Node> nodes) throws IOException {
         for (Node node : nodes) {
             Path here = directory.resolve(node.name());

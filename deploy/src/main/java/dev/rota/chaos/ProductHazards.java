@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** What is known to go wrong with ejabberd's clusters. */
+/** Known failure modes of ejabberd clusters. */
 final class ProductHazards {
     private static final int STRAYS = 3;
-    /** A member keeps some in memory; with so many it has lost some, or ends. */
+    /** A member with a full disk buffers some writes in memory. After this many, it has lost some or has exited. */
     private static final int MISSED = 400;
 
     private static final int AT_ONCE = 20;

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What became of a hazard.
+ * The result of a hazard.
  *
  * @param outcome held, rolled back, skipped or violated
- * @param code of the hold, or {@link #BACK}; the reason where it was skipped
- * @param sentence what {@code rota why} said it waits for
- * @param answer the commands that finished the job
- * @param servingThroughout as many nodes as must served at every look, and none without data
- * @param dataComplete every account, message and card is on every node
- * @param finished the rollout came to its end and the cluster is whole
- * @param wrong what must not be; empty when all is well
+ * @param code the hold's code, {@link #BACK}, or the reason for skipping
+ * @param sentence the message of {@code rota why}
+ * @param answer the commands that finished the rollout
+ * @param servingThroughout whether enough nodes served in every sample, and none without data
+ * @param dataComplete whether every account, message and vCard is on every node
+ * @param finished whether the rollout finished and the cluster has all its members
+ * @param wrong the violations
  */
 record Result(
         Hazard hazard,
@@ -29,7 +29,7 @@ record Result(
         List<String> wrong,
         Map<String, Long> evidence) {
 
-    /** The code of a node that went back by the plan's policy. */
+    /** The code for a node that the plan's policy rolled back. */
     static final String BACK = "ROLLED_BACK";
 
     static final String HELD = "held";

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Steps that fail, each for another cause, wherever they may. */
+/** Hazards in which a step fails, each with a different cause. */
 final class StepHazards {
     private StepHazards() {}
 
@@ -39,7 +39,7 @@ final class StepHazards {
         return rig.node(node).config().resolve("ejabberd.yml.good");
     }
 
-    /** An unknown option: a running node does not read it, one that starts ends at once and says so in its log. */
+    /** Adds an unknown option. A running node is unaffected, but a starting one logs the error and exits. */
     static void breakConfiguration(ChaosStage rig, String node) throws IOException {
         Files.copy(configuration(rig, node), good(rig, node), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(configuration(rig, node), "no_such_option: true\n", StandardOpenOption.APPEND);
@@ -68,7 +68,7 @@ final class StepHazards {
                 .build();
     }
 
-    /** The new release only does not know the option, so the one before starts. */
+    /** Only the new release rejects the option, so the previous one still starts. */
     private static Hazard startFailsUnderPolicy() {
         return Hazard.named("start-fails-policy", "the new release does not start, and the plan says rollback-node")
                 .plan("--on-failure", "rollback-node")

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A node that is none of the cluster's, as Rota was told of it. */
+/** An extra node that is not in Rota's configuration of the cluster. */
 final class Stranger {
     private static final Duration WITHIN = Duration.ofSeconds(30);
 
@@ -20,7 +20,7 @@ final class Stranger {
         this.version = version;
     }
 
-    /** It joins the cluster. */
+    /** Joins the node to the cluster. */
     void bringIn(Node through) throws IOException, InterruptedException {
         if (node.isEmpty()) {
             node = Optional.of(nodes.stranger(version));
@@ -35,14 +35,13 @@ final class Stranger {
         nodes.control(own, "join_cluster", through.member()).orThrow("joining " + own.name());
     }
 
-    /** It is removed by a member. */
+    /** Removes the node from the cluster through a member. */
     void leave(Node member) throws IOException, InterruptedException {
         Node own = node.orElseThrow();
         nodes.control(member, "leave_cluster", own.member()).orThrow("removing " + own.name());
         Until.holds(own.name() + " has gone", WITHIN, () -> !Nodes.runs(own));
     }
 
-    /** Kills it, if it runs. */
     void end() {
         node.ifPresent(Nodes::kill);
     }

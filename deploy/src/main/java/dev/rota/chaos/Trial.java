@@ -252,7 +252,7 @@ final class Trial {
         }
     }
 
-    /** The node has gone back: it must serve with the release before, and the upgrade is planned again. */
+    /** Checks that the rolled-back node serves with the previous release, and plans the upgrade again. */
     private Following again() throws IOException, InterruptedException {
         JsonObject rollout = rig.rota().rollout();
         JsonObject rollback = Json.object(rollout, "rollback");
@@ -280,7 +280,7 @@ final class Trial {
         return Following.start(rig.rota(), "apply", plan(List.of("--again", AGAIN)), "--wait");
     }
 
-    /** Nodes whose turn came before run the target, all others what they ran before. */
+    /** The expected versions after a node's rollback: the target on earlier nodes, and the installed release on the rest. */
     private Map<String, String> versionsAfterTheWayBack() {
         Map<String, String> versions = new LinkedHashMap<>();
         String version = rig.product().defaultTarget();
@@ -293,7 +293,7 @@ final class Trial {
         return versions;
     }
 
-    /** Runs the very command that {@code rota why} names for that answer. */
+    /** Runs the exact command that {@code rota why} prints for that answer. */
     private void command(JsonObject why, String name) throws IOException, InterruptedException {
         for (JsonElement element : Json.list(why, "answers")) {
             JsonObject each = element.getAsJsonObject();
@@ -343,7 +343,7 @@ final class Trial {
         return strings;
     }
 
-    /** What is still wrong with the cluster when it was given a moment. */
+    /** The problems that remain after the cluster has had time to settle. */
     private List<String> settled(Map<String, String> versions) throws IOException, InterruptedException {
         long end = System.nanoTime() + SETTLED_WITHIN.toNanos();
         List<String> still = disorder(versions);

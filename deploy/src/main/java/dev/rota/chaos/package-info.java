@@ -1,4 +1,4 @@
-/** Upgrades a real cluster again and again, each time with one thing going wrong, and judges what became of it. */
+/** Upgrades a real cluster repeatedly with injected faults, and checks each outcome. */
 @NullMarked
 package dev.rota.chaos;
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Everything the operator was told had been done, and whether every coordinator still knows it. */
+/** Records the rollouts that were acknowledged to the operator, and checks that every coordinator still has them. */
 final class Acknowledged {
     private static final int ROUNDS_MAX = 9;
 
@@ -25,21 +25,20 @@ final class Acknowledged {
         this.rig = rig;
     }
 
-    /** A rollout of that plan was begun and has succeeded. */
+    /** Records a successful rollout of a plan. */
     void rollout(List<Cell> cells, String rollout, String plan) {
         rollouts.put(rollout, new Promise(cells, plan));
     }
 
-    /** How many there are. */
     int size() {
         return rollouts.size();
     }
 
     /**
-     * Makes one coordinator after the other lead, by killing whoever leads, and asks each for everything.
+     * Makes each coordinator the leader in turn by killing the current one, and queries it for every rollout.
      *
-     * @param asked the names of those that were asked are added
-     * @return what is missing, by cell; under no cell's name what concerns all
+     * @param asked receives the names of the queried coordinators
+     * @return what is missing, by cell name; problems that affect all cells are not under a cell's name
      */
     Map<String, List<String>> lost(Set<String> asked) throws IOException, InterruptedException {
         Map<String, List<String>> lost = new TreeMap<>();

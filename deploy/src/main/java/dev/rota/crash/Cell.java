@@ -1,6 +1,6 @@
 package dev.rota.crash;
 
-/** One experiment: a deed while a phase runs on one node. */
+/** One experiment: a fault injected while a phase runs on one node. */
 record Cell(String phase, Deed deed) {
     @Override
     public String toString() {

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Tries every cell of the matrix on real processes. Arguments: the repository's directory, then the options of
- * {@code deploy/crash.sh}. Exit codes: 0 nothing was violated, 1 something was, or the run failed, 2 usage.
+ * Runs every cell of the matrix on real processes. Arguments: the repository's directory, then the options of {@code deploy/crash.sh}. Exit
+ * codes: 0 no violation, 1 a violation or a failed run, 2 usage.
  */
 public final class Crash {
     private final Harness harness;
@@ -35,7 +35,6 @@ public final class Crash {
         this.options = options;
     }
 
-    /** Tries the cells. */
     public static void main(String[] args) throws InterruptedException {
         System.exit(Harness.run("crash", args, (harness, words) -> {
             CrashOptions options = Harness.parse(new CrashOptions(), words);
@@ -95,7 +94,7 @@ public final class Crash {
         }
     }
 
-    /** Cells that come to no end leave a cluster nobody can go on with: the next ones get a fresh one. */
+    /** An experiment that does not finish leaves the cluster unusable, so the next cells get a new one. */
     private List<Result> attempt(List<Cell> cells) throws IOException, InterruptedException, Unavailable {
         CrashStage running = running();
         long begin = System.nanoTime();
@@ -123,7 +122,7 @@ public final class Crash {
         return rig.orElseThrow();
     }
 
-    /** What was acknowledged must be known to every coordinator; otherwise the cells it was done in were not well after all. */
+    /** Checks that every coordinator has every acknowledged rollout, and marks the cells of a lost one as violated. */
     private void audit() throws InterruptedException {
         if (rig.isEmpty() || acknowledged.isEmpty() || results.isEmpty()) {
             return;

@@ -24,7 +24,6 @@ final class CrashStage extends Stage {
     private final Points points;
     private final Optional<Namespaces> namespaces;
 
-    /** Starts nothing yet. */
     CrashStage(Path repository, Path directory, Optional<Namespaces> namespaces) throws IOException {
         this(
                 repository,
@@ -68,7 +67,7 @@ final class CrashStage extends Stage {
     }
 
     /**
-     * Waits until one coordinator leads, all others are with it, every node is connected and serves, and no rollout is under way.
+     * Waits until a leader has all followers, every node is connected and serving, and no rollout is active.
      *
      * @return the name of the leader
      */
@@ -78,12 +77,12 @@ final class CrashStage extends Stage {
                 status -> complete(status) && calm(status));
     }
 
-    /** The leader, once there is one that has all the others with it. */
+    /** Waits for a leader that has all followers, and returns its name. */
     String awaitComplete() throws IOException, InterruptedException {
         return awaitLeader("one coordinator leads all the others", CrashStage::complete);
     }
 
-    /** The leader, once there is one that a majority confirms. */
+    /** Waits for a leader that a majority confirms, and returns its name. */
     String awaitLeader() throws IOException, InterruptedException {
         return awaitLeader("one coordinator leads", status -> true);
     }

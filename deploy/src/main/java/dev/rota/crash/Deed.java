@@ -3,7 +3,7 @@ package dev.rota.crash;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What is done to a part of the system while a step is under way. */
+/** A fault injected into a component while a step is running. */
 enum Deed {
     AGENT("agent", "kill -9 of the agent that runs the step, then start"),
     LEADER("leader", "kill -9 of the leading coordinator, then start"),

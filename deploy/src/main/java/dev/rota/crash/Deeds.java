@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Does the deeds, and undoes them. */
+/** Injects faults and recovers from them. */
 final class Deeds {
-    /** Longer than the three seconds after which a silent coordinator counts as gone, and an election. */
+    /** Longer than the three-second timeout for a silent coordinator plus an election. */
     private static final Duration SILENCE = Duration.ofMillis(4500);
 
     private final CrashStage rig;
@@ -19,17 +19,17 @@ final class Deeds {
 
     /** The step that waits at the point. */
     interface Release {
-        /** Lets it go on. */
+        /** Lets the step continue. */
         void now() throws IOException;
     }
 
     /**
-     * Does the deed to what it is about and starts again what was killed.
+     * Injects the fault, and restarts whatever it killed.
      *
-     * @param executor node whose agent carries the step out
-     * @param node node whose turn it is
-     * @param leader coordinator that leads
-     * @param early lets the step go on while the deed lasts, and not after it
+     * @param executor the node whose agent runs the step
+     * @param node the node whose turn it is
+     * @param leader the leading coordinator
+     * @param early whether to release the step during the fault instead of after it
      */
     void perform(Deed deed, String executor, String node, String leader, boolean early, Release release)
             throws IOException, InterruptedException {

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What is left behind by the steps of one rollout: the lines each wrote when it ran, the job directories of all agents, and what the
- * product counted. Every step must have run as often as it was ordered, and no more.
+ * The traces of one rollout's steps: the lines they logged, the agents' job directories and the product's counters. Every step must have
+ * run exactly as often as it was dispatched.
  */
 final class Evidence {
     private static final List<String> OPERATIONS = List.of("backup", "leave", "join");
@@ -29,13 +29,13 @@ final class Evidence {
     private long runs;
     private long operations;
 
-    /** Evidence about a rollout, as {@code rota rollouts show --output json} prints it. */
+    /** Takes the rollout as {@code rota rollouts show --output json} prints it. */
     Evidence(CrashStage rig, JsonObject rollout) {
         this.rig = rig;
         this.rollout = rollout;
     }
 
-    /** Looks at everything; what must not be. */
+    /** Checks all traces and returns the violations. */
     List<String> judge() throws IOException {
         Map<String, String> ordered = ordered();
         steps = ordered.size();
@@ -45,22 +45,22 @@ final class Evidence {
         return List.copyOf(wrong);
     }
 
-    /** Steps that were ordered. */
+    /** The number of dispatched steps. */
     long steps() {
         return steps;
     }
 
-    /** Times a step's first or last action was carried out. */
+    /** How often a step's first or last action ran. */
     long runs() {
         return runs;
     }
 
-    /** Operations the product was told to do. */
+    /** The number of operations that the product received. */
     long operations() {
         return operations;
     }
 
-    /** {@code node.phase.attempt} of each step that was ordered, with the node whose agent has it. */
+    /** Maps {@code node.phase.attempt} of each dispatched step to the node whose agent ran it. */
     private Map<String, String> ordered() {
         Map<String, String> ordered = new TreeMap<>();
         for (JsonElement n : Json.list(rollout, "nodes")) {
@@ -125,7 +125,7 @@ final class Evidence {
         });
     }
 
-    /** The product was told by a step, at most as often as the step was ordered, or not at all where that was already so. */
+    /** Checks that the product received each operation at most once per attempt. A step may skip one that is already done. */
     private void countOperations() throws IOException {
         SampleProduct product = rig.product();
         String prefix = Json.text(rollout, "id") + ".";

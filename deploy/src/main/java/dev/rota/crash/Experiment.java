@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A few cells in one upgrade under load from one release to the other, each on another node: its step waits at the point until the
- * deed is done. What is found wrong afterwards counts against every one of them.
+ * Runs a few cells in one upgrade under load, each on a different node. A cell's step waits at its point until the fault is injected. A
+ * violation counts against all of the cells.
  */
 final class Experiment {
     private static final List<String> RELEASES = List.of("1.0", "1.1");
@@ -30,7 +30,7 @@ final class Experiment {
     /**
      * Plans the cells, at most as many as there are nodes.
      *
-     * @param seed decides what is left open
+     * @param seed determines the random choices
      */
     Experiment(CrashStage rig, Acknowledged acknowledged, List<Cell> cells, long seed) {
         this.rig = rig;
@@ -42,10 +42,10 @@ final class Experiment {
     }
 
     /**
-     * Carries it out.
+     * Runs the experiment.
      *
      * @return a result for each cell
-     * @throws IOException when it came to no end; the rig is of no use any more
+     * @throws IOException if it does not finish, which leaves the rig unusable
      */
     List<Result> run() throws IOException, InterruptedException {
         rig.awaitCalm();
@@ -80,13 +80,13 @@ final class Experiment {
         }
     }
 
-    /** The other one of the two releases. */
+    /** Whichever of the two releases is not installed. */
     private String target() throws InterruptedException {
         boolean old = rig.product().describeNodes().get(0).contains("\"" + RELEASES.get(0) + "\"");
         return RELEASES.get(old ? 1 : 0);
     }
 
-    /** Applies the plan, does each deed when its point is reached, answers holds by a retry, and sees the end. */
+    /** Applies the plan, injects each fault at its point, retries after holds, and waits for the end. */
     private void upgrade(String plan, List<String> wrong) throws IOException, InterruptedException {
         List<Trial> waiting = new ArrayList<>(trials);
         Trial last = waiting.get(0);
@@ -149,7 +149,7 @@ final class Experiment {
         return Following.start(rig.rota(), "rollouts", "watch", cluster);
     }
 
-    /** What is known of the cells when the experiment failed with that. */
+    /** The cells' results for an experiment that failed. */
     List<Result> failed(String why, long millis) {
         return trials.stream()
                 .map(t -> t.result("", List.of(why), millis, Map.of()))

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** All cells, and which of them make sense. */
+/** The matrix of phases and faults. */
 final class Matrix {
     /** The phases of the sample's recipe, in order. */
     static final List<String> PHASES = List.of(
@@ -29,14 +29,14 @@ final class Matrix {
 
     private Matrix() {}
 
-    /** Why there is no such cell. */
+    /** The reason why a cell is not applicable, if any. */
     static Optional<String> senseless(Cell cell) {
         return cell.deed() == Deed.PRODUCT && PRODUCT_IS_DOWN.contains(cell.phase())
                 ? Optional.of("the product does not run in that phase")
                 : Optional.empty();
     }
 
-    /** Every cell that makes sense, deed by deed; those that follow each other lie far apart in a rollout. */
+    /** All applicable cells, by fault. Consecutive cells are far apart in a rollout. */
     static List<Cell> all() {
         int apart = PHASES.size() / CELLS_PER_ROLLOUT;
         List<Cell> cells = new ArrayList<>();
@@ -53,7 +53,7 @@ final class Matrix {
         return cells;
     }
 
-    /** The cells that are tried in one rollout each, one on each node. */
+    /** Groups cells into rollouts, with one cell per node. */
     static List<List<Cell>> rollouts(List<Cell> cells) {
         List<List<Cell>> rollouts = new ArrayList<>();
         for (int first = 0; first < cells.size(); first += CELLS_PER_ROLLOUT) {
@@ -62,17 +62,17 @@ final class Matrix {
         return rollouts;
     }
 
-    /** A few that stand for the rest: every deed, and phases before, inside and after the time a node is out of service. */
+    /** A representative subset: every fault, and phases before, during and after a node's time out of service. */
     static List<Cell> quick() {
         return QUICK.stream().map(Matrix::cell).flatMap(Optional::stream).toList();
     }
 
-    /** The cell of that name, {@code PHASE/DEED}, if it makes sense. */
+    /** The applicable cell named {@code PHASE/DEED}, if any. */
     static Optional<Cell> cell(String text) {
         return all().stream().filter(cell -> cell.toString().equals(text)).findFirst();
     }
 
-    /** At which points of its phase the deed can be done. */
+    /** The points of the cell's phase at which its fault can be injected. */
     static List<String> points(Cell cell) {
         if (cell.deed() == Deed.PRODUCT && cell.phase().equals("leave")) {
             return List.of(Points.BEGIN);

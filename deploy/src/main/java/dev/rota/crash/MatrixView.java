@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The results as a table for people, and as JSON. */
+/** Formats the results as a table and as JSON. */
 final class MatrixView {
     private static final Gson GSON =
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
@@ -25,13 +25,13 @@ final class MatrixView {
     private final Map<Cell, Result> results = new LinkedHashMap<>();
     private final Optional<String> noCut;
 
-    /** {@code noCut}: why coordinators cannot be cut off from each other on this machine. */
+    /** {@code noCut} is the reason why coordinators cannot be partitioned on this machine, if any. */
     MatrixView(Collection<Result> results, Optional<String> noCut) {
         results.forEach(result -> this.results.put(result.cell(), result));
         this.noCut = noCut;
     }
 
-    /** Rows are phases, columns deeds. */
+    /** One row per phase and one column per fault. */
     List<String> table() {
         List<List<String>> rows = new ArrayList<>();
         List<String> head = new ArrayList<>(List.of("PHASE"));
@@ -68,7 +68,6 @@ final class MatrixView {
         return lines;
     }
 
-    /** What the words in the table mean. */
     List<String> legend() {
         List<String> lines = new ArrayList<>();
         for (Deed deed : Deed.values()) {
@@ -82,14 +81,14 @@ final class MatrixView {
         return lines;
     }
 
-    /** What was wrong, a line for each thing. */
+    /** One line for each violation. */
     List<String> wrong() {
         return results.values().stream()
                 .flatMap(r -> r.wrong().stream().map(w -> r.cell() + ": VIOLATED: " + w))
                 .toList();
     }
 
-    /** The sums in one line. */
+    /** The totals in one line. */
     String totals(Duration wall) {
         return "%d cells: %d ok, %d held and then ok, %d violated; %d steps, %d client requests, %d accepted writes lost; %d s"
                 .formatted(
@@ -103,7 +102,6 @@ final class MatrixView {
                         wall.toSeconds());
     }
 
-    /** Writes everything to a file. */
     void write(Path file, long seed, Set<String> asked, Duration wall) throws IOException {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("cells", results.size());
@@ -137,7 +135,7 @@ final class MatrixView {
         return results.values().stream().filter(which::apply).count();
     }
 
-    /** Cells of one rollout have one evidence. */
+    /** Counts each rollout once, because its cells share their evidence. */
     private long sum(String name) {
         return results.values().stream()
                 .map(Result::evidence)

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A network namespace for each coordinator, joined by a bridge, so that one can be cut off from the others. Everything is made inside
- * the namespaces this program was started in, and vanishes with them.
+ * A network namespace for each coordinator, joined by a bridge, so that one can be partitioned from the others. Everything is created
+ * inside this program's own namespaces, and disappears with them.
  */
 final class Namespaces implements Network {
     private static final String SUBNET = "10.77.0.";
@@ -21,9 +21,9 @@ final class Namespaces implements Network {
     }
 
     /**
-     * Makes them.
+     * Creates the namespaces.
      *
-     * @throws IOException when this kernel or this user cannot
+     * @throws IOException if the kernel or the user's privileges do not allow it
      */
     static Namespaces make(List<String> names) throws IOException, InterruptedException {
         Namespaces made = new Namespaces(names);
@@ -56,7 +56,7 @@ final class Namespaces implements Network {
         return List.of("ip", "netns", "exec", coordinator);
     }
 
-    /** No packet goes between this coordinator and another one any more. */
+    /** Blocks all traffic between this coordinator and the others. */
     void cut(String coordinator) throws IOException, InterruptedException {
         between("add", coordinator);
     }

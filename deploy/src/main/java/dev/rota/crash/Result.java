@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What became of one cell.
+ * The result of one cell.
  *
- * @param point where in the phase, and when the step went on
- * @param rollout the rollout it happened in; empty when there was none
- * @param holds codes of the holds a person had to answer, in order
- * @param wrong what must not be; empty when all is well
- * @param millis from the plan to the last look, for the whole rollout
- * @param evidence what was counted in the rollout, by name
+ * @param point the position in the phase, and when the step was released
+ * @param rollout the rollout's id; empty if there was none
+ * @param holds the codes of the holds that needed an operator, in order
+ * @param wrong the violations
+ * @param millis the duration of the whole rollout, from planning to the last check
+ * @param evidence the rollout's counters, by name
  */
 record Result(
         Cell cell,
@@ -21,7 +21,7 @@ record Result(
         List<String> wrong,
         long millis,
         Map<String, Long> evidence) {
-    /** One word or a few. */
+    /** A short label for the table. */
     String outcome() {
         if (!wrong.isEmpty()) {
             return "VIOLATED";

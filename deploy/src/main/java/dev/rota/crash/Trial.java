@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A cell with what is left open decided.
+ * A cell with its random choices made.
  *
- * @param node whose turn it happens in
- * @param point where in the phase the step waits for the deed
- * @param early whether the step goes on while the deed lasts, and not after it
- * @param holds codes of the holds that followed, in order
+ * @param node the node in whose turn the fault is injected
+ * @param point where in the phase the step waits for the fault
+ * @param early whether the step is released during the fault instead of after it
+ * @param holds the codes of the resulting holds, in order
  */
 record Trial(Cell cell, String node, String point, boolean early, List<String> holds) {
     static Trial of(Cell cell, String node, long seed) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Judges a rollout that has come to its end by what everybody else saw of it. */
+/** Checks a finished rollout against independent observations. */
 final class Verdict {
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_EVERY_MS = 50;
@@ -23,7 +23,7 @@ final class Verdict {
     private final ServingMonitor monitor;
     private final Map<String, Long> evidence = new LinkedHashMap<>();
 
-    /** About a rollout, as {@code rota rollouts show --output json} prints it. */
+    /** Takes the rollout as {@code rota rollouts show --output json} prints it. */
     Verdict(CrashStage rig, JsonObject rollout, ServingMonitor monitor) {
         this.rig = rig;
         this.rollout = rollout;
@@ -31,12 +31,12 @@ final class Verdict {
     }
 
     /**
-     * Stops the clients and looks at everything.
+     * Stops the clients and runs all checks.
      *
-     * @param plan the plan that was applied
-     * @param to the version every node ought to run
-     * @param touched whether the product was killed: then clients may have noticed
-     * @return what must not be
+     * @param plan the applied plan
+     * @param to the version that every node must run
+     * @param touched whether the product was killed, in which case clients may have noticed
+     * @return the violations
      */
     List<String> judge(String plan, String to, boolean touched) throws IOException, InterruptedException {
         List<String> wrong = new ArrayList<>();
@@ -74,12 +74,12 @@ final class Verdict {
         return wrong;
     }
 
-    /** What was counted, by name; one object for each rollout. */
+    /** The counters by name. Each rollout has its own instance. */
     Map<String, Long> evidence() {
         return Collections.unmodifiableMap(evidence);
     }
 
-    /** What is still wrong with the cluster when it was given a moment. */
+    /** The problems that remain after the cluster has had time to settle. */
     private List<String> settled(String version) throws InterruptedException {
         long end = System.nanoTime() + SETTLED_WITHIN.toNanos();
         List<String> still = rig.product().verify(version);

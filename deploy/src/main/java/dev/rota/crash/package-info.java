@@ -1,4 +1,4 @@
-/** Kills, stops and cuts off every part of Rota in every phase of an upgrade, and looks what became of it. */
+/** Kills, suspends and partitions each component of Rota in every phase of an upgrade, and checks the outcome. */
 @NullMarked
 package dev.rota.crash;
 

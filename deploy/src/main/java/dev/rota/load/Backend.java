@@ -2,7 +2,7 @@ package dev.rota.load;
 
 import java.util.Locale;
 
-/** One server behind the balancer: whether it is well, whether it may get new requests, how many are under way. */
+/** One server behind the balancer, with its health, drain state and number of requests in flight. */
 final class Backend {
     private static final int FAILURES_UNTIL_DOWN = 2;
 
@@ -25,7 +25,7 @@ final class Backend {
         return url;
     }
 
-    /** Takes a request if it may have one; then {@link #leave} must follow. */
+    /** Admits a request unless the backend is drained or down. After a success, the caller must call {@link #leave}. */
     synchronized boolean enter() {
         if (drained || isDown()) {
             return false;
@@ -42,17 +42,17 @@ final class Backend {
         drained = wanted;
     }
 
-    /** What the last look at it, or the last request, showed. */
+    /** Records the result of a health check or request. */
     synchronized void saw(boolean well) {
         failures = well ? 0 : Math.min(failures + 1, FAILURES_UNTIL_DOWN);
     }
 
-    /** It refuses connections, so no more looks are needed. */
+    /** Marks the backend as down at once, after a refused connection. */
     synchronized void refused() {
         failures = FAILURES_UNTIL_DOWN;
     }
 
-    /** Name, state (up, down, draining, drained) and requests under way. */
+    /** The name, state (up, down, draining, drained) and number of requests in flight. */
     synchronized String describe() {
         State state = drained ? underWay > 0 ? State.DRAINING : State.DRAINED : isDown() ? State.DOWN : State.UP;
         return name + " " + state.name().toLowerCase(Locale.ROOT) + " " + underWay;

@@ -26,11 +26,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * An HTTP load balancer on loopback, enough to play the part of a real one: round robin over the backends that are well and not
- * drained. A request goes to another backend only when the first certainly did not carry it out: it refused the connection, or
- * answered that it does not serve.
+ * A minimal HTTP load balancer on loopback, with round robin over the healthy, undrained backends. It retries a request on another backend
+ * only if the first certainly did not process it: it refused the connection, or replied that it is not serving.
  *
- * <p>On the admin port: {@code GET /backends}, {@code POST /drain?NAME}, {@code POST /undrain?NAME}; each answers the states.
+ * <p>The admin port serves {@code GET /backends}, {@code POST /drain?NAME} and {@code POST /undrain?NAME}. Each returns the states.
  */
 public final class Balancer implements AutoCloseable {
     private static final int WAITING_CONNECTIONS_MAX = 512;
@@ -125,7 +124,7 @@ public final class Balancer implements AutoCloseable {
                 answer = new Answer(500, e + "\n");
             }
             if ("close".equalsIgnoreCase(exchange.getRequestHeaders().getFirst("Connection"))) {
-                // The server closes the connection then, but does not say so: the client would try to use it again.
+                // The server closes the connection without announcing it, and the client would try to reuse it.
                 exchange.getResponseHeaders().set("Connection", "close");
             }
             byte[] bytes = answer.bytes();
@@ -175,7 +174,7 @@ public final class Balancer implements AutoCloseable {
         return new Answer(503, "no backend serves\n");
     }
 
-    /** The backend's answer, or nothing when it certainly did not carry the request out. */
+    /** The backend's response; empty if it certainly did not process the request. */
     private Optional<Answer> ask(Backend backend, HttpExchange exchange, byte[] body) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create(backend.url() + exchange.getRequestURI().toString()))

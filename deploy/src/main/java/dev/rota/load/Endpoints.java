@@ -20,7 +20,6 @@ public final class Endpoints {
         this.addresses = List.copyOf(addresses);
     }
 
-    /** A service with a single address. */
     public static Endpoints of(InetSocketAddress address) {
         return new Endpoints(List.of(address));
     }

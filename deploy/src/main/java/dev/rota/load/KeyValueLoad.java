@@ -16,8 +16,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients of the sample product. Each writes growing numbers to keys of its own and reads them back, at a bounded rate, until it is
- * stopped or its time is over. At the end every key is read again: it must hold at least the last number that was accepted.
+ * Clients of the sample product. Each writes increasing numbers to keys of its own and reads them back, at a bounded rate, until it is
+ * stopped or its time limit expires. At the end every key is read again: it must hold at least the last number that was accepted.
  */
 public final class KeyValueLoad implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -25,7 +25,7 @@ public final class KeyValueLoad implements AutoCloseable {
     private static final int READS_PER_WRITE = 1;
     private static final int FINAL_READS_MAX = 5;
 
-    /** Tells its keys from those of any load before it, whose last writes may still be on their way. */
+    /** Distinguishes this load's keys from those of an earlier load, whose last writes may still be in flight. */
     private final String run = Long.toString(System.nanoTime(), Character.MAX_RADIX);
 
     private final String url;
@@ -40,24 +40,23 @@ public final class KeyValueLoad implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * How hard to press.
+     * The intensity of the load.
      *
-     * @param clients clients at work side by side
-     * @param requestsPerSecond of all of them together
-     * @param atMost when they stop by themselves
+     * @param clients the number of concurrent clients
+     * @param requestsPerSecond the total for all clients
+     * @param atMost the time after which the clients stop
      */
     public record Settings(int clients, int requestsPerSecond, Duration atMost) {}
 
-    /** What was counted. */
     public record Figures(Tally tally, long lostWrites) {}
 
-    /** Clients of the cluster at that address; nothing is sent yet. */
+    /** Creates the clients for a URL without starting them. */
     public KeyValueLoad(String url, Settings settings) {
         this.url = url;
         this.settings = settings;
     }
 
-    /** Writes every key once, so that the number of keys stays the same from here on, then lets the clients loose. */
+    /** Writes every key once, so that the number of keys stays the same from here on, then starts the clients. */
     public void start() throws IOException, InterruptedException {
         createKeys();
         long now = System.nanoTime();
@@ -97,12 +96,11 @@ public final class KeyValueLoad implements AutoCloseable {
         }
     }
 
-    /** What was counted until now. */
     public Tally tally() {
         return tally;
     }
 
-    /** Stops the clients and looks for every accepted write. */
+    /** Stops the clients and verifies every accepted write. */
     public Figures stop() throws InterruptedException {
         close();
         for (Thread client : clients) {
@@ -118,7 +116,7 @@ public final class KeyValueLoad implements AutoCloseable {
         return new Figures(tally, lost);
     }
 
-    /** Tells the clients to stop, without looking for anything. */
+    /** Signals the clients to stop, without verifying writes. */
     @Override
     public void close() {
         stopping = true;
@@ -223,7 +221,7 @@ public final class KeyValueLoad implements AutoCloseable {
             accepted = tried;
         }
 
-        /** A write that was not accepted may have been carried out all the same. */
+        /** An unacknowledged write may still have been applied. */
         boolean mayHold(String value) {
             return value.matches("\\d{1,18}") && Long.parseLong(value) >= accepted && Long.parseLong(value) <= tried;
         }

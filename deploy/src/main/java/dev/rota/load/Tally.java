@@ -19,13 +19,13 @@ public final class Tally {
         this.lastSuccess = now;
     }
 
-    /** A request was answered as it should be. */
+    /** Records a correct response. */
     public synchronized void success(long now) {
         requests++;
         endGap(now);
     }
 
-    /** A request was not answered, or wrongly. */
+    /** Records a missing or wrong response. */
     public synchronized void failure(String reason) {
         requests++;
         failed++;
@@ -39,12 +39,11 @@ public final class Tally {
         endGap(now);
     }
 
-    /** Requests so far, failed ones among them. */
+    /** The number of requests so far, including failed ones. */
     public synchronized long requests() {
         return requests;
     }
 
-    /** Requests that failed. */
     public synchronized long failed() {
         return failed;
     }
@@ -54,7 +53,7 @@ public final class Tally {
         return Duration.ofNanos(longestGap);
     }
 
-    /** The first different reasons for failures, and how often each was met. */
+    /** The first few distinct failure reasons, with their counts. */
     public synchronized Map<String, Long> reasons() {
         return Map.copyOf(reasons);
     }

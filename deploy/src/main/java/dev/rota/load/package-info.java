@@ -1,4 +1,4 @@
-/** What stands between clients and a cluster under test: a small load balancer, and clients that count what goes wrong. */
+/** A small load balancer for a cluster under test, and clients that count failures. */
 @NullMarked
 package dev.rota.load;
 

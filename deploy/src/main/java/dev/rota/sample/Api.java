@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a node answers over HTTP. Lists are plain text with one item a line; {@code /version} is JSON. */
+/** A node's HTTP API. Lists are plain text with one item a line; {@code /version} is JSON. */
 final class Api implements HttpHandler {
-    /** Header by which whoever orders an operation names itself; it is kept with the count. */
+    /** The header that identifies the requester of an operation. It is logged with the operation. */
     static final String ASKED_BY = "X-Rota-Step";
 
     private static final int MAX_VALUE_BYTES = 65_536;
@@ -70,7 +70,7 @@ final class Api implements HttpHandler {
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("X-Sample-Version", release.version());
         if ("close".equalsIgnoreCase(exchange.getRequestHeaders().getFirst("Connection"))) {
-            // The server closes the connection then, but does not say so: the client would try to use it again.
+            // The server closes the connection without announcing it, and the client would try to reuse it.
             exchange.getResponseHeaders().set("Connection", "close");
         }
         exchange.sendResponseHeaders(answer.status(), bytes.length == 0 ? -1 : bytes.length);

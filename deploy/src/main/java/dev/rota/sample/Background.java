@@ -2,11 +2,10 @@ package dev.rota.sample;
 
 import java.io.IOException;
 
-/** Runs what must not hold up the thread that a message came in on. */
+/** Runs tasks that must not block the thread that received a message. */
 final class Background {
     private Background() {}
 
-    /** Something to do. */
     interface Task {
         void run() throws IOException, InterruptedException, Refused;
     }

@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 
 /**
- * Counts what this node was told to do: one line for each start and each operation with time, name and who asked, on disk before
- * the operation begins. The file is not part of the data: it survives leaving and joining, so it can prove that nothing ran twice.
+ * Logs each start and operation of this node with its time, name and requester, before the operation begins. The file is separate from the
+ * data and survives leaving and joining, so it can prove that nothing ran twice.
  */
 final class Counters {
     private final Path file;

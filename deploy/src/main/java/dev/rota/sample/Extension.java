@@ -1,10 +1,7 @@
 package dev.rota.sample;
 
-/**
- * What a module of this product is: a class that is loaded again while the node runs. Its fields go over to the next version, which so needs
- * the same ones.
- */
+/** A module: a class that can be reloaded while the node runs. Its fields are copied to the next version, which must have the same ones. */
 public interface Extension {
-    /** Answers a question of a client; never blank. */
+    /** Responds to a client's request; never blank. */
     String answer(String question);
 }

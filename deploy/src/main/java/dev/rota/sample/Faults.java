@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Faults a test can switch on and off while the product runs: each is a file in the node's {@code fault} directory. A file that names a
- * release is there for nodes of that release only.
+ * release applies only to that release.
  */
 record Faults(Path home) {
     /** {@code start} ends with exit code 3. */
@@ -28,7 +28,7 @@ record Faults(Path home) {
     static final String JOIN = "join";
     /** Refuses to make a backup. */
     static final String BACKUP = "backup";
-    /** Ignores the order to stop and the TERM signal. */
+    /** Ignores the stop command and the TERM signal. */
     static final String STOP = "stop";
     /** Lists a member that does not exist. */
     static final String MEMBERS_DISAGREE = "members-disagree";
@@ -40,7 +40,7 @@ record Faults(Path home) {
     static final String REWRITE = "rewrite";
     /** {@code samplectl schema} lists a record with another field, which nodes without this fault could not read. */
     static final String SCHEMA = "schema";
-    /** {@code samplectl} prints 5 MB before it does what it is told. */
+    /** {@code samplectl} prints 5 MB before it runs the command. */
     static final String NOISY_CTL = "noisy-ctl";
     /** {@code samplectl} never ends. */
     static final String HANG_CTL = "hang-ctl";

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** Lets clients' requests in while the node serves; closing it waits for those that are inside. */
+/** Admits client requests while the node serves. Closing it waits for the requests in flight. */
 final class Gate {
     private final ReadWriteLock lock = new ReentrantReadWriteLock(true);
     private volatile boolean open;

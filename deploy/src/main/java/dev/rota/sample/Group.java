@@ -26,7 +26,7 @@ import org.jgroups.blocks.ResponseMode;
 import org.jgroups.util.Rsp;
 import org.jspecify.annotations.Nullable;
 
-/** This node's place in a group of nodes that can ask each other: who is a member, and requests that every member has answered. */
+/** This node's group membership, with requests to one member or to all. */
 final class Group implements Closeable {
     private static final int FOUND_ALONE_MS = 1;
     private static final int LOOK_FOR_MEMBERS_MS = 3_000;
@@ -42,16 +42,16 @@ final class Group implements Closeable {
     private int merges;
     private int viewsSeen;
 
-    /** Answers what other members ask. */
+    /** Handles requests from other members. */
     interface Handler {
         /**
-         * The answer to a message; whatever it throws reaches the asker as an error.
+         * Responds to a message. An exception reaches the sender as an error.
          *
-         * @param senderIsMember whether this node sees the sender, this very process, among the members
+         * @param senderIsMember whether this node's view contains the sending process
          */
         byte[] answer(byte[] message, BooleanSupplier senderIsMember) throws Exception;
 
-        /** Two groups that did not see each other have become one; {@link Group#merges()} has been counted up. */
+        /** Called after two partitions have merged and {@link Group#merges()} has been incremented. */
         void merged();
     }
 
@@ -60,7 +60,7 @@ final class Group implements Closeable {
         this.handler = handler;
     }
 
-    /** Becomes a member of the cluster with that id, or its first one. */
+    /** Joins the cluster with that id, or founds it. */
     void connect(String id, boolean expectOthers) throws IOException {
         JChannel fresh = Stack.channel(settings, expectOthers ? LOOK_FOR_MEMBERS_MS : FOUND_ALONE_MS);
         MessageDispatcher requests = new MessageDispatcher();
@@ -83,7 +83,7 @@ final class Group implements Closeable {
         }
     }
 
-    /** Leaves the group; the others see it go. */
+    /** Leaves the group gracefully. */
     @Override
     public void close() {
         JChannel old;
@@ -120,7 +120,7 @@ final class Group implements Closeable {
         return clusterId;
     }
 
-    /** How often this group has become one with another that it did not see before. */
+    /** The number of partition merges so far. */
     synchronized int merges() {
         return merges;
     }
@@ -138,7 +138,7 @@ final class Group implements Closeable {
         return true;
     }
 
-    /** Asks one member, by name. */
+    /** Sends a request to the named member. */
     byte[] ask(String member, byte[] message) throws IOException {
         Address target = address(member).orElseThrow(() -> new IOException(member + " is not a member"));
         try {
@@ -150,10 +150,10 @@ final class Group implements Closeable {
     }
 
     /**
-     * Returns when every member of the group, as it is at the end, has answered. A member that joins meanwhile is asked too, one
-     * that goes is not waited for.
+     * Sends a request and waits until every member of the final view has replied. Includes members that join meanwhile, and does not wait
+     * for those that leave.
      *
-     * @param enough tells from the names of the members whether their answers are all it takes
+     * @param enough decides from the member names whether their replies suffice
      */
     void askAll(byte[] message, Predicate<List<String>> enough) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REPLICATE_MS);
@@ -177,7 +177,7 @@ final class Group implements Closeable {
         }
     }
 
-    /** Asks every member once; whether all did what they were asked. */
+    /** Sends a request to every member once, and returns whether all succeeded. */
     boolean allAnswer(byte[] message) {
         try {
             Set<Address> asked = others(Set.of());

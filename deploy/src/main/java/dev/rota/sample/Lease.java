@@ -8,24 +8,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a node from answering with old data when the others have gone on without it: because it hung, or because the members do not
- * all see the same ones.
+ * Prevents a node from serving stale data after the others have continued without it, because it hung or because views differ.
  *
- * <p>A node serves for a term after all members it sees confirmed that they see the same ones. No write is acknowledged while a node
- * that is no longer seen may serve for what is left of its term. Of two parts of a cluster that do not see each other, the smaller
- * one does not serve.
+ * <p>A node serves for one term after all members in its view have confirmed that view. No write is acknowledged while a node that has left
+ * the view may still hold its lease. In a partition, the smaller side does not serve.
  */
 final class Lease {
-    /** Shorter than the silence after which a member that hangs is dropped, so that nobody has to wait for its term. */
+    /** Shorter than the timeout that drops a hung member, so that its lease has expired by then. */
     private static final long TERM_MS = 3_000;
 
     private static final long RENEW_EVERY_MS = 300;
-    /** A node that does not answer in time has no part of the cluster behind it that serves. */
+    /** A node that does not respond within this time is assumed not to be in a serving partition. */
     private static final int LOOK_MS = 500;
 
     private final Settings settings;
     private final Group group;
-    /** When this node last confirmed what another one sees, by that one's name. */
+    /** When this node last confirmed each other node's view, by name. */
     private final Map<String, Long> confirmed = new ConcurrentHashMap<>();
 
     private long begin = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(TERM_MS);
@@ -36,7 +34,7 @@ final class Lease {
         this.group = group;
     }
 
-    /** Renews it again and again; does not return. */
+    /** Renews the lease in an endless loop. */
     void keep() throws InterruptedException {
         while (true) {
             long asked = System.nanoTime();
@@ -67,12 +65,12 @@ final class Lease {
         return true;
     }
 
-    /** This node has what the others had when so many merges were over; until then its term is not renewed. */
+    /** Records that this node has caught up after that many merges. The lease is not renewed before then. */
     synchronized void caughtUp(int merges) {
         mergesCaughtUp = Math.max(mergesCaughtUp, merges);
     }
 
-    /** Answers another node that renews its own: fails when this node sees other members than that one. */
+    /** Confirms another node's renewal. Fails if the two views differ. */
     void confirm(String asker, List<String> seenByAsker) throws IOException {
         List<String> members = group.members();
         if (!members.equals(seenByAsker)) {
@@ -81,7 +79,7 @@ final class Lease {
         confirmed.put(asker, System.nanoTime());
     }
 
-    /** Whether no node but these may answer clients, who would miss the newest writes there. */
+    /** Whether no node outside these members may still serve clients, who would miss the newest writes there. */
     boolean onlyServedBy(List<String> members) {
         for (Map.Entry<String, Long> other : Map.copyOf(confirmed).entrySet()) {
             if (!members.contains(other.getKey()) && isWithinTerm(other.getValue())) {

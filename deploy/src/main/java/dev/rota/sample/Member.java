@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * This node as a member of its cluster: coming back, joining, leaving, stopping. Which cluster that is, is on disk from the moment
- * the node has all data until it leaves; a node that finds nothing there comes up alone and empty.
+ * This node's cluster membership: rejoining, joining, leaving and stopping. The cluster's id is on disk from the moment the node has all
+ * data until it leaves. Without that id, the node starts alone and empty.
  */
 final class Member {
     private static final long LEAVE_MS = 20_000;
@@ -61,12 +61,12 @@ final class Member {
         return new Neighbours.Identity(settings.name(), clusterId, release, gate.isOpen());
     }
 
-    /** Completed with the process's exit code when the node has left or was told to stop. */
+    /** Completed with the process's exit code when the node has left or was stopped. */
     CompletableFuture<Integer> end() {
         return end;
     }
 
-    /** Comes up: back in the cluster this node was a member of, else alone and empty. Operations wait until that is done. */
+    /** Rejoins the node's previous cluster, or else starts alone and empty. Operations wait until that is done. */
     void start() throws IOException, InterruptedException, Refused {
         Background.run(replica::keepServing);
         synchronized (oneAtATime) {
@@ -90,7 +90,6 @@ final class Member {
         }
     }
 
-    /** Answers a client. */
     Optional<String> read(String key) throws IOException, InterruptedException, Refused {
         return gate.pass(() -> {
             try {
@@ -113,7 +112,7 @@ final class Member {
         });
     }
 
-    /** Forgets everything here and becomes a member of the peer's cluster with a copy of all it has. */
+    /** Discards the local data, joins the peer's cluster and copies its data. */
     void join(String peer) throws IOException, InterruptedException, Refused {
         synchronized (oneAtATime) {
             if (peer.equals(settings.name())) {
@@ -137,7 +136,7 @@ final class Member {
         }
     }
 
-    /** Makes a member leave: this node, or another one that is then seen to go. */
+    /** Makes this node leave, or asks another member to leave and waits until it has. */
     void leave(String member, String askedBy) throws IOException, InterruptedException, Refused {
         if (member.equals(settings.name())) {
             leaveNow(askedBy);
@@ -155,7 +154,7 @@ final class Member {
         }
     }
 
-    /** Stops being a member without forgetting anything; waits for a leave or join under way. Does nothing on a node that has left. */
+    /** Disconnects from the cluster and keeps the data. Waits for a leave or join in progress. Does nothing on a node that has left. */
     void stop(String askedBy) throws IOException {
         synchronized (oneAtATime) {
             if (!ended) {
@@ -167,7 +166,7 @@ final class Member {
         }
     }
 
-    /** Writes all entries to a file, which appears all at once. */
+    /** Writes all entries to a file atomically. */
     long backup(Path to) throws IOException {
         List<Entry> entries = store.snapshot();
         Path fresh = to.resolveSibling(to.getFileName() + ".new");
@@ -176,7 +175,7 @@ final class Member {
         return entries.size();
     }
 
-    /** Another member's order: it is answered first, since nothing can be answered after leaving. */
+    /** Handles another member's request to leave. Replies first, because no reply is possible after leaving. */
     private Optional<String> leaveInBackground(String askedBy) {
         Optional<String> refusal = mayNotLeave();
         if (refusal.isEmpty()) {

@@ -5,7 +5,7 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 
-/** A version of a module, as its class file has it. */
+/** One version of a module, as a class file. */
 final class ModuleFile {
     private static final String PACKAGE = "dev.rota.sample.module.";
 
@@ -29,7 +29,7 @@ final class ModuleFile {
         return digest;
     }
 
-    /** What the file holds; not to be changed. */
+    /** The file's content, which callers must not modify. */
     byte[] bytes() {
         return bytes;
     }
@@ -54,14 +54,14 @@ final class ModuleFile {
         }
     }
 
-    /** What lives on from one version to the next. */
+    /** The fields that are copied to the next version. */
     static List<Field> state(Class<?> type) {
         return Arrays.stream(type.getDeclaredFields())
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .toList();
     }
 
-    /** The same as text, in the order of the file. */
+    /** The types and names of those fields, in declaration order. */
     static List<String> shape(Class<?> type) {
         return state(type).stream()
                 .map(field -> field.getType().getSimpleName() + " " + field.getName())

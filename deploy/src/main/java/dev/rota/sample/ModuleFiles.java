@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** Class files of modules: in a directory, where each is replaced as a whole, or in an archive (tar.gz), whatever directories that has. */
+/** Reads and writes module class files: in a directory, where each is replaced whole, or at any depth in a tar.gz. */
 final class ModuleFiles {
     private static final String SUFFIX = ".class";
 

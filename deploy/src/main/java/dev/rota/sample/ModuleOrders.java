@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What may be ordered about modules, by {@code POST /admin/modules/ORDER}. The body has lines {@code names=} (separated by spaces; none: all),
- * {@code artifact=} (an archive with new files) and {@code kept=} (a directory for what is replaced).
+ * The module commands of {@code POST /admin/modules/ORDER}. The body has lines {@code names=} (separated by spaces; none: all),
+ * {@code artifact=} (an archive with new files) and {@code kept=} (a directory for replaced files).
  */
 final class ModuleOrders {
     private final Modules modules;
@@ -25,10 +25,10 @@ final class ModuleOrders {
         this.counters = counters;
     }
 
-    /** What an order is about. */
+    /** The parsed body of a command. */
     private record Subject(List<String> names, Map<String, ModuleFile> offered, boolean offers, Path kept) {}
 
-    /** Carries an order out and answers in lines. */
+    /** Runs a command and returns its output lines. */
     String carryOut(String order, String body, String askedBy) throws IOException, Refused {
         Subject subject = subject(body);
         return switch (order) {
@@ -88,7 +88,7 @@ final class ModuleOrders {
         return lines.toString();
     }
 
-    /** One word, and after it what a person should know. */
+    /** The kind of change as one word, followed by details for the operator. */
     private String change(String name, Optional<ModuleFile> next) {
         Optional<Modules.Running> before = modules.running(name);
         if (next.isEmpty() || before.map(Modules.Running::digest).equals(next.map(ModuleFile::digest))) {
@@ -117,7 +117,7 @@ final class ModuleOrders {
         return "all can be loaded\n";
     }
 
-    /** What is there before the first try is kept, with what ran. */
+    /** The first attempt saves each existing file and the digest of the running version. */
     private String install(Subject subject) throws IOException {
         Map<String, ModuleFile> installed = modules.files();
         for (String name : subject.names()) {
@@ -174,7 +174,7 @@ final class ModuleOrders {
         return Files.exists(note) ? Files.readString(note) : "";
     }
 
-    /** What runs is what the file holds, and that is what was offered. */
+    /** Verifies that the running code matches the installed file, and that this is the offered one. */
     private String prove(Subject subject) throws IOException, Refused {
         Map<String, ModuleFile> installed = modules.files();
         StringBuilder facts = new StringBuilder();

@@ -14,16 +14,15 @@ final class Modules {
     private final Path directory;
     private final Map<String, Running> running = new TreeMap<>();
 
-    /** A version of a module at work. */
+    /** A loaded version of a module. */
     record Running(String digest, Extension extension) {}
 
-    /** Loads every module of a release; one without any has none. */
+    /** Loads all modules of a release, which may have none. */
     Modules(Path release) throws IOException, Refused {
         this.directory = release.resolve("modules");
         load(List.copyOf(files().values()));
     }
 
-    /** Where the files are. */
     Path directory() {
         return directory;
     }
@@ -33,12 +32,10 @@ final class Modules {
         return ModuleFiles.in(directory);
     }
 
-    /** What runs of a module. */
     synchronized Optional<Running> running(String name) {
         return Optional.ofNullable(running.get(name));
     }
 
-    /** A module's answer to a client. */
     String answer(String name, String question) throws Refused {
         Running module = running(name).orElseThrow(() -> new Refused(404, "no such module: " + name));
         synchronized (module) {
@@ -46,7 +43,7 @@ final class Modules {
         }
     }
 
-    /** Loads these files, all or none; the state of those that run goes over to them. */
+    /** Loads all of these files or none, and transfers the state of the running versions to them. */
     synchronized void load(List<ModuleFile> files) throws Refused {
         Map<String, Running> fresh = new TreeMap<>();
         for (ModuleFile file : files) {
@@ -55,7 +52,7 @@ final class Modules {
         running.putAll(fresh);
     }
 
-    /** Ends a module that has no file any more. */
+    /** Unloads a module whose file was removed. */
     synchronized void unload(String name) {
         running.remove(name);
     }

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks the other nodes over HTTP who they are, whether or not they are members of this node's group.
+ * Queries the identity of other nodes over HTTP, whether or not they are in this node's group.
  *
- * @param patienceMs how long to wait for one that does not answer
+ * @param patienceMs the timeout for each node
  */
 record Neighbours(Settings settings, int patienceMs) {
-    /** Longer than a node that lives can take. */
+    /** Longer than a live node can take to respond. */
     private static final int PATIENT_MS = 10_000;
 
     Neighbours(Settings settings) {

@@ -1,6 +1,6 @@
 package dev.rota.sample;
 
-/** A request that cannot be carried out, with the HTTP status and one sentence for whoever asked. */
+/** A rejected request, with the HTTP status and a one-sentence message. */
 final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 

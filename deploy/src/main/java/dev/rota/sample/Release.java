@@ -7,17 +7,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The releases of this product. They are built from one code base and differ in what they answer and in whom they get along with:
- * only neighbours speak a common protocol.
+ * The releases of the sample product. They share one code base and differ in their responses. Only adjacent releases have a common
+ * protocol.
  */
 public enum Release {
-    /** The first release. */
     V1_0("1.0", 1, "hello"),
-    /** Follows 1.0. */
     V1_1("1.1", 2, "good day"),
-    /** Follows 1.1. */
     V1_2("1.2", 3, "welcome"),
-    /** Follows 1.2; does not get along with 1.0 and 1.1. */
+    /** Incompatible with 1.0 and 1.1. */
     V2_0("2.0", 4, "greetings");
 
     private final String version;
@@ -41,12 +38,11 @@ public enum Release {
         return of(text).orElseThrow(() -> new IOException(directory + "/VERSION names no release: '" + text + "'"));
     }
 
-    /** Its version. */
     public String version() {
         return version;
     }
 
-    /** What a node of this release says in {@code /version}, so that the code that answers can be told from the number it claims. */
+    /** The greeting in {@code /version}, which identifies the running code independently of the version number it reports. */
     public String greeting() {
         return greeting;
     }

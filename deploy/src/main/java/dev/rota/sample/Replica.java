@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * This node's copy of the data among those of the other members.
+ * Replicates this node's data with the other members.
  *
- * <p>A write is applied here first, then by every member; it is acknowledged when the members as they are at the end have all
- * answered. A node that comes says hello to every member and is answered once that member sees it, and only then asks for all
- * entries: a write is therefore either in what it gets or is sent to it.
+ * <p>A write is applied locally, then by every member, and is acknowledged once all members of the final view have replied. A joining node
+ * greets every member, and each replies once it sees that node. Only then does the node request all entries, so every write is either in
+ * that snapshot or sent to it.
  */
 final class Replica implements Group.Handler {
     private static final long MEET_MS = 45_000;
@@ -26,9 +26,9 @@ final class Replica implements Group.Handler {
     private final Lease lease;
     private final OrderToLeave orderToLeave;
 
-    /** Takes the order of another member to leave the cluster. */
+    /** Handles another member's request to leave the cluster. */
     interface OrderToLeave {
-        /** Begins to leave; answers why not when it cannot. */
+        /** Starts leaving, or returns the reason for refusing. */
         Optional<String> leave(String askedBy);
     }
 
@@ -40,7 +40,7 @@ final class Replica implements Group.Handler {
         this.lease = new Lease(settings, group);
     }
 
-    /** Keeps this node's right to serve, which others may go on without; does not return. */
+    /** Renews this node's lease in an endless loop. */
     void keepServing() throws InterruptedException {
         lease.keep();
     }
@@ -61,20 +61,19 @@ final class Replica implements Group.Handler {
         return group.members().equals(List.of(settings.name()));
     }
 
-    /** Begins a cluster of its own. */
+    /** Founds a new cluster. */
     void found(String clusterId) throws IOException {
         group.connect(clusterId, false);
     }
 
-    /** Becomes a member of that cluster, where the peer is to be met if there is one, and takes over what the others have. */
+    /** Joins the cluster, waits for the peer if one is given, and copies the other members' data. */
     void enter(String clusterId, Optional<String> peer) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MEET_MS);
         while (true) {
             try {
                 group.connect(clusterId, peer.isPresent());
-                // Not let in at once, it is alone in a cluster of the same name, and the others merge with it; if it
-                // went away then, they
-                // would wait for it and let nobody in meanwhile, itself included.
+                // A node that is not admitted at once forms its own cluster of the same name, and the others merge with
+                // it. If it left during the merge, they would wait for it and block all joins, including its own.
                 if (peer.isPresent() && !group.await(() -> group.members().contains(peer.get()), MERGE_MS)) {
                     throw new IOException(peer.get() + " was not found in the cluster");
                 }
@@ -90,7 +89,7 @@ final class Replica implements Group.Handler {
         }
     }
 
-    /** Stops being a member; the others see it go. */
+    /** Leaves the group gracefully. */
     void quit() {
         group.close();
     }
@@ -101,7 +100,7 @@ final class Replica implements Group.Handler {
         return store.get(key);
     }
 
-    /** Carries out a write accepted here; it is on all members when this returns. */
+    /** Applies a client's write, and returns once all members have it. */
     void write(String key, Optional<String> value) throws IOException, InterruptedException {
         awaitLease();
         Entry entry = store.write(key, value, settings.name());
@@ -114,7 +113,7 @@ final class Replica implements Group.Handler {
         }
     }
 
-    /** Why the member will not leave. It may be gone before its answer is here, so that none is no refusal. */
+    /** Asks a member to leave, and returns its refusal, if any. No reply is not a refusal, because the member may leave before replying. */
     Optional<String> askToLeave(String member, String askedBy) {
         try {
             String refusal = Request.text(group.ask(member, Request.of(Request.Kind.LEAVE, askedBy)));
@@ -156,7 +155,7 @@ final class Replica implements Group.Handler {
         };
     }
 
-    /** Two parts of the cluster that did not see each other are one again: each takes over what the other has. */
+    /** After a partition has healed, exchanges data with the other side. */
     @Override
     public void merged() {
         Background.run(() -> {

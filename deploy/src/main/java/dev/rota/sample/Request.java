@@ -22,17 +22,17 @@ final class Request {
         return body.clone();
     }
 
-    /** Kinds of messages; the codes are on the wire between releases and are never used anew. */
+    /** The message types. Their codes are shared between releases and must never be reused. */
     enum Kind {
-        /** Take over these entries. */
+        /** Applies the entries in the body. */
         APPLY(1),
-        /** I have come: answer when you see me; from then on I get every write. */
+        /** Announces a joining node. The receiver replies once it sees the sender, and then sends it every write. */
         HELLO(2),
-        /** Give me all entries. */
+        /** Requests all entries. */
         SNAPSHOT(3),
-        /** Leave the cluster, erase your data and end; the body says who asks. */
+        /** Asks the receiver to leave the cluster, erase its data and exit. The body names the requester. */
         LEAVE(4),
-        /** My name and the members I see: answer when you see the same ones. */
+        /** Carries the sender's name and view. The receiver confirms if its own view is the same. */
         CONFIRM(5);
 
         private final byte code;

@@ -8,24 +8,23 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 
-/** Backups as files: whether one can be read, and putting one in the place of all that a node has. */
+/** Checks, restores and creates backup files. */
 final class Restoration {
     private Restoration() {}
 
     /**
      * How many entries a backup has.
      *
-     * @throws IOException if it cannot be read from its first to its last byte
+     * @throws IOException if it cannot be read completely
      */
     static int check(Path backup) throws IOException {
         return read(backup).size();
     }
 
     /**
-     * Makes the entries of a backup all that the node has; it comes up alone with them. The node must not run. What ends in the middle is
-     * done by doing it again.
+     * Replaces the data of a stopped node with a backup. The node then starts alone. An interrupted restore can be repeated.
      *
-     * @return how many entries there are
+     * @return the number of entries
      */
     static int restore(Settings settings, Path backup) throws IOException {
         List<Entry> entries = read(backup);

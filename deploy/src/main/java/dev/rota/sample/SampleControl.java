@@ -23,7 +23,6 @@ public final class SampleControl {
 
     private SampleControl() {}
 
-    /** Carries out one command. */
     public static void main(String[] args) throws InterruptedException {
         if (args.length < 2 || args.length > 4) {
             usage();
@@ -105,7 +104,7 @@ public final class SampleControl {
         return 0;
     }
 
-    /** Only while the node does not run: it would go on with what it has in memory. */
+    /** The node must be stopped, because a running one would keep using its data in memory. */
     private static int restore(Settings settings, Path backup, String step) throws IOException {
         if (new Neighbours(settings).identity(settings.name()).isPresent()) {
             System.err.println("samplectl: " + settings.name() + " is running; stop it first");

@@ -13,12 +13,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * One node of the sample product. Arguments: the directory of the release, the directory of the node. Exit codes: 0 it left or was
- * told to stop, 1 something it needs failed, 2 usage, 3 a fault was asked for, 4 it must not run beside the others' release.
+ * One node of the sample product. Arguments: the directory of the release, the directory of the node. Exit codes: 0 left or stopped, 1
+ * failure, 2 usage, 3 injected fault, 4 incompatible with the other members' release.
  */
 public final class SampleNode {
     private static final int WAITING_CONNECTIONS_MAX = 128;
-    /** Kept, because a logger nobody keeps forgets its level. */
+    /** A strong reference, because garbage collection would discard the logger's level. */
     private static final Logger JGROUPS = Logger.getLogger("org.jgroups");
 
     private SampleNode() {}
@@ -73,7 +73,7 @@ public final class SampleNode {
         return member.end().join();
     }
 
-    /** The TERM signal: leave the group of members in good order, keep the data. */
+    /** Handles TERM: leaves the group gracefully and keeps the data. */
     private static void onSignal(Member member, Faults faults) {
         if (member.end().isDone()) {
             return;

@@ -33,7 +33,7 @@ final class Stack {
     private static final int HEARTBEAT_MS = 1_000;
     private static final int VERIFY_MS = 200;
     private static final int CONNECT_MS = 500;
-    /** Who is asked may have gone without the others knowing it yet; then looking for members again finds another one. */
+    /** The contacted member may have left unnoticed. Another discovery then finds a different one. */
     private static final int JOIN_ATTEMPTS = 3;
 
     private static final int LEAVE_MS = 1_000;

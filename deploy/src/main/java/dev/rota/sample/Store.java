@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * This node's copy of all entries, in memory and in a log that is appended to before a write is answered. The log is not forced to
- * the disk's platters: it survives the death of the process; the death of the machine is what the other members are for.
+ * This node's entries, in memory and in a log that is appended to before a write is acknowledged. The log is not synced: it survives a
+ * process crash, and the other members cover the loss of the machine.
  */
 final class Store implements Closeable {
     private static final int BUCKETS = 16;
@@ -35,7 +35,7 @@ final class Store implements Closeable {
     private long clock;
     private FileChannel log;
 
-    /** Reads what is there, cuts off a record that was being written when the process died, and writes the log anew. */
+    /** Loads the log, discards a record left incomplete by a crash, and rewrites the log. */
     Store(Path file) throws IOException {
         this.file = file;
         Files.createDirectories(file.toAbsolutePath().getParent());
@@ -49,14 +49,14 @@ final class Store implements Closeable {
         return Optional.ofNullable(entries.get(key)).flatMap(Entry::value);
     }
 
-    /** Makes the entry of a write accepted here, later than everything this node has seen, and applies it. */
+    /** Creates and applies the entry for a local write, with a stamp later than any this node has seen. */
     synchronized Entry write(String key, Optional<String> value, String writer) throws IOException {
         Entry entry = new Entry(key, clock + 1, writer, value);
         apply(List.of(entry));
         return entry;
     }
 
-    /** Takes over each entry that is later than what is here. */
+    /** Applies each entry that is newer than the local one. */
     synchronized void apply(Collection<Entry> incoming) throws IOException {
         for (Entry entry : incoming) {
             clock = Math.max(clock, entry.counter());
@@ -76,7 +76,7 @@ final class Store implements Closeable {
         return entries.values().stream().filter(e -> e.value().isPresent()).count();
     }
 
-    /** How many keys each of a fixed number of buckets holds; alike on two nodes that hold the same keys. */
+    /** How many keys each of a fixed number of buckets holds; equal on two nodes that hold the same keys. */
     synchronized SortedMap<String, Long> buckets() {
         SortedMap<String, Long> counts = new TreeMap<>();
         for (int i = 0; i < BUCKETS; i++) {
@@ -104,7 +104,7 @@ final class Store implements Closeable {
         }
     }
 
-    /** Forgets everything, on disk too. */
+    /** Deletes all entries, also on disk. */
     synchronized void wipe() throws IOException {
         entries.clear();
         clock = 0;
@@ -163,7 +163,7 @@ final class Store implements Closeable {
                 }
             }
         } catch (EOFException end) {
-            // The end of the file, or of a record that was never finished and so never answered.
+            // The end of the file, or an incomplete record that was never acknowledged.
             return;
         }
     }

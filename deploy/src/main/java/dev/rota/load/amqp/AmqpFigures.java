@@ -1,19 +1,19 @@
 package dev.rota.load.amqp;
 
 /**
- * What became of the messages.
+ * The message counts of an AMQP load.
  *
- * @param queues how many quorum queues there were
- * @param confirmed messages the broker has taken responsibility for
- * @param received of those, how many came out again
- * @param repeated messages that came out more than once, as happens when a connection is lost
- * @param reconnects how often a client had to find another node
- * @param refused messages no node confirmed in time, though they were offered to all of them
- * @param maxGapMs longest time a queue confirmed nothing
+ * @param queues the number of quorum queues
+ * @param confirmed messages that the broker confirmed
+ * @param received confirmed messages that were consumed
+ * @param repeated messages delivered more than once, as happens after a lost connection
+ * @param reconnects how often a client failed over to another node
+ * @param refused messages that no node confirmed in time, although all were tried
+ * @param maxGapMs the longest time without a confirm on a queue
  */
 public record AmqpFigures(
         int queues, long confirmed, long received, long repeated, long reconnects, long refused, long maxGapMs) {
-    /** Confirmed messages that never came out. */
+    /** Confirmed messages that were never delivered. */
     public long lost() {
         return confirmed - received;
     }

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Publishers and consumers of several quorum queues, at work until they are stopped. */
+/** Publishers and consumers of several quorum queues, which run until stopped. */
 public final class AmqpLoad implements AutoCloseable {
     private static final Duration BEGIN_WITHIN = Duration.ofSeconds(60);
     private static final Duration DRAIN_WITHIN = Duration.ofSeconds(30);
 
     private final List<QueueClient> clients = new ArrayList<>();
 
-    /** Plans that many queues on a broker with these nodes; nobody connects yet. */
+    /** Creates the clients for that many queues without connecting. */
     public AmqpLoad(List<InetSocketAddress> nodes, int queues) {
         for (int i = 0; i < queues; i++) {
             clients.add(new QueueClient("rota-" + (i + 1), nodes, i));
@@ -34,7 +34,7 @@ public final class AmqpLoad implements AutoCloseable {
         }
     }
 
-    /** Ends the publishers, lets the consumers take what is left, and counts. */
+    /** Stops the publishers, lets the consumers drain the queues, and returns the figures. */
     public AmqpFigures stop() throws InterruptedException {
         for (QueueClient client : clients) {
             client.stopPublishing();

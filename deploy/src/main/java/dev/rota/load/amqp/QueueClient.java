@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One quorum queue with a publisher, which waits for each confirm, and a consumer; each finds another node when it loses its own. */
+/** One quorum queue with a publisher, which waits for each confirm, and a consumer; both fail over when they lose their node. */
 final class QueueClient {
     private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration CONFIRM = Duration.ofSeconds(5);
-    /** A message that nobody has confirmed after that time, whomever it was offered to, counts as refused. */
+    /** A message that no node has confirmed within this time counts as refused. */
     private static final Duration GIVE_UP = Duration.ofSeconds(15);
 
     private static final Duration PAUSE = Duration.ofMillis(20);
@@ -83,7 +83,7 @@ final class QueueClient {
         publisher.join();
     }
 
-    /** Ends the consumer when it has everything that was confirmed, or the time is over. */
+    /** Stops the consumer once it has received all confirmed messages, or at the timeout. */
     void stopConsuming(Duration within) throws InterruptedException {
         long end = System.nanoTime() + within.toNanos();
         synchronized (received) {
@@ -95,7 +95,7 @@ final class QueueClient {
         consumer.join();
     }
 
-    /** Ends both without waiting for anything. */
+    /** Stops the publisher and the consumer without waiting. */
     void close() {
         publishing = false;
         consuming = false;
@@ -109,7 +109,7 @@ final class QueueClient {
         return missing.cardinality();
     }
 
-    /** To be asked when both have ended. */
+    /** Call it after the publisher and the consumer have stopped. */
     AmqpFigures figures() {
         return new AmqpFigures(
                 1,
@@ -131,7 +131,7 @@ final class QueueClient {
         return factory.newConnection(nodes);
     }
 
-    /** Connections are closed under the clients again and again: that is counted, and not worth a log. */
+    /** Lost connections are expected, so they are counted instead of logged. */
     private static final class Silent extends ForgivingExceptionHandler {
         @Override
         protected void log(String message, Throwable thrown) {}
@@ -172,7 +172,7 @@ final class QueueClient {
                     TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
                 }
             } catch (IOException | TimeoutException | ShutdownSignalException lost) {
-                // offered again, through another node: the broker may have it already, and then it comes out twice
+                // Republish through another node. If the broker already has the message, it is delivered twice.
                 reconnects.incrementAndGet();
                 if (System.nanoTime() - offeredSince > GIVE_UP.toNanos()) {
                     refused++;

@@ -1,4 +1,4 @@
-/** Clients of a message broker that count what becomes of their messages. */
+/** Message broker clients that count lost and duplicated messages. */
 @NullMarked
 package dev.rota.load.amqp;
 

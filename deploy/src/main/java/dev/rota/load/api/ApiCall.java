@@ -1,16 +1,15 @@
 package dev.rota.load.api;
 
 /**
- * One call a client makes and how its answer is judged.
+ * One API call and its expected response.
  *
- * @param path path of the API
- * @param json its arguments
- * @param answer the only right body
- * @param accepted done when the answer was right
- * @param doubtful done when there was none or another, so that nobody knows whether it had an effect
+ * @param json the arguments
+ * @param answer the expected body
+ * @param accepted runs after the expected response
+ * @param doubtful runs after a missing or different response, when the call's effect is unknown
  */
 public record ApiCall(String path, String json, String answer, Runnable accepted, Runnable doubtful) {
-    /** A question, which has no effect. */
+    /** A read-only call. */
     public static ApiCall question(String path, String json, String answer) {
         return new ApiCall(path, json, answer, () -> {}, () -> {});
     }

@@ -7,15 +7,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Calls an HTTP API, one connection for each call: nothing is retried and no connection is kept, so a failure is a failure. */
+/** Calls an HTTP API, one connection for each call: nothing is retried and no connection is kept, so no failure is hidden. */
 public final class ApiClient {
     private final Endpoints endpoints;
     private final Duration within;
 
-    /** An answer as it came. */
     public record Answer(int status, String body) {}
 
-    /** A client of the API at that address; a call that takes longer than {@code within} to connect or to answer has failed. */
+    /** Creates a client for one address. {@code within} is the timeout for connecting and for reading. */
     public ApiClient(InetSocketAddress address, Duration within) {
         this(Endpoints.of(address), within);
     }

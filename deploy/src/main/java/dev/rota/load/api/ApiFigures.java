@@ -3,15 +3,15 @@ package dev.rota.load.api;
 import java.util.Map;
 
 /**
- * What the API clients counted.
+ * The counts of the API clients.
  *
- * @param requests calls that were made
- * @param failedRequests calls without the right answer
- * @param wrongAnswers how many of these were answered, but wrongly
- * @param maxGapMs longest time between two calls that ended well
- * @param downtimeMs time between calls that ended well and had failures between them, added up
- * @param maxLatencyMs longest call that ended well
- * @param failures how often each kind of failure was met, for a person
+ * @param requests the number of calls
+ * @param failedRequests calls without the expected response
+ * @param wrongAnswers failed calls that got a different response
+ * @param maxGapMs the longest time between two successful calls
+ * @param downtimeMs the total time between successful calls that had failures between them
+ * @param maxLatencyMs the duration of the slowest successful call
+ * @param failures the count of each kind of failure, for display
  */
 public record ApiFigures(
         long requests,
@@ -21,7 +21,6 @@ public record ApiFigures(
         long downtimeMs,
         long maxLatencyMs,
         Map<String, Integer> failures) {
-    /** Copies the map. */
     public ApiFigures {
         failures = Map.copyOf(failures);
     }

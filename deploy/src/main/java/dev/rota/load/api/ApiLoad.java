@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 
-/** Independent clients that each call an API at a fixed pace; one that is held up makes up for it, so that no failure is hidden. */
+/** Independent clients that each call an API at a fixed pace; a delayed client catches up, so that no failure is hidden. */
 public final class ApiLoad implements AutoCloseable {
-    /** Kinds of failure that are told apart; more would be noise. */
+    /** The maximum number of distinct failure kinds to report. */
     private static final int KINDS_KEPT = 10;
 
     private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
@@ -27,12 +27,11 @@ public final class ApiLoad implements AutoCloseable {
     private final Map<String, Integer> failures = new TreeMap<>();
     private volatile boolean running = true;
 
-    /** Clients of that API; none yet. */
     public ApiLoad(ApiClient client) {
         this.client = client;
     }
 
-    /** Starts one more client that makes a call every {@code pace}: {@code calls} gives the first for 0, and so on. */
+    /** Starts a client that makes a call every {@code pace}. {@code calls} maps a sequence number, from 0, to the call. */
     public void start(String name, Duration pace, LongFunction<ApiCall> calls) {
         Thread thread = new Thread(() -> work(pace, calls), name);
         thread.setDaemon(true);
@@ -40,7 +39,7 @@ public final class ApiLoad implements AutoCloseable {
         thread.start();
     }
 
-    /** Stops the clients and counts. */
+    /** Stops the clients and returns their figures. */
     public ApiFigures stop() throws InterruptedException {
         running = false;
         for (Thread thread : threads) {
@@ -50,7 +49,6 @@ public final class ApiLoad implements AutoCloseable {
         return figures();
     }
 
-    /** What has been counted so far. */
     public ApiFigures figures() {
         synchronized (failures) {
             return new ApiFigures(

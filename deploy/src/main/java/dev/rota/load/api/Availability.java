@@ -11,7 +11,7 @@ final class Availability {
     private long maxGapNanos;
     private long downtimeNanos;
 
-    /** A call ended well at that time. */
+    /** Records a successful call. */
     synchronized void success(long at) {
         if (begun) {
             long gap = Math.max(0, at - lastSuccess);
@@ -25,12 +25,12 @@ final class Availability {
         failedSince = false;
     }
 
-    /** A call failed. */
+    /** Records a failed call. */
     synchronized void failure() {
         failedSince = true;
     }
 
-    /** Nothing more comes: what has passed since the last success counts as well. */
+    /** Ends the measurement. If calls have failed since the last success, that period counts too. */
     synchronized void end(long at) {
         if (begun && failedSince) {
             success(at);

@@ -32,7 +32,7 @@ public final class EtcdLoad implements AutoCloseable {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final List<Thread> writers = new ArrayList<>();
 
-    /** Plans one writer for each member. */
+    /** Creates one writer for each member. */
     public EtcdLoad(List<Gateway> members) {
         this.members = List.copyOf(members);
     }

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Who logs in where.
+ * The account and endpoints of one XMPP user.
  *
  * @param endpoints the addresses the clients know
  * @param domain the server's domain
@@ -30,13 +30,10 @@ record Login(Endpoints endpoints, String domain, String user, String password, S
         }
     }
 
-    /** An open session; {@code resumed} when it goes on with an earlier one. */
+    /** An open session; {@code resumed} if it continues an earlier one. */
     record Session(StanzaStream stream, boolean resumed) {}
 
-    /**
-     * Logs in. An earlier session is resumed where the server still has it; what it has not acknowledged is sent again, in an
-     * earlier or a new session alike.
-     */
+    /** Logs in, resuming the earlier session if the server still has it. Resends unacknowledged stanzas in either case. */
     Session perform(StreamManagement management) throws IOException {
         StanzaStream stream = StanzaStream.connect(endpoints, domain);
         try {
@@ -72,7 +69,7 @@ record Login(Endpoints endpoints, String domain, String user, String password, S
         if (id.isEmpty()) {
             return false;
         }
-        // Asked once only: a server that does not answer this must not keep the client from a new session.
+        // Try to resume only once, so that a server that ignores this cannot prevent a new session.
         management.resumableAs("");
         stream.send("<resume xmlns='" + MANAGEMENT + "' previd='" + id + "' h='" + management.handled() + "'/>");
         Stanza answer = stream.next();
@@ -107,18 +104,18 @@ record Login(Endpoints endpoints, String domain, String user, String password, S
         }
     }
 
-    /** Sends a stanza that counts. */
+    /** Sends a stanza that stream management tracks, and requests an acknowledgement. */
     static void send(StanzaStream stream, StreamManagement management, String stanza) throws IOException {
         management.sent(stanza);
         stream.send(stanza + REQUEST);
     }
 
-    /** Answers the server's question how much has been handled. */
+    /** Replies to the server's acknowledgement request. */
     static void acknowledge(StanzaStream stream, StreamManagement management) throws IOException {
         stream.send("<a xmlns='" + MANAGEMENT + "' h='" + management.handled() + "'/>");
     }
 
-    /** The count an answer of stream management carries. */
+    /** The handled count in a stream management element. */
     static Optional<Long> handled(Stanza stanza) {
         return stanza.attribute("h").matches("\\d{1,10}")
                 ? Optional.of(Long.valueOf(stanza.attribute("h")))

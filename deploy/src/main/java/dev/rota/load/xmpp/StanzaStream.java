@@ -52,8 +52,8 @@ final class StanzaStream implements AutoCloseable {
     }
 
     /**
-     * Opens the stream, or opens it anew after authentication, and returns the features the server offers. The server sends
-     * nothing between its last answer and our header, so no byte is left behind in the parser that is given up here.
+     * Opens the stream, or restarts it after authentication, and returns the server's features. The server sends nothing between its last
+     * response and our header, so discarding the old parser loses no bytes.
      */
     Stanza open() throws IOException {
         send("<?xml version='1.0'?><stream:stream to='" + domain
@@ -119,7 +119,7 @@ final class StanzaStream implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // The descriptor is released all the same; there is nothing to be done with the reason.
+            // The descriptor is released anyway, so the error can be ignored.
             assert socket.isClosed() : e;
         }
     }
@@ -150,7 +150,7 @@ final class StanzaStream implements AutoCloseable {
         return factory;
     }
 
-    /** A parser reports a lost connection as bad XML; what it wraps tells them apart, and here both end the session. */
+    /** The parser reports a lost connection as bad XML with a nested cause. Both end the session. */
     private static IOException unreadable(XMLStreamException e) {
         Throwable cause = e.getNestedException() == null ? e : e.getNestedException();
         return new IOException("the stream cannot be read on: " + cause.getMessage(), cause);

@@ -5,10 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The counting of XEP-0198 on the client's side: what the server has not acknowledged yet, and how much of the server's has been
- * handled. Safe for use by several threads.
- */
+/** The client's XEP-0198 state: the stanzas that the server has not acknowledged, and the count of handled ones. Thread-safe. */
 final class StreamManagement {
     /** Counters on the wire wrap at 2^32. */
     private static final long WRAP = 1L << 32;
@@ -19,7 +16,7 @@ final class StreamManagement {
     private long handled;
     private String resumption = "";
 
-    /** A new session begins to count; what was not acknowledged in the one before is to be sent again. */
+    /** Starts counting for a new session, and queues the unacknowledged stanzas of the previous one for resending. */
     synchronized void begin() {
         unacknowledged.stream().filter(s -> !s.startsWith("<presence")).forEach(backlog::add);
         unacknowledged.clear();
@@ -35,7 +32,7 @@ final class StreamManagement {
         return next;
     }
 
-    /** The server lets this session be resumed under that id; empty: it cannot be resumed. */
+    /** Sets the id for resuming this session; empty if it cannot be resumed. */
     synchronized void resumableAs(String id) {
         resumption = id;
     }
@@ -45,15 +42,15 @@ final class StreamManagement {
         return resumption;
     }
 
-    /** A stanza is about to be sent. */
+    /** Records a stanza that is about to be sent. */
     synchronized void sent(String stanza) {
         unacknowledged.add(stanza);
     }
 
-    /** The server has handled that many of our stanzas. */
+    /** Records the server's count of handled stanzas. */
     synchronized void acknowledged(long count) {
         long more = Math.floorMod(count - acknowledged, WRAP);
-        // A count beyond what was sent would be the server's error; it then has everything.
+        // A count above the number sent is a server error, and acknowledges everything.
         for (long i = 0; i < more && !unacknowledged.isEmpty(); i++) {
             unacknowledged.remove();
         }
@@ -65,7 +62,7 @@ final class StreamManagement {
         return List.copyOf(unacknowledged);
     }
 
-    /** A stanza of the server was handled. */
+    /** Counts a handled stanza from the server. */
     synchronized void received() {
         handled = (handled + 1) % WRAP;
     }

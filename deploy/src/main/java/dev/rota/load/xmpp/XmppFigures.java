@@ -5,11 +5,11 @@ package dev.rota.load.xmpp;
  *
  * @param sessions sessions that were kept up
  * @param logins successful logins and resumptions
- * @param resumed how many of these took an earlier session up again
- * @param disconnects sessions that were lost while they were wanted
+ * @param resumed how many of these resumed an earlier session
+ * @param disconnects sessions that were lost unexpectedly
  * @param authFailures logins the server refused
  * @param connectFailures attempts to connect that failed before a login was answered
- * @param reconnectMaxMs longest time from losing a session to having it again
+ * @param reconnectMaxMs longest time from losing a session to re-establishing it
  * @param sent messages handed to the server, each counted once however often it was sent
  * @param received messages that arrived, each counted once
  * @param duplicates further arrivals of messages that had arrived before

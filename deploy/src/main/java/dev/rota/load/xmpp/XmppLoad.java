@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A number of users who each hold a session and send a chat message to their partner at a fixed pace. User {@code i} is
- * {@code u<i>}, and partners are neighbours: 0 and 1, 2 and 3, and so on. Clients are as real ones are: they
- * reconnect at once, and use stream management (XEP-0198) to send again what was not acknowledged.
+ * A number of users who each hold a session and send a chat message to their partner at a fixed pace. User {@code i} is {@code u<i>}, and
+ * partners are neighbours: 0 and 1, 2 and 3, and so on. Like real clients, they reconnect at once, and use stream management (XEP-0198) to
+ * resend unacknowledged stanzas.
  */
 public final class XmppLoad implements AutoCloseable {
     private static final Duration LOGIN_WITHIN = Duration.ofSeconds(30);
@@ -33,7 +33,7 @@ public final class XmppLoad implements AutoCloseable {
     private final String domain;
     private final Duration pace;
 
-    /** Users of that domain, an even number of them, all with one password, sending every {@code pace}. */
+    /** Creates an even number of users who share one password and send a message every {@code pace}. */
     public XmppLoad(InetSocketAddress address, String domain, int users, String password, Duration pace) {
         this(Endpoints.of(address), domain, users, password, pace);
     }
@@ -81,7 +81,7 @@ public final class XmppLoad implements AutoCloseable {
         }
     }
 
-    /** Stops sending, gives what is under way a few seconds to arrive, ends the sessions and counts. */
+    /** Stops sending, waits a few seconds for messages in flight, closes the sessions and returns the figures. */
     public XmppFigures stop() throws InterruptedException {
         senders.shutdown();
         boolean quiet = senders.awaitTermination(DELIVERY_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
@@ -99,7 +99,6 @@ public final class XmppLoad implements AutoCloseable {
         return Set.copyOf(tally.delivered);
     }
 
-    /** What has been counted so far. */
     public XmppFigures figures() {
         return tally.figures(sessions.size());
     }

@@ -11,7 +11,7 @@ final class XmppSession implements Runnable {
     private static final long FIRST_PAUSE_MS = 30;
 
     private static final long LAST_PAUSE_MS = 240;
-    /** Sessions that are lost together come back spread over this time. */
+    /** Sessions that are lost together spread their reconnects over this time. */
     private static final Duration SPREAD = Duration.ofMillis(40);
 
     private final Login login;
@@ -51,7 +51,7 @@ final class XmppSession implements Runnable {
         }
     }
 
-    /** Ends the session for good. */
+    /** Closes the session permanently. */
     void stop() {
         synchronized (wire) {
             wanted = false;

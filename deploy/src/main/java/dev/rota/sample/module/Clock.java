@@ -2,9 +2,8 @@ package dev.rota.sample.module;
 
 import dev.rota.sample.Extension;
 
-/** Says on which day of the year something is. */
+/** A module that reports a day of the year. */
 public final class Clock implements Extension {
-    /** One that has not been asked yet. */
     public Clock() {}
 
     @Override

@@ -2,11 +2,10 @@ package dev.rota.sample.module;
 
 import dev.rota.sample.Extension;
 
-/** Greets, with a slip that a reload corrects. */
+/** A module that greets, with a mistake that a reload corrects. */
 public final class Greeter implements Extension {
     private long greeted;
 
-    /** Nobody is greeted yet. */
     public Greeter() {}
 
     @Override

@@ -1,4 +1,4 @@
-/** Modules of the sample product: a release has each as a class file of its own, which nodes load again while they run. */
+/** The sample product's modules. A release has one class file for each, which running nodes can reload. */
 @NullMarked
 package dev.rota.sample.module;
 
