@@ -65,7 +65,7 @@ final class ChaosStage extends Stage {
                 .orThrow("rota releases add " + target.version());
     }
 
-    /** Replaces the target in the catalogue, using the artifact of the given version. Returns the commands that it ran. */
+    /** Replaces the target in the catalogue, using the artifact of the given version. Returns the commands for the report. */
     List<String> exchange(String artifactOf) throws IOException, InterruptedException {
         String target = product().defaultTarget();
         rota().rota("releases", "remove", "ejabberd", target).orThrow("rota releases remove");

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** User data that must survive on every node: idle accounts and the messages stored for them. */
 final class Estate {
-    /** The number of messages in each offline store. */
+    /** The number of offline messages stored for each recipient. */
     private static final int MESSAGES = 2;
 
     private static final int ACCOUNTS = 20;

@@ -38,7 +38,7 @@ final class Acknowledged {
      * Makes each coordinator the leader in turn by killing the current one, and queries it for every rollout.
      *
      * @param asked receives the names of the queried coordinators
-     * @return what is missing, by cell name; problems that affect all cells are not under a cell's name
+     * @return what is missing, by cell name; problems that affect all cells are under the empty name
      */
     Map<String, List<String>> lost(Set<String> asked) throws IOException, InterruptedException {
         Map<String, List<String>> lost = new TreeMap<>();

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Hosts {
     private static final List<String> NEEDED = List.of("apt-get", "dpkg-deb", "bash", "unshare", "nsenter");
-    /** The available package updates. One of the packages is held. */
+    /** The package versions expected on every host after patching. One of the packages is held. */
     private static final Map<String, String> UPDATES =
             new TreeMap<>(Map.of("demo-kernel", "1.1", "demo-libc", "1.1", "demo-tls", "1.0.1", "demo-held", "1.0"));
 

@@ -224,7 +224,6 @@ public final class Installation {
         return words;
     }
 
-    /** Makes a plan and returns it. */
     public JsonObject plan(String to, String... more) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("plan", product.cluster(), "--to", to, "--output", "json"));
         words.addAll(List.of(more));

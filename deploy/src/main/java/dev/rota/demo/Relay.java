@@ -55,7 +55,7 @@ final class Relay implements Closeable {
                 to.flush();
             }
         } catch (IOException e) {
-            // One side is gone, and closing tells the other.
+            // One side has disconnected. Closing notifies the other.
         }
     }
 

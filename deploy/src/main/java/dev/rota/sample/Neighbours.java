@@ -22,7 +22,7 @@ record Neighbours(Settings settings, int patienceMs) {
         this(settings, PATIENT_MS);
     }
 
-    /** What a node says about itself in {@code /admin/identity}. */
+    /** A node's response to {@code /admin/identity}. */
     record Identity(String name, String clusterId, Release release, boolean serving) {
         String text() {
             return String.join(" ", name, clusterId, release.version(), String.valueOf(serving)) + "\n";

@@ -120,7 +120,7 @@ public final class JobCommand {
         return started.isPresent() && Long.toString(started.getAsLong()).equals(f[1]);
     }
 
-    /** Whether the exit code was written but never published, because the disk is full or the wrapper was killed. */
+    /** Whether the exit code was written but never published, because the disk is full or the output collector was killed. */
     private boolean settledSlot() throws IOException {
         return code("rc.slot").isPresent() && !isYoung(directory.resolve("rc.slot"));
     }

@@ -437,7 +437,7 @@ public final class JobManager implements AutoCloseable {
         try {
             history.save();
         } catch (IOException e) {
-            // A full disk must not stop the agent; the directories hold the same number.
+            // A full disk must not stop the agent. The job directories still record the number.
             LOG.warn("old job directories are kept: cannot record the highest rollout number: {}", e.toString());
             return;
         }

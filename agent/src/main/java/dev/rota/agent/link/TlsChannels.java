@@ -63,7 +63,7 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
 
     private synchronized SslContext context() throws IOException {
         List<Long> changed = List.of(ca.lastModified(), certificate.lastModified(), key.lastModified());
-        // Every time, because a certificate may expire while the agent runs, and a failed handshake does not say why.
+        // Verified every time: a certificate may expire while the agent runs, and a failed handshake does not say why.
         TlsCredentials credentials = new TlsCredentials(ca.toPath(), certificate.toPath(), key.toPath(), Instant.now());
         credentials.verify(TlsCredentials.Usage.CLIENT);
         SslContext known = context;

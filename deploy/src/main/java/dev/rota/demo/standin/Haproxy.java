@@ -56,7 +56,7 @@ public final class Haproxy {
         return Map.of("balancer", pageUrl(), "balancer_authorization", authorization(password));
     }
 
-    /** The same, with the backend of {@link #startWeb}. */
+    /** The recipe parameters for the statistics page and the backend of {@link #startWeb}. */
     public Map<String, String> parameters() {
         Map<String, String> parameters = new HashMap<>(pageParameters());
         parameters.put("balancer_backend", WEB);

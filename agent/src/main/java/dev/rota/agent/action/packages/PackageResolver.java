@@ -27,7 +27,7 @@ final class PackageResolver {
     private final PackageManager manager;
     private final PackageStore store;
     private final ActionTask task;
-    /** The versions that the release asks for, by package. */
+    /** The versions that the release requires, by package. */
     private final Map<String, String> requested = new LinkedHashMap<>();
     /** The stored files, by package. */
     private final Map<String, String> files = new HashMap<>();
@@ -46,7 +46,7 @@ final class PackageResolver {
     /** The packages of a release, and what installing them changes now. */
     record Resolution(PackageSet set, PackageManager.Transaction transaction) {}
 
-    /** Reads what the fetched artifact asks for, and checks that it is this release. */
+    /** Reads the packages that the fetched artifact requires, and checks that it is this release. */
     void request(ArtifactRef artifact) throws ActionFailure, IOException, InterruptedException {
         FetchedArtifact.Packages packages = new FetchedArtifact(artifact, task.context()).packages(store.scratch());
         requestFiles(packages.files());

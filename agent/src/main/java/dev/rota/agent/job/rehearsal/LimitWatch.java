@@ -131,7 +131,7 @@ final class LimitWatch implements AutoCloseable {
             return;
         }
         List<String> du = List.of("nice", "ionice", "-t", "-c", "2", "-n", "7", "du", "-skx", directory.toString());
-        // Files that vanish meanwhile make it complain, but it still prints the total.
+        // du complains about files that vanish meanwhile, but still prints the total.
         String output = CommandRunner.run(
                         new CommandLine(du, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()), budget.time())
                 .output();
