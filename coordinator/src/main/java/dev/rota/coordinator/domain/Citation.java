@@ -3,13 +3,13 @@ package dev.rota.coordinator.domain;
 /**
  * A quoted range of lines in a release note.
  *
- * @param kind what they are, such as {@code ban} or {@code database-change}
+ * @param kind the kind of finding, such as {@code ban} or {@code database-change}
  * @param file the note's path in the catalogue
  * @param firstLine counted from 1
- * @param quote words of those lines, white space folded
+ * @param quote text from those lines, with whitespace collapsed
  */
 public record Citation(String kind, String file, int firstLine, int lastLine, String quote) {
-    /** Where it is, for a person. */
+    /** Formats the location as {@code file:first-last}. */
     public String place() {
         return file + ":" + firstLine + (lastLine > firstLine ? "-" + lastLine : "");
     }

@@ -18,12 +18,12 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
     public static final Set<Phase> TAKES_OUT =
             Collections.unmodifiableSet(EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP));
 
-    /** What names it on the command line. */
+    /** The id used on the command line. */
     public String id() {
         return rollout + "/" + node + "/" + phase.label();
     }
 
-    /** What is still so, for an operator. */
+    /** Describes the remaining side effect to an operator. */
     public String sentence() {
         return switch (phase) {
             case DRAIN -> node + " was drained and not returned to service";
@@ -33,7 +33,7 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
         };
     }
 
-    /** The step that discharges it. */
+    /** The name of the step that clears this compensation. */
     public String undoneBy() {
         return switch (phase) {
             case DRAIN -> Phase.UNDRAIN.label();

@@ -6,7 +6,7 @@ import java.time.Duration;
 public final class DurationText {
     private DurationText() {}
 
-    /** {@code 2d}, {@code 3h20m}, {@code 45s}; what is shorter than a second is left out. */
+    /** Returns text such as {@code 2d}, {@code 3h20m} or {@code 45s}. Fractions of a second are dropped. */
     public static String text(Duration d) {
         StringBuilder text = new StringBuilder();
         append(text, d.toDays(), "d");

@@ -16,12 +16,11 @@ public enum Mode {
         this.label = label;
     }
 
-    /** The word on the command line and in reports. */
+    /** The name used on the command line and in reports. */
     public String label() {
         return label;
     }
 
-    /** The mode with that label. */
     public static Optional<Mode> of(String label) {
         return Arrays.stream(values()).filter(m -> m.label.equals(label)).findFirst();
     }

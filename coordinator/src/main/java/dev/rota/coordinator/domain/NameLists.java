@@ -15,7 +15,7 @@ public final class NameLists {
         return joined(names, ", ", " and ");
     }
 
-    /** The same for one sentence per node, separated by semicolons. */
+    /** Like {@link #text}, for sentences separated by semicolons. */
     public static String sentences(Collection<String> sentences) {
         return joined(sentences, "; ", "; and ");
     }

@@ -5,7 +5,7 @@ import dev.rota.contract.Phase;
 /**
  * Identity of a step: one phase on one node in one rollout, by attempt.
  *
- * @param node whose turn it is, also when a peer's agent carries the step out
+ * @param node the node whose turn it is, even if a peer's agent runs the step
  * @param attempt from 1
  */
 public record StepKey(String rolloutId, String node, Phase phase, int attempt) {

@@ -12,10 +12,10 @@ import java.util.TreeMap;
  *
  * @param code the name of a {@link StepCode} when not done; text, so that the code of a newer agent is kept
  * @param message one sentence for an operator
- * @param outputTail the last part of what the commands printed
- * @param tookMs from start to end on the agent
- * @param commandMs inside the product's own commands
- * @param waitMs until the product had reached the state that was asked for
+ * @param outputTail the end of the commands' output
+ * @param tookMs total duration on the agent
+ * @param commandMs time spent in the product's own commands
+ * @param waitMs time spent waiting for the product to reach the requested state
  * @param facts what the step found, by name
  */
 public record StepReport(
@@ -28,7 +28,6 @@ public record StepReport(
         long commandMs,
         long waitMs,
         SortedMap<String, String> facts) {
-    /** Copies the facts. */
     public StepReport {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     }
@@ -46,7 +45,7 @@ public record StepReport(
             this.label = label;
         }
 
-        /** The word on the command line and in reports. */
+        /** The name used on the command line and in reports. */
         public String label() {
             return label;
         }

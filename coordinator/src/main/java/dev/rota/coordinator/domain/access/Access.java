@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.pcollections.TreePMap;
 
 /**
- * Who may join, and who may no longer connect. Immutable.
+ * The join tokens, known certificates and revocations. Immutable.
  *
  * @param tokens by id
  * @param certificates the newest of each principal, by {@link Principal#key}
@@ -29,7 +29,7 @@ public record Access(
         return Optional.ofNullable(revocations.get(principal.key()));
     }
 
-    /** Why the agent of a node cannot connect and what helps, if its newest certificate is revoked. */
+    /** If the newest certificate of a node's agent is revoked, returns the cause and the remedy. */
     public Optional<String> lockout(String node) {
         Principal agent = new Principal(Principal.Kind.AGENT, node);
         return certificateOf(agent)
@@ -42,7 +42,7 @@ public record Access(
         return Optional.ofNullable(certificates.get(principal.key()));
     }
 
-    /** Whether a certificate was issued after the one that is known of its principal. */
+    /** Whether a certificate is newer than the one known for its principal, or none is known. */
     public boolean isNew(KnownCertificate certificate) {
         return certificateOf(certificate.principal())
                 .filter(known -> !certificate.issuedAt().isAfter(known.issuedAt()))

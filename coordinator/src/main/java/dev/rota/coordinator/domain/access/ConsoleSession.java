@@ -8,7 +8,7 @@ import org.pcollections.TreePMap;
  * A browser's session in the web console, or the unused link that starts one.
  *
  * @param id SHA-256 of the link's token, or of the session's key
- * @param certificate with which the link was requested; its revocation ends the session
+ * @param certificate the certificate that requested the link; its revocation ends the session
  * @param cookies SHA-256 of each cookie, by the coordinator that issued it; a link has none
  */
 public record ConsoleSession(

@@ -16,7 +16,7 @@ import org.pcollections.TreePMap;
 public record ConsoleSessions(SortedMap<String, ConsoleSession> all) {
     public static final ConsoleSessions NONE = new ConsoleSessions(TreePMap.empty());
 
-    /** The limit is per operator, so that nobody can end the sessions of others by signing in often. */
+    /** The limit is per operator, so that one operator cannot end the sessions of others by signing in often. */
     static final int MAX_PER_OPERATOR = 20;
 
     /** The session or link with that id, unless it has expired. */
@@ -24,7 +24,7 @@ public record ConsoleSessions(SortedMap<String, ConsoleSession> all) {
         return Optional.ofNullable(all.get(id)).filter(session -> !session.expired(now));
     }
 
-    /** Adds or replaces one. Drops all that have expired, and those of its operator that expire first beyond the limit. */
+    /** Adds or replaces a session. Drops expired sessions and, beyond the limit, the operator's sessions that expire first. */
     public ConsoleSessions with(ConsoleSession session, Instant now) {
         Principal holder = session.certificate().principal();
         Stream<ConsoleSession> surplus = all.values().stream()

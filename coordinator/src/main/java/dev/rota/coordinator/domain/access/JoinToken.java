@@ -6,9 +6,9 @@ import java.time.Instant;
  * Permission to obtain one certificate.
  *
  * @param sha256 of the token, which is never stored
- * @param principal whom it admits; a node chooses its own name if this has none
- * @param role of an operator
- * @param cluster that a node joins; empty for the cluster of the node's product
+ * @param principal the principal it admits; if the name is empty, a node chooses its own
+ * @param role the role granted to an operator
+ * @param cluster the cluster that a node joins; empty for the cluster of the node's product
  * @param usedWithKey SHA-256 of the public key that was certified; empty while the token is unused
  */
 public record JoinToken(

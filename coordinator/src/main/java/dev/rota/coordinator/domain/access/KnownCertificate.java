@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A certificate that a coordinator issued or was shown.
+ * A certificate that a coordinator issued or that a client presented.
  *
- * @param role of an operator; otherwise empty
+ * @param role the operator's role; empty for other principals
  * @param renewable whether Rota's own authority issued it
  */
 public record KnownCertificate(

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The holder of certificates. An agent and an operator may have the same name. */
 public record Principal(Kind kind, String name) {
-    /** What holds the certificates. */
+    /** The type of certificate holder. */
     public enum Kind {
         AGENT,
         OPERATOR,
@@ -15,7 +15,7 @@ public record Principal(Kind kind, String name) {
         }
     }
 
-    /** Its key in the maps of {@link Access}. */
+    /** The key in the maps of {@link Access}. */
     public String key() {
         return kind.label() + "/" + name;
     }

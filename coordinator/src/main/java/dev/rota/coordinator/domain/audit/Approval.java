@@ -8,7 +8,7 @@ import java.time.Instant;
  * @param recipeDigest empty for the plan itself; otherwise the consent is to continuing its rollout with this recipe
  */
 public record Approval(String planId, String recipeDigest, String by, Instant at) {
-    /** Its key in {@link Approvals}. */
+    /** The key in {@link Approvals}. */
     public String key() {
         return planId + "/" + recipeDigest + "/" + by;
     }

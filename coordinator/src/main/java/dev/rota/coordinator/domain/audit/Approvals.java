@@ -15,7 +15,7 @@ import org.pcollections.TreePMap;
 public record Approvals(SortedMap<String, Approval> all) {
     public static final Approvals NONE = new Approvals(TreePMap.empty());
 
-    /** Those of a plan, or of a recipe for its rollout, oldest first. */
+    /** The approvals of a plan, or of a recipe for its rollout, oldest first. */
     public List<Approval> of(String planId, String recipeDigest) {
         return all.values().stream()
                 .filter(a -> a.planId().equals(planId) && a.recipeDigest().equals(recipeDigest))

@@ -8,7 +8,7 @@ import java.util.Locale;
  * One request in the audit log, with its retries.
  *
  * @param key equal for a request and its retries
- * @param attempt tells a retry from a later report of the same call
+ * @param attempt distinguishes a retry from a later report of the same call
  * @param sequence the order of recording; 0 until it is in the log
  * @param count how many rejected requests it stands for
  */
@@ -25,10 +25,10 @@ public record AuditEvent(
         Result result) {
 
     /**
-     * Who asked, and from where.
+     * The caller and the request's source.
      *
      * @param role an operator's role, or the kind of another caller
-     * @param coordinator that received the request
+     * @param coordinator the coordinator that received the request
      */
     public record Origin(String actor, String role, String source, String coordinator) {
         /** The role of a caller without an identity. */
@@ -43,10 +43,10 @@ public record AuditEvent(
         }
     }
 
-    /** What was asked. */
+    /** The requested action. */
     public record Request(String action, String summary, String id) {}
 
-    /** What the request is about; each part may be empty. */
+    /** The target of the request; each part may be empty. */
     public record Target(List<String> clusters, String planId, String subject) {
         public static final Target NONE = new Target(List.of(), "", "");
 
@@ -64,7 +64,7 @@ public record AuditEvent(
     /** Whether a request took effect. */
     public enum Outcome {
         DONE,
-        /** It is in progress, or ended in a way that leaves open whether it took effect. */
+        /** The request is in progress, or ended without showing whether it took effect. */
         UNKNOWN,
         REFUSED,
         /** The caller is not authenticated, or lacks the role. */

@@ -47,7 +47,7 @@ public record AuditLog(SortedMap<String, AuditEvent> events, long sequence) {
         }
     }
 
-    /** Adds the reports, or merges them into the events with their keys. Empty if they hold nothing new. */
+    /** Adds the reports, or merges them into the events with the same keys. Returns empty if nothing changes. */
     public Optional<AuditLog> with(Collection<AuditEvent> reports) {
         TreePMap<String, AuditEvent> all =
                 events instanceof TreePMap<String, AuditEvent> persistent ? persistent : TreePMap.fromSortedMap(events);

@@ -6,37 +6,34 @@ import java.time.Instant;
 /**
  * A period in which no new work may start, regardless of windows.
  *
- * @param from the first instant
- * @param to the first instant after it
+ * @param from inclusive
+ * @param to exclusive
  * @param origin where it was imported from
  */
 public record Freeze(
         String name, Instant from, Instant to, Scope scope, String reason, String by, Instant at, ImportOrigin origin) {
-    /** One that is added by hand. */
+    /** Creates a freeze that was not imported. */
     public Freeze(String name, Instant from, Instant to, Scope scope, String reason, String by, Instant at) {
         this(name, from, to, scope, reason, by, at, ImportOrigin.NONE);
     }
 
-    /** The same, added by somebody else at another time. */
+    /** Returns a copy with another author and creation time. */
     public Freeze added(String who, Instant when) {
         return new Freeze(name, from, to, scope, reason, who, when, origin);
     }
 
-    /**
-     * Whether it stops that plan. What takes something back is only stopped where its operation is named; a repair has none, and never is.
-     */
+    /** Whether this freeze blocks the plan. A recovery is blocked only if the scope names its operation; a repair is never blocked. */
     public boolean stops(Plan plan) {
         return scope.covers(plan)
                 && Scope.kind(plan).schedulable()
                 && (!scope.operations().isEmpty() || !plan.operation().recovers());
     }
 
-    /** Whether it is in force then. */
     public boolean covers(Instant t) {
         return !t.isBefore(from) && t.isBefore(to);
     }
 
-    /** Why nothing may begin, for a person. */
+    /** Explains to an operator why no work may start. */
     public String sentence() {
         return "freeze " + name + " of " + by + " is in force until " + to + ": " + reason;
     }

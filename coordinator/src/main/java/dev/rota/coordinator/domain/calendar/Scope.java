@@ -14,20 +14,17 @@ import java.util.TreeSet;
  *
  * @param clusters by name
  * @param operations as {@code Operation.label} names them
- * @param modes soft, full stop
  */
 public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Set<Mode> modes) {
-    /** Whatever is done to whatever cluster. */
+    /** Matches every plan. */
     public static final Scope ALL = new Scope(new TreeSet<>(), new TreeSet<>(), Set.of());
 
-    /** Copies the sets. */
     public Scope {
         clusters = Collections.unmodifiableSortedSet(new TreeSet<>(clusters));
         operations = Collections.unmodifiableSortedSet(new TreeSet<>(operations));
         modes = modes.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(modes));
     }
 
-    /** Whether it is about that plan. */
     public boolean covers(Plan plan) {
         return covers(plan.cluster(), kind(plan).label(), plan.mode());
     }
@@ -38,7 +35,6 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
         return kind == OperationKind.FINALIZE || kind == OperationKind.SELF_UPGRADE ? OperationKind.UPGRADE : kind;
     }
 
-    /** Whether it is about such a plan. */
     public boolean covers(String cluster, String operation, Mode mode) {
         return (clusters.isEmpty() || clusters.contains(cluster))
                 && (operations.isEmpty() || operations.contains(operation))

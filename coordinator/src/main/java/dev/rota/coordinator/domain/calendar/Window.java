@@ -10,11 +10,11 @@ import java.util.List;
  * and commits the result.
  *
  * @param zone by its IANA name
- * @param start of the first stretch, in the zone's local time
- * @param rule an RFC 5545 RRULE without its name; empty: it does not recur
+ * @param start the start of the first opening, in the zone's local time
+ * @param rule an RFC 5545 RRULE without the property name; empty if the window does not recur
  * @param dates further starts, in local time
- * @param except starts that do not count, in local time
- * @param duration of a stretch, as time that passes
+ * @param except excluded starts, in local time
+ * @param duration the length of an opening, as elapsed time
  * @param wholeDays whether {@code duration} counts calendar days instead, so that an opening ends at local midnight
  * @param origin where it was imported from
  */
@@ -31,13 +31,12 @@ public record Window(
         String by,
         Instant at,
         ImportOrigin origin) {
-    /** Copies the lists. */
     public Window {
         dates = List.copyOf(dates);
         except = List.copyOf(except);
     }
 
-    /** One that is added by hand. */
+    /** Creates a window that was not imported. */
     public Window(
             String name,
             String zone,
@@ -52,12 +51,12 @@ public record Window(
         this(name, zone, start, rule, dates, except, duration, false, scope, by, at, ImportOrigin.NONE);
     }
 
-    /** The same, added by somebody else at another time. */
+    /** Returns a copy with another author and creation time. */
     public Window added(String who, Instant when) {
         return new Window(name, zone, start, rule, dates, except, duration, wholeDays, scope, who, when, origin);
     }
 
-    /** The same with other additional and excluded starts. */
+    /** Returns a copy with the additional and excluded starts replaced. */
     public Window withStarts(List<LocalDateTime> added, List<LocalDateTime> excluded) {
         return new Window(name, zone, start, rule, added, excluded, duration, wholeDays, scope, by, at, origin);
     }

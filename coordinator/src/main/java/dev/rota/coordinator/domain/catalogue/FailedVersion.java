@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * A version a cluster was rolled back from.
  *
- * @param rollout the last one in which that happened
- * @param why what had gone wrong
+ * @param rollout the latest rollout in which that happened
+ * @param why the cause of the failure
  */
 public record FailedVersion(Version version, String rollout, Instant at, String why) {}

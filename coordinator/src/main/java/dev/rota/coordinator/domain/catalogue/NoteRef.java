@@ -4,10 +4,10 @@ package dev.rota.coordinator.domain.catalogue;
  * A stored file of release notes.
  *
  * @param path relative to the folder it came from, names separated by {@code /}
- * @param sha256 under which its bytes are stored
+ * @param sha256 the key under which its content is stored
  */
 public record NoteRef(String path, String sha256, long sizeBytes) {
-    /** Biggest note that is taken; the largest real one has less than a tenth of it. */
+    /** The size limit of a note. The largest real note is less than a tenth of this. */
     public static final int MAX_BYTES = 10 << 20;
     /** Longest path, in characters. */
     public static final int MAX_PATH = 300;

@@ -9,11 +9,11 @@ import java.util.Optional;
 /**
  * A version of a product with its artifact, as an operator added it.
  *
- * @param soft whether the release may be taken softly; empty: the product's own procedure decides
- * @param reason why; not empty when {@code soft} is given
- * @param follows the release this one directly follows, where the recipe's list does not say it
- * @param released the day it came out
- * @param withdrawn set when it may no longer be planned for
+ * @param soft whether a soft upgrade to this release is allowed; if empty, the product's own procedure decides
+ * @param reason the reason for {@code soft}; not empty if {@code soft} is present
+ * @param follows the direct predecessor, if the recipe's list does not give it
+ * @param released the release date
+ * @param withdrawn present if new plans may no longer use the release
  */
 public record Release(
         String product,
@@ -27,7 +27,7 @@ public record Release(
         Optional<LocalDate> released,
         Optional<Withdrawal> withdrawn) {
 
-    /** A release without a date that may be planned for. */
+    /** Creates a release that has no date and is not withdrawn. */
     public Release(
             String product,
             Version version,
@@ -40,35 +40,33 @@ public record Release(
         this(product, version, artifact, soft, reason, follows, addedAt, addedBy, Optional.empty(), Optional.empty());
     }
 
-    /** The one among these that comes from the artifact with this content address. */
+    /** Finds the release whose artifact has this SHA-256. */
     public static Optional<Release> from(String artifactSha256, Collection<Release> releases) {
         return releases.stream()
                 .filter(r -> r.artifact().sha256().equals(artifactSha256))
                 .findFirst();
     }
 
-    /** Its name in the catalogue: {@code product/version}, the version as it was written. */
+    /** The catalogue key {@code product/version}, with the version as it was written. */
     public String key() {
         return product + "/" + version.text();
     }
 
-    /** The same release, which came out on that day. */
     public Release released(Optional<LocalDate> day) {
         return new Release(product, version, artifact, soft, reason, follows, addedAt, addedBy, day, withdrawn);
     }
 
-    /** The same release, withdrawn. */
     public Release withdrawn(Withdrawal withdrawal) {
         return new Release(
                 product, version, artifact, soft, reason, follows, addedAt, addedBy, released, Optional.of(withdrawal));
     }
 
-    /** Why, by whom and since when a release may not be planned for. */
+    /** The reason, author and time of a release's withdrawal. */
     public record Withdrawal(String reason, String by, Instant at) {}
 
     /** Content address, size in bytes and original name of an artifact. */
     public record ArtifactRef(String sha256, long sizeBytes, String fileName) {
-        /** Of a release that is not in the catalogue. */
+        /** The placeholder for a release that is not in the catalogue. */
         public static final ArtifactRef NONE = new ArtifactRef("", 0, "");
     }
 }

@@ -42,7 +42,6 @@ public record ClusterData(
             Optional.empty(),
             Optional.empty());
 
-    /** Copies the collections. */
     public ClusterData {
         installed = Collections.unmodifiableSortedMap(new TreeMap<>(installed));
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -50,7 +49,7 @@ public record ClusterData(
         needed = List.copyOf(needed);
     }
 
-    /** The release that an upgrade set out for, and whether it may run beside the one before. */
+    /** The target release of an upgrade, and whether it may run alongside the previous release. */
     public record Target(Version version, boolean soft, String rollout) {}
 
     /** The finalize phase of a release, and the rollout that installed the release. */
@@ -80,7 +79,7 @@ public record ClusterData(
                         u.change() == DataState.Change.MIGRATION && u.target().equals(release));
     }
 
-    /** Without the data and backups of a node whose machine is gone. */
+    /** Removes the data and backups of a node whose machine is gone. */
     public ClusterData without(String node) {
         SortedMap<String, Version> releases = new TreeMap<>(installed);
         SortedMap<String, DataState> states = new TreeMap<>(nodes);
@@ -91,7 +90,7 @@ public record ClusterData(
         return new ClusterData(at, releases, states, shared, left, needed, target, finalization);
     }
 
-    /** Completed by the releases that nodes are seen to run. */
+    /** Merges in the releases that nodes were observed to run. */
     public ClusterData observed(SortedMap<String, Version> running) {
         SortedMap<String, Version> releases = new TreeMap<>(installed);
         SortedMap<String, DataState> states = new TreeMap<>(nodes);
@@ -106,7 +105,7 @@ public record ClusterData(
         return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
     }
 
-    /** A running release beyond any that Rota set out for was installed by hand, with its migration. */
+    /** A running release newer than Rota's last target was installed manually, including its migration. */
     private DataState observed(Optional<DataState> state, Version running) {
         boolean byHand = target.filter(t -> t.version().compareTo(running) >= 0).isEmpty();
         return state.map(s -> byHand && running.compareTo(s.version()) > 0 ? s.at(running) : s)
@@ -114,9 +113,9 @@ public record ClusterData(
     }
 
     /**
-     * After an operator has vouched that these nodes run these releases on sound data.
+     * Records an operator's confirmation that these nodes run these releases on sound data.
      *
-     * @param all they are all the cluster's nodes; some of them do not vouch for the shared store
+     * @param all whether these are all the cluster's nodes; a subset does not confirm the shared store
      */
     public ClusterData accepted(SortedMap<String, Version> running, boolean all) {
         SortedMap<String, Version> releases = new TreeMap<>(installed);
@@ -128,14 +127,14 @@ public record ClusterData(
             boolean changedByHand = !release.equals(installed.get(e.getKey()));
             boolean uniform = changedByHand && releases.values().stream().allMatch(release::equals);
             states.computeIfPresent(e.getKey(), (node, state) -> accepted(state, release, changedByHand, false));
-            // An old release that runs says nothing about a migration that it tolerates.
+            // A running old release proves nothing about a migration that it tolerates.
             common = common.map(state ->
                     (all || uniform) && !state.toleratedBy(release) ? accepted(state, release, uniform, true) : state);
         }
         return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
     }
 
-    /** After an operator has restored data that has the format of the running releases. */
+    /** Records that an operator has restored data in the format of the running releases. */
     public ClusterData restored(SortedMap<String, Version> running, boolean all) {
         SortedMap<String, DataState> states = new TreeMap<>(nodes);
         running.forEach((node, release) -> states.put(node, DataState.of(release)));
@@ -144,7 +143,7 @@ public record ClusterData(
         return new ClusterData(at, installed, states, common, backups, needed, target, finalization);
     }
 
-    /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release lives with. */
+    /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release tolerates. */
     private static DataState accepted(DataState state, Version release, boolean changedByHand, boolean shared) {
         return changedByHand
                         || state.awaits(DataState.Change.MIGRATION)

@@ -60,12 +60,12 @@ public record DataFit(Recipe recipe) {
                 .orElse(running);
     }
 
-    /** Why a node must not run a release; empty if nothing is known against it. */
+    /** Why a node must not run a release; empty if no obstacle is known. */
     public Optional<Misfit> misfit(ClusterData data, String node, Version release) {
         return misfit(data.shared(), data.node(node), node, release);
     }
 
-    /** The same for given states of the shared store and of the node's own data. */
+    /** Checks a release against the given states of the shared store and the node's own data. */
     public Optional<Misfit> misfit(Optional<DataState> shared, Optional<DataState> own, String node, Version release) {
         return shared.filter(state -> sharesData())
                 .flatMap(state -> misfit("the shared data", state, release, migrates()))
@@ -77,7 +77,10 @@ public record DataFit(Recipe recipe) {
         return recipe.phases().containsKey(Phase.MIGRATE);
     }
 
-    /** An unfinished migration of the shared store. After a soft hop the old release may go on using that store, so it is no misfit. */
+    /**
+     * Reports an unfinished migration of the shared store. After a soft hop the old release may keep using that store, so this is no
+     * misfit.
+     */
     public Optional<Misfit> halfMigrated(Optional<DataState> shared) {
         return shared.filter(state -> sharesData() && migrates() && state.awaits(DataState.Change.MIGRATION))
                 .map(state -> new Misfit(
@@ -102,7 +105,7 @@ public record DataFit(Recipe recipe) {
                         }));
     }
 
-    /** An old release may run on half-migrated data only where a soft hop has had it do so anyway. */
+    /** An old release may run on half-migrated data only if it already did so during a soft hop. */
     static Optional<Problem> problem(DataState state, Version release, boolean migrates, boolean shared) {
         boolean unfinished = state.unfinished()
                 .filter(u -> switch (u.change()) {

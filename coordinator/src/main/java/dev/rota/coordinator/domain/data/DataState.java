@@ -28,7 +28,7 @@ public record DataState(Version version, Optional<Version> floor, Optional<Unfin
     /**
      * A change from one release to another that a rollout did not finish.
      *
-     * @param soft it was part of a soft hop, so other nodes went on using the shared store
+     * @param soft the change was part of a soft hop, so other nodes kept using the shared store
      */
     public record Unfinished(Change change, Version source, Version target, String rollout, boolean soft) {}
 
@@ -37,7 +37,7 @@ public record DataState(Version version, Optional<Version> floor, Optional<Unfin
         return new DataState(version, Optional.empty(), Optional.empty());
     }
 
-    /** Data that a release got from its peers, and with it what they cannot undo. */
+    /** The state of data that a node copied from its peers. It inherits their floor. */
     public static DataState copied(Version release, Collection<DataState> peers) {
         Optional<Version> floor = peers.stream()
                 .flatMap(s -> s.floor().stream())
@@ -46,22 +46,22 @@ public record DataState(Version version, Optional<Version> floor, Optional<Unfin
         return new DataState(release, floor, Optional.empty());
     }
 
-    /** After a change has begun. */
+    /** Marks a change as started. */
     public DataState begun(Unfinished change) {
         return new DataState(version, floor, Optional.of(change));
     }
 
-    /** After a completed migration, which does not lift the floor. */
+    /** Records a completed migration. The floor stays in place. */
     public DataState migrated(Version release) {
         return new DataState(release, floor, Optional.empty());
     }
 
-    /** Once a release is known to use the data. */
+    /** Records that a release is known to use the data. */
     public DataState at(Version release) {
         return new DataState(release, floor.filter(f -> f.compareTo(release) <= 0), Optional.empty());
     }
 
-    /** After a change that releases before this one cannot read. */
+    /** Records a change that older releases cannot read. */
     public DataState withFloor(Version release) {
         return new DataState(
                 version, floor.filter(f -> f.compareTo(release) > 0).or(() -> Optional.of(release)), unfinished);

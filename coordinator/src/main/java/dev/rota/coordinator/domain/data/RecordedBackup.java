@@ -8,7 +8,7 @@ import dev.rota.coordinator.domain.plan.RollbackSource;
  *
  * @param hop the id of the hop that names it on the node, such as {@code chat-7.1}
  * @param release the release that the node ran
- * @param holder the step was told to include the shared data
+ * @param holder whether the step was asked to include the shared data
  */
 public record RecordedBackup(
         String hop,

@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * @param clusters in the order of the configuration
  */
 public record Inventory(List<Cluster> clusters) {
-    /** Copies the clusters. */
     public Inventory {
         clusters = List.copyOf(clusters);
     }
@@ -23,16 +22,15 @@ public record Inventory(List<Cluster> clusters) {
      *
      * @param recipe name of the product's recipe
      * @param nodes at least one, in the order they are upgraded unless a rule says otherwise
-     * @param assume what is known about the cluster that release notes ask for, such as {@code storage} = {@code sql}
+     * @param assume assumed facts that release notes depend on, such as {@code storage} = {@code sql}
      */
     public record Cluster(String name, String recipe, List<Node> nodes, SortedMap<String, String> assume) {
-        /** Copies the collections. */
         public Cluster {
             nodes = List.copyOf(nodes);
             assume = Collections.unmodifiableSortedMap(new TreeMap<>(assume));
         }
 
-        /** A cluster nothing else is known about. */
+        /** Creates a cluster without assumptions. */
         public Cluster(String name, String recipe, List<Node> nodes) {
             this(name, recipe, nodes, new TreeMap<>());
         }
@@ -45,11 +43,10 @@ public record Inventory(List<Cluster> clusters) {
 
     /** One host with one agent; {@code zone} is its failure domain, empty if none was given. */
     public record Node(String name, String zone) {
-        /** The most characters in the name of a zone. */
+        /** The maximum length of a zone name. */
         public static final int MAX_ZONE = 63;
     }
 
-    /** The node of that name. */
     public Optional<Node> node(String name) {
         return clusters.stream()
                 .flatMap(c -> c.nodes().stream())
@@ -57,7 +54,7 @@ public record Inventory(List<Cluster> clusters) {
                 .findFirst();
     }
 
-    /** Without one node, and without its cluster if it was the last. */
+    /** Removes a node, and its cluster if that becomes empty. */
     public Inventory without(String node) {
         return new Inventory(clusters.stream()
                 .map(c -> new Cluster(
@@ -69,7 +66,6 @@ public record Inventory(List<Cluster> clusters) {
                 .toList());
     }
 
-    /** The cluster of that name. */
     public Optional<Cluster> cluster(String name) {
         return clusters.stream().filter(c -> c.name().equals(name)).findFirst();
     }
@@ -81,7 +77,6 @@ public record Inventory(List<Cluster> clusters) {
                 .findFirst();
     }
 
-    /** How many nodes all clusters have together. */
     public int nodeCount() {
         return clusters.stream().mapToInt(c -> c.nodes().size()).sum();
     }

@@ -13,11 +13,11 @@ import java.util.function.BiConsumer;
 import org.pcollections.TreePMap;
 
 /**
- * What operators have changed in the inventory at run time. For a node that it names, it overrides the configuration. Immutable.
+ * Inventory changes that operators made at run time. They override the configuration for the nodes they name. Immutable.
  *
  * @param added by node
  * @param removed nodes that the configuration listed when they were removed, with the time
- * @param replaced nodes whose machine was exchanged under the same name
+ * @param replaced nodes whose machine was replaced under the same name
  */
 public record InventoryChanges(
         SortedMap<String, Placement> added,
@@ -29,19 +29,18 @@ public record InventoryChanges(
     /**
      * Where an added node belongs.
      *
-     * @param recipe of the cluster, unless the configuration names one
-     * @param slot the node of the configuration whose position in the cluster it takes, if that is listed there
+     * @param recipe the cluster's recipe, unless the configuration names one
+     * @param slot the configured node whose position in the cluster it takes, if the configuration lists that node
      * @param sequence orders the other added nodes, which follow those of the configuration
      */
     public record Placement(String cluster, String recipe, String zone, String slot, long sequence) {}
 
     /**
-     * The latest exchange of a node's machine.
+     * The latest replacement of a node's machine.
      *
      * @param retired the instance ids of the agents on earlier machines, oldest first
      */
     public record Replacement(Instant at, List<String> retired) {
-        /** Copies the list. */
         public Replacement {
             retired = List.copyOf(retired);
         }
@@ -103,13 +102,13 @@ public record InventoryChanges(
                 replaced);
     }
 
-    /** Leaves a node to the configuration again. */
+    /** Removes a node's override, so that the configuration applies again. */
     public InventoryChanges without(String node) {
         return new InventoryChanges(
                 persistent(added).minus(node), persistent(removed).minus(node), replaced);
     }
 
-    /** Keeps a node of the configuration out of the inventory. */
+    /** Excludes a configured node from the inventory. */
     public InventoryChanges withRemoved(String node, Instant at) {
         return new InventoryChanges(
                 persistent(added).minus(node), persistent(removed).plus(node, at), replaced);
@@ -123,7 +122,7 @@ public record InventoryChanges(
         return new InventoryChanges(added, removed, persistent(replaced).minus(node));
     }
 
-    /** When a node's machine was last exchanged. */
+    /** When a node's machine was last replaced. */
     public Optional<Instant> replacedAt(String node) {
         return Optional.ofNullable(replaced.get(node)).map(Replacement::at);
     }

@@ -7,7 +7,7 @@ import java.util.SortedSet;
 
 /** Describes a wrong member list: short lists in full, and long ones by their sizes and their difference. */
 public record MemberMismatch(String expected, String found) {
-    /** The agents of the first release cut member lists at this length without saying so. */
+    /** Agents of Rota's first release silently truncate member lists at this length. */
     private static final int CUT_BY_FIRST_RELEASE = 256;
 
     /** Compares two lists. The members in {@code optional} may be listed or not. */
@@ -31,7 +31,7 @@ public record MemberMismatch(String expected, String found) {
         return only.isEmpty() ? "" : " (" + label + ": " + NameLists.text(only) + ")";
     }
 
-    /** The sentence about a node that reports the list. */
+    /** Describes the mismatch for the node that reported the list. */
     public String sentence(String node) {
         return "expected " + expected + " on " + node + ", found " + found;
     }

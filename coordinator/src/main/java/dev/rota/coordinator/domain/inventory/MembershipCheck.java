@@ -12,7 +12,7 @@ import java.util.TreeSet;
 public final class MembershipCheck {
     private MembershipCheck() {}
 
-    /** One sentence for each node that lists other members than the cluster's nodes; nodes that list none are passed over. */
+    /** Returns one sentence per node whose member list lacks a responding node of the cluster. Nodes without a list are skipped. */
     public static List<String> disagreements(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         TreeSet<String> expected = new TreeSet<>();
         cluster.nodeNames()
@@ -35,7 +35,7 @@ public final class MembershipCheck {
                 : Optional.of(MemberMismatch.of(expected, listed, Set.of()));
     }
 
-    /** Whether a node is alone: others list their members, and neither do they list it nor it them. */
+    /** Whether a node is isolated: other nodes report member lists, but none lists this node and it lists none of them. */
     public static boolean isAlone(Inventory.Cluster cluster, String node, Map<String, NodeObservation> view) {
         Optional<NodeObservation> own = observed(view, node);
         if (own.isEmpty() || own.get().members().isEmpty()) {

@@ -11,19 +11,18 @@ import java.util.stream.Collectors;
 /**
  * Groups nodes by their version of a module.
  *
- * @param nodes by digest, each list in order; nodes that have none, or of which it is not known, are missing
+ * @param nodes sorted node names by digest; omits nodes that lack the module or whose digest is unknown
  */
 public record ModuleDigests(SortedMap<String, List<String>> nodes) {
     private static final int DIGITS = 12;
 
-    /** Copies the collections. */
     public ModuleDigests {
         SortedMap<String, List<String>> all = new TreeMap<>();
         nodes.forEach((digest, list) -> all.put(digest, List.copyOf(list)));
         nodes = Collections.unmodifiableSortedMap(all);
     }
 
-    /** Of a digest for each node; an empty one says nothing. */
+    /** Groups the digests by value, ignoring empty ones. */
     public static ModuleDigests of(SortedMap<String, String> byNode) {
         SortedMap<String, List<String>> nodes = new TreeMap<>();
         byNode.forEach((node, digest) -> {
@@ -39,7 +38,7 @@ public record ModuleDigests(SortedMap<String, List<String>> nodes) {
         return nodes.size() > 1;
     }
 
-    /** Every version for a person, such as {@code n1, n3 9e107d9d372b; n2 0f343b093112}. */
+    /** Formats all versions, such as {@code n1, n3 9e107d9d372b; n2 0f343b093112}. */
     public String text() {
         return nodes.entrySet().stream()
                 .map(e -> String.join(", ", e.getValue()) + " " + shown(e))

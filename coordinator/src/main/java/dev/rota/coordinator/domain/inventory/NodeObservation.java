@@ -9,19 +9,19 @@ import java.util.SortedMap;
 /**
  * An agent's report of its product's version, health and membership.
  *
- * @param at when, by the leader's clock
- * @param version of the product that runs; empty when it does not run or does not answer
+ * @param at the time of the observation, by the leader's clock
+ * @param version the running version; empty if the product does not run or does not answer
  * @param artifactSha256 the artifact the current release came from; empty when unknown
- * @param healthy all health checks of the recipe hold
- * @param members sorted, as this node reports them; empty when it could not be asked
- * @param replicas answer of the recipe's replica query; empty when it was not or could not be asked
+ * @param healthy all health checks of the recipe pass
+ * @param members sorted, as this node reports them; empty if the query failed
+ * @param replicas the result of the recipe's replica query; empty if it was not requested or failed
  * @param productMs milliseconds spent inside the product's own commands
- * @param master the member that leads the others; empty when it was not asked, or the product does not say
+ * @param master the product's master; empty if it was not requested or not reported
  * @param survey empty when none was requested; not stored in the journal
  * @param voters the configured voting members, if they were requested and reported; not stored in the journal
  * @param stopObjection why the product must not be stopped here, or "" if it may; empty unless requested; not stored in the journal
- * @param notStopped the conditions of {@code stop} that fail, or "" if all hold; empty unless evaluated; not stored in the journal
- * @param smoke empty unless requested, and from an agent that is too old; not stored in the journal
+ * @param notStopped the conditions of {@code stop} that fail, or "" if all pass; empty unless evaluated; not stored in the journal
+ * @param smoke empty if not requested or if the agent is too old; not stored in the journal
  */
 public record NodeObservation(
         String node,
@@ -42,7 +42,6 @@ public record NodeObservation(
         Optional<String> stopObjection,
         Optional<String> notStopped,
         Optional<SmokeReport> smoke) {
-    /** Copies the lists. */
     public NodeObservation {
         members = members.map(List::copyOf);
         problems = List.copyOf(problems);
@@ -80,7 +79,7 @@ public record NodeObservation(
                 Optional.empty());
     }
 
-    /** An observation without the answers that precede a stop. */
+    /** An observation without the results of the pre-stop queries and smoke tests. */
     public NodeObservation(
             String node,
             Instant at,
@@ -117,12 +116,11 @@ public record NodeObservation(
                 Optional.empty());
     }
 
-    /** Whether the product reports a version or is healthy. One that does not answer may still be serving; see {@link NodeStatus}. */
+    /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */
     public boolean answers() {
         return version.isPresent() || healthy;
     }
 
-    /** The same, found out with so much of the product's time. */
     public NodeObservation withProductMs(long ms) {
         return new NodeObservation(
                 node,

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the observations of a cluster prove about one node's product. A node whose agent did not answer is missing from the view. Only
- * nodes that report a version count as witnesses for others: on a stopped node, a query can read only what was left behind.
+ * What the observations of a cluster prove about one node's product. A node whose agent did not answer is missing from the view. Only nodes
+ * that report a version count as witnesses for others, because a query on a stopped node can read only stale data.
  */
 public enum NodeStatus {
     /** The product passes its health check. */
@@ -21,7 +21,6 @@ public enum NodeStatus {
     /** Neither is proven, so the product may be serving. */
     UNKNOWN;
 
-    /** The status of a node. */
     public static NodeStatus of(String node, Map<String, NodeObservation> view) {
         NodeObservation own = view.get(node);
         if (own == null) {
@@ -31,8 +30,8 @@ public enum NodeStatus {
     }
 
     /**
-     * Why the product on a node may be serving; empty if nothing suggests that, and either the conditions of {@code stop} hold or its
-     * peers list their members without it. For a node whose agent is silent, the peers are the only evidence, and it stays unknown.
+     * Why the product on a node may be serving. Empty if there is no sign of life, and either the conditions of {@code stop} pass or the
+     * peers list their members without it. If the agent does not answer, the peers are the only evidence and the status stays unknown.
      */
     public static Optional<String> mayServe(String node, Map<String, NodeObservation> view) {
         Optional<NodeObservation> own = Optional.ofNullable(view.get(node));
@@ -94,7 +93,7 @@ public enum NodeStatus {
         return view.values().stream().filter(o -> o.version().isPresent());
     }
 
-    /** The word in messages and JSON. */
+    /** The name used in messages and JSON. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -5,13 +5,13 @@ import java.util.Arrays;
 /**
  * A module as reported by an agent, with product-specific digests.
  *
- * @param loaded of the code that runs; empty: not loaded
- * @param installed of the file the product would load; empty: there is none
- * @param offered of the file in the archive that was offered; empty: it has none
+ * @param loaded the digest of the running code; empty if the module is not loaded
+ * @param installed the digest of the file that the product would load; empty if there is none
+ * @param offered the digest of the file in the offered archive; empty if the archive has none
  * @param change what loading the offered file, or else the installed one, would change
- * @param detail what that is, or what could not be compared
- * @param listed the product itself says that it has changed
- * @param owner what it belongs to; empty: the product itself
+ * @param detail describes the change, or what could not be compared
+ * @param listed the product itself reports the module as changed
+ * @param owner the component it belongs to; empty for the product itself
  */
 public record ObservedModule(
         String name,
@@ -22,16 +22,16 @@ public record ObservedModule(
         String detail,
         boolean listed,
         String owner) {
-    /** What loading it would change. */
+    /** The effect of loading a module. */
     public enum Change {
         NONE("none"),
-        /** It can be loaded while the product runs. */
+        /** The module can be loaded while the product runs. */
         CODE("code"),
-        /** What is in progress could not go on with it. */
+        /** Work in progress could not continue with the new module. */
         STRUCTURE("structure"),
         /** Something could not be compared. */
         UNKNOWN("unknown"),
-        /** It cannot be loaded at all. */
+        /** The module cannot be loaded at all. */
         BROKEN("broken");
 
         private final String label;
@@ -40,12 +40,12 @@ public record ObservedModule(
             this.label = label;
         }
 
-        /** The word on the wire. */
+        /** The name used on the wire. */
         public String label() {
             return label;
         }
 
-        /** The one with that word; what an agent says that nobody here knows is unknown. */
+        /** Parses a label. An unrecognized label maps to {@link #UNKNOWN}. */
         public static Change of(String label) {
             return Arrays.stream(values())
                     .filter(c -> c.label.equals(label))
@@ -54,7 +54,7 @@ public record ObservedModule(
         }
     }
 
-    /** What would run once it was loaded. */
+    /** The digest that would run after a reload. */
     public String wanted() {
         return offered.isEmpty() ? installed : offered;
     }

@@ -6,18 +6,16 @@ import java.util.Optional;
 /**
  * An agent's module list and any problems in obtaining it.
  *
- * @param code why nothing could be listed; empty when it could
+ * @param code why listing failed; empty on success
  * @param modules by name
- * @param problems what could not be found out
+ * @param problems what the agent could not determine
  */
 public record ObservedModules(String code, List<ObservedModule> modules, List<String> problems) {
-    /** Copies the lists. */
     public ObservedModules {
         modules = List.copyOf(modules);
         problems = List.copyOf(problems);
     }
 
-    /** The module of that name. */
     public Optional<ObservedModule> module(String name) {
         return modules.stream().filter(m -> m.name().equals(name)).findFirst();
     }

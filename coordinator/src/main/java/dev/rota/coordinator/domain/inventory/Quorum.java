@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  *
  * @param size the number of voting members
  * @param voting the nodes that are voting members
- * @param up those of them that serve
- * @param unobserved the product's members that none of the observed nodes is
+ * @param up the voting nodes that serve
+ * @param unobserved the product's members that match no observed node
  */
 public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, SortedSet<String> unobserved) {
 
@@ -24,7 +24,7 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
      *
      * @param members the product's name for each node that belongs to its cluster
      * @param absent the number of further nodes in the inventory
-     * @param votersListed whether the nodes report the voting members; otherwise the member lists and the inventory stand in
+     * @param votersListed whether the nodes report the voting members; otherwise the member lists and the inventory are used
      * @return empty if the voting members should be reported and no node does
      */
     public static Optional<Quorum> of(
@@ -66,7 +66,7 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
         return size / 2 + 1;
     }
 
-    /** The same with these nodes serving. */
+    /** Returns a copy in which these nodes are up. */
     public Quorum with(Collection<String> nodes) {
         SortedSet<String> more = new TreeSet<>(up);
         nodes.stream().filter(voting::contains).forEach(more::add);

@@ -8,13 +8,13 @@ import java.util.Optional;
 /**
  * A node's expected state, recorded when a rollout ends, its cluster is first observed, or an operator accepts drift.
  *
- * @param artifactSha256 what the current release came from; empty when that is not known
- * @param recipeDigest of its agent's recipe
- * @param members of the product's cluster as the node listed them, sorted; empty when it lists none
- * @param by the operator who accepted it, or the rollout that brought it there; empty: it was seen like that first
+ * @param artifactSha256 the artifact of the current release; empty if unknown
+ * @param recipeDigest the digest of its agent's recipe
+ * @param members the product's members as the node listed them, sorted; empty if it lists none
+ * @param by the operator who accepted this state, or the rollout that produced it; empty if it is the first observation
  * @param reason the operator's reason for accepting it; empty if recorded automatically
- * @param drift what it differs in since, as it was seen last; empty: in nothing
- * @param driftSince since when; set when it differs in anything
+ * @param drift the differences from this record at the last observation; empty if there are none
+ * @param driftSince when the drift was first seen; present if there is any
  */
 public record RecordedNode(
         Version version,
@@ -26,13 +26,12 @@ public record RecordedNode(
         String reason,
         List<String> drift,
         Optional<Instant> driftSince) {
-    /** Copies the lists. */
     public RecordedNode {
         members = List.copyOf(members);
         drift = List.copyOf(drift);
     }
 
-    /** Recorded now; it differs in nothing. */
+    /** Creates a record without drift. */
     public RecordedNode(
             Version version,
             String artifactSha256,
@@ -44,12 +43,11 @@ public record RecordedNode(
         this(version, artifactSha256, recipeDigest, members, at, by, reason, List.of(), Optional.empty());
     }
 
-    /** The same record with other members. */
     public RecordedNode withMembers(List<String> listed) {
         return new RecordedNode(version, artifactSha256, recipeDigest, listed, at, by, reason, drift, driftSince);
     }
 
-    /** The same record, and what the node differs in; the time of the first difference stays. */
+    /** Returns a copy with the current drift. The time of the first difference is kept. */
     public RecordedNode drifting(List<String> now, Instant seen) {
         return new RecordedNode(
                 version,

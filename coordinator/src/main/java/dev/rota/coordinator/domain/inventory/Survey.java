@@ -24,14 +24,13 @@ public record Survey(
         String rollbackObstacle,
         List<Version> rollbackVersions,
         Optional<Version> installed) {
-    /** Copies the collections. */
     public Survey {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
         warnings = List.copyOf(warnings);
         rollbackVersions = List.copyOf(rollbackVersions);
     }
 
-    /** Of a node that cannot tell which release is on its disk. */
+    /** Creates the survey of a node that cannot determine its installed release. */
     public Survey(
             Map<String, String> facts,
             List<String> warnings,

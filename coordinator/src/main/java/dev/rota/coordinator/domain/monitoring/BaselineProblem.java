@@ -10,7 +10,7 @@ import java.util.Optional;
  * A problem that existed before a rollout started.
  *
  * @param node the affected node; empty for the external probe
- * @param code stable word, as of a gate's problem
+ * @param code a stable code, like those of gate problems
  * @param sentence for an operator, naming the node
  * @param test the smoke test that fails; empty for other problems
  */
@@ -20,9 +20,9 @@ public record BaselineProblem(String node, String code, String sentence, String 
 
     /** A node does not serve. */
     public static final String NODE_UNHEALTHY = "NODE_UNHEALTHY";
-    /** The service does not answer the external probe as it should. */
+    /** The external probe fails. */
     public static final String PROBE_FAILS = "PROBE_FAILS";
-    /** An agent could not find something out. */
+    /** An agent could not complete a query. */
     public static final String AGENT_PROBLEM = "AGENT_PROBLEM";
 
     private static final int PROBLEMS_OF_NODE = 5;
@@ -50,11 +50,11 @@ public record BaselineProblem(String node, String code, String sentence, String 
     }
 
     /**
-     * What is broken now: every node that does not serve, and the first hundred things agents could not find out.
+     * Lists the current problems: every node that does not serve, the first 100 agent problems, and a failing probe.
      *
-     * @param nodes of the cluster, in order
+     * @param nodes the cluster's nodes, in order
      * @param view fresh observations by node
-     * @param probeSays what is wrong with the service as seen from outside; empty: nothing, or it was not probed
+     * @param probeSays the external probe's failure message; empty if it passed or did not run
      */
     public static List<BaselineProblem> of(
             List<String> nodes, Map<String, NodeObservation> view, Optional<String> probeSays) {

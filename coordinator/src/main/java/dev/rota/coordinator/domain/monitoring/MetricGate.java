@@ -21,7 +21,7 @@ public record MetricGate(
         Optional<Double> min,
         Optional<Double> max,
         Optional<Baseline> baseline) {
-    /** Stands for a regular expression that matches the nodes in question. */
+    /** The placeholder for a regular expression that matches the evaluated nodes. */
     public static final String NODES = "${nodes}";
 
     /**

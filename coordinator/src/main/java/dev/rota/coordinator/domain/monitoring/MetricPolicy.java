@@ -18,7 +18,6 @@ public record MetricPolicy(String prometheus, SortedMap<String, String> labels, 
 
     private static final String SPECIAL = "[.+*?()|\\[\\]{}$]";
 
-    /** Copies the collections. */
     public MetricPolicy {
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
         gates = List.copyOf(gates);

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * An instant query.
  *
- * @param time when it is evaluated; empty for the present
+ * @param time the evaluation time; empty for now
  */
 public record MetricQuery(String promql, Optional<Instant> time) {
     /** A query that names a thousand nodes is too long for evidence. */

@@ -12,17 +12,14 @@ import java.util.TreeMap;
  * @param error why the query failed; empty if it did not
  */
 public record MetricResult(SortedMap<String, Double> series, String error) {
-    /** Copies the map. */
     public MetricResult {
         series = Collections.unmodifiableSortedMap(new TreeMap<>(series));
     }
 
-    /** Of a query that was evaluated. */
     public static MetricResult of(Map<String, Double> series) {
         return new MetricResult(new TreeMap<>(series), "");
     }
 
-    /** Of a query that was not. */
     public static MetricResult failed(String error) {
         return new MetricResult(new TreeMap<>(), error);
     }

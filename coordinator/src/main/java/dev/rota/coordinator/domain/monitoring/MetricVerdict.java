@@ -83,7 +83,6 @@ public record MetricVerdict(Outcome outcome, String text) {
                         + (s.getKey().isEmpty() ? "" : " for " + s.getKey()));
     }
 
-    /** Whether the gate lets the rollout continue. */
     public boolean passed() {
         return outcome == Outcome.PASSED;
     }

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
  *
  * @param probe the external probe, if any
  * @param budget needs a probe
- * @param blockers external checks, asked before each node is taken out of service
- * @param blockedLimit how long they may block until the rollout is held
+ * @param blockers external checks that run before each node is taken out of service
+ * @param blockedLimit how long blockers may block before the rollout is held
  * @param between how long the cluster must stay healthy before the next node is taken out; empty means the recipe's
  *     value in a request, and no wait in a plan
- * @param known what was broken when the plan was made
+ * @param known the problems that existed when the plan was made
  * @param metrics the metric gates, if any
  * @param smokeTests the names of the nodes' tests at planning; without any, the rollout has no smoke gates
  */
@@ -27,17 +27,15 @@ public record MonitoringPolicy(
         List<BaselineProblem> known,
         Optional<MetricPolicy> metrics,
         List<String> smokeTests) {
-    /** How long blockers may block unless the plan says otherwise. */
+    /** The default for {@code blockedLimit}. */
     public static final Duration BLOCKED_LIMIT = Duration.ofHours(1);
 
-    /** Copies the lists. */
     public MonitoringPolicy {
         blockers = List.copyOf(blockers);
         known = List.copyOf(known);
         smokeTests = List.copyOf(smokeTests);
     }
 
-    /** Without metric gates and smoke tests. */
     public MonitoringPolicy(
             Optional<ProbePlan> probe,
             Budget budget,
@@ -48,12 +46,11 @@ public record MonitoringPolicy(
         this(probe, budget, blockers, blockedLimit, between, known, Optional.empty(), List.of());
     }
 
-    /** With these metric gates. */
     public MonitoringPolicy withMetrics(Optional<MetricPolicy> gates) {
         return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, gates, smokeTests);
     }
 
-    /** With smoke gates for these tests, of which some fail already. */
+    /** Adds smoke gates for these tests, and records those that already fail. */
     public MonitoringPolicy withSmokeTests(List<String> tests, List<BaselineProblem> failing) {
         List<BaselineProblem> all =
                 Stream.concat(known.stream(), failing.stream()).toList();
@@ -64,12 +61,12 @@ public record MonitoringPolicy(
         return !smokeTests.isEmpty();
     }
 
-    /** How long the whole cluster must keep being well between two nodes. */
+    /** How long the whole cluster must stay healthy between two turns. */
     public Duration betweenStable() {
         return between.orElse(Duration.ZERO);
     }
 
-    /** Only the agents watch. */
+    /** The policy without external monitoring. */
     public static MonitoringPolicy none() {
         return new MonitoringPolicy(
                 Optional.empty(), Budget.none(), List.of(), BLOCKED_LIMIT, Optional.empty(), List.of());

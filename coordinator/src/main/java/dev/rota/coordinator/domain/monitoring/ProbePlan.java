@@ -5,17 +5,17 @@ import java.time.Duration;
 /**
  * The target and timing of a cluster's external probe.
  *
- * @param what is asked, in one line; two probes that ask the same have the same line
- * @param every time from the beginning of one probe to that of the next, at least 200 ms
- * @param timeout a probe without an answer by then has failed
+ * @param what a one-line description of the probe; equal for equal probes
+ * @param every the interval between the starts of two probes, at least 200 ms
+ * @param timeout the time after which an unanswered probe fails
  */
 public record ProbePlan(String what, Duration every, Duration timeout) {
-    /** A longer time without any probe is not watched: between two probes at most one was to come and did not. */
+    /** The longest time between two probes that does not count as a monitoring gap. It allows for one missed probe. */
     public Duration hole() {
         return every.multipliedBy(2).plus(timeout);
     }
 
-    /** A result older than this says nothing about now. */
+    /** The age beyond which a result is stale. */
     public Duration fresh() {
         return every.multipliedBy(2);
     }

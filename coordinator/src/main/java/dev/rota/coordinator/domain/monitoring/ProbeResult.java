@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * The latest result of an external probe.
  *
- * @param at when it was answered, or given up
- * @param ok whether the service answered as it should
+ * @param at when the probe was answered or timed out
+ * @param ok whether the service answered as expected
  * @param said the failure message; empty on success
- * @param failedAt when a probe last failed; empty: none of this leader's has
+ * @param failedAt when a probe last failed; empty if none has failed under this leader
  */
 public record ProbeResult(Instant at, boolean ok, String said, Optional<Instant> failedAt) {}

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 /**
  * A message for notification targets. Each text field is one line without control characters.
  *
- * @param code stable word that says more than the kind; may be empty
- * @param clusters it is about; empty: all
+ * @param code a stable code that refines the kind; may be empty
+ * @param clusters the affected clusters; empty for all
  * @param rollout may be empty
  * @param node may be empty
  * @param sentence at most {@value #MAX_SENTENCE} characters
@@ -27,13 +27,12 @@ public record Notification(
         String sentence,
         Instant at,
         String command) {
-    /** Longer sentences are cut: chat systems take about 2000 characters, and escaping adds some. */
+    /** Longer sentences are truncated: chat systems accept about 2000 characters, and escaping adds some. */
     public static final int MAX_SENTENCE = 1000;
 
     private static final int MAX_WORD = 300;
     private static final String NO_TEXT = "[\\p{Cntrl}\\u0080-\\u009f\\u2028\\u2029]+";
 
-    /** Copies the set, and makes lines of the texts. */
     public Notification {
         code = line(code, MAX_WORD);
         clusters = Collections.unmodifiableSortedSet(new TreeSet<>(clusters));
@@ -43,15 +42,15 @@ public record Notification(
         command = line(command, MAX_WORD);
     }
 
-    /** One that only tries whether it arrives. */
+    /** Creates a notification that tests delivery. */
     public static Notification test(String sentence, Instant at) {
-        // Unlike the id of any other test, so that nobody takes it for a repetition.
+        // Each test gets its own id, so that receivers do not discard it as a duplicate.
         NotificationId id = new NotificationId(at.toEpochMilli(), 0);
         return new Notification(
                 id, NotificationKind.TEST, "", new TreeSet<>(), "", "", sentence, at, "rota notifications");
     }
 
-    /** All of it for a person: two or three lines without markup. */
+    /** Formats the notification as two or three lines of plain text. */
     public String text() {
         List<String> about = new ArrayList<>();
         if (!rollout.isEmpty()) {

@@ -9,27 +9,24 @@ import java.util.TreeSet;
 /**
  * The undelivered notifications up to a given id.
  *
- * @param latest the latest time of any notice so far
+ * @param latest the latest timestamp of any notification so far
  * @param waiting oldest first
  */
 public record NotificationBacklog(NotificationId upTo, Instant latest, List<Waiting> waiting) {
-    /** There has been nothing to tell. */
     public static final NotificationBacklog NONE =
             new NotificationBacklog(NotificationId.NONE, Instant.EPOCH, List.of());
 
-    /** Copies the list. */
     public NotificationBacklog {
         waiting = List.copyOf(waiting);
     }
 
-    /** A notice that these targets, by their names, have not taken yet. */
+    /** A notification and the names of the targets that have not accepted it yet. */
     public record Waiting(Notification notice, SortedSet<String> targets) {
-        /** Copies the set. */
         public Waiting {
             targets = Collections.unmodifiableSortedSet(new TreeSet<>(targets));
         }
 
-        /** The same notice for the targets of both. */
+        /** Merges the targets of two entries for the same notification. */
         public Waiting and(Waiting other) {
             SortedSet<String> both = new TreeSet<>(targets);
             both.addAll(other.targets);

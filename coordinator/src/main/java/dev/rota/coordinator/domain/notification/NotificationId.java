@@ -6,17 +6,17 @@ import java.util.Optional;
 /**
  * An increasing notification identifier, identical on every coordinator.
  *
- * @param index of the journal's entry it comes from
- * @param number among those of the entry, from 1
+ * @param index the index of the journal entry that caused the notification
+ * @param number the position among that entry's notifications, from 1
  */
 public record NotificationId(long index, int number) implements Comparable<NotificationId> {
-    /** Before the first one. */
+    /** Sorts before every other id. */
     public static final NotificationId NONE = new NotificationId(0, 0);
 
     private static final Comparator<NotificationId> ORDER =
             Comparator.comparingLong(NotificationId::index).thenComparingInt(NotificationId::number);
 
-    /** The one that is written like this. */
+    /** Parses {@code INDEX.NUMBER}. */
     public static Optional<NotificationId> parse(String text) {
         int dot = text.indexOf('.');
         return text.matches("\\d{1,18}\\.\\d{1,9}")

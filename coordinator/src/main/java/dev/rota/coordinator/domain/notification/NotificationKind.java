@@ -8,25 +8,25 @@ import java.util.Optional;
 public enum NotificationKind {
     /** A rollout has begun. */
     STARTED("started"),
-    /** A rollout goes on after it had waited for the calendar. */
+    /** A rollout resumes after waiting for the calendar. */
     OPENED("opened"),
     /** A rollout waits for the calendar. */
     WAITING("waiting"),
-    /** A rollout waits for a person. */
+    /** A rollout waits for an operator. */
     HELD("held"),
     /** A node serves again after its turn. */
     NODE_DONE("node-done"),
     /** A rollout has succeeded, or was aborted or rolled back. */
     FINISHED("finished"),
-    /** An opening has passed although there was work for it. */
+    /** A window's opening has passed unused although work was pending. */
     MISSED("missed"),
     /** A freeze was added. */
     FREEZE_ADDED("freeze-added"),
     /** A freeze was removed. */
     FREEZE_REMOVED("freeze-removed"),
-    /** Everything stops at its next safe point. */
+    /** All rollouts pause at their next safe point. */
     ALL_HELD("all-held"),
-    /** Everything may go on. */
+    /** The global pause was released. */
     ALL_RELEASED("all-released"),
     /** The leader's clock cannot be relied on. */
     CLOCK_PROBLEM("clock-problem"),
@@ -36,9 +36,9 @@ public enum NotificationKind {
     REHEARSAL("rehearsal"),
     /** A release is available, a check has failed, or a release policy has made a plan or needs an operator. */
     RELEASE("release"),
-    /** A script has something to say. */
+    /** A script has sent a message. */
     ANNOUNCEMENT("announcement"),
-    /** Somebody tries whether it arrives; every target takes it. */
+    /** A delivery test. Every target receives it. */
     TEST("test");
 
     private final String label;
@@ -47,17 +47,16 @@ public enum NotificationKind {
         this.label = label;
     }
 
-    /** The word in configurations and messages. */
+    /** The name used in configurations and messages. */
     public String label() {
         return label;
     }
 
-    /** The one with that word. */
     public static Optional<NotificationKind> of(String label) {
         return Arrays.stream(values()).filter(k -> k.label.equals(label)).findFirst();
     }
 
-    /** The words a target can choose from. */
+    /** The labels that a target can subscribe to. */
     public static List<String> choice() {
         return Arrays.stream(values()).filter(k -> k != TEST).map(k -> k.label).toList();
     }

@@ -10,15 +10,12 @@ import java.util.List;
  * @param pauseAfter the rollout waits for an operator once they are done
  */
 public record Canaries(int count, List<String> nodes, boolean pauseAfter) {
-    /** No canaries. */
     public static final Canaries NONE = new Canaries(0, List.of(), false);
 
-    /** Copies the names. */
     public Canaries {
         nodes = List.copyOf(nodes);
     }
 
-    /** Whether there is at least one. */
     public boolean any() {
         return count > 0 || !nodes.isEmpty();
     }

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 /**
  * The release note findings and survey facts behind a plan.
  *
- * @param findings what the notes say about the way, in their order; at most {@value #MAX_FINDINGS}
+ * @param findings the findings for the upgrade path, in the order of the notes; at most {@value #MAX_FINDINGS}
  * @param manual the operator's tasks
- * @param assumed what was taken as known about the cluster, such as {@code storage} = {@code sql}
+ * @param assumed the assumptions about the cluster, such as {@code storage} = {@code sql}
  * @param override the reason for overriding unclear notes, or empty
  * @param again the reason for retrying a rolled-back version, or empty
  * @param detected facts that all nodes reported alike; the plan is stale when one changes
@@ -32,10 +32,9 @@ public record Evidence(
         List<String> warnings,
         List<SqlStep> sql,
         List<PlannedReview> review) {
-    /** More than a person reads. */
+    /** An operator would not read more findings than this. */
     public static final int MAX_FINDINGS = 200;
 
-    /** Copies the collections. */
     public Evidence {
         findings = List.copyOf(findings);
         manual = List.copyOf(manual);
@@ -46,12 +45,12 @@ public record Evidence(
         review = List.copyOf(review);
     }
 
-    /** Of a plan that no notes were read for. */
+    /** The evidence of a plan that uses no release notes. */
     public static Evidence none() {
         return of(List.of(), List.of());
     }
 
-    /** Of a plan that has only manual steps and warnings. */
+    /** The evidence of a plan that has only manual steps and warnings. */
     public static Evidence of(List<ManualStep> manual, List<String> warnings) {
         return new Evidence(
                 List.of(), manual, new TreeMap<>(), "", "", new TreeMap<>(), warnings, List.of(), List.of());
@@ -65,7 +64,6 @@ public record Evidence(
                 .toList();
     }
 
-    /** With further warnings. */
     Evidence warning(List<String> more) {
         List<String> all = new ArrayList<>(warnings);
         all.addAll(more);

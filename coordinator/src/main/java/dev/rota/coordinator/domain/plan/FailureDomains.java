@@ -31,7 +31,7 @@ public final class FailureDomains {
         return !zonesKnown ? "" : zone.isEmpty() ? "node " + node + " without a zone" : "zone " + zone;
     }
 
-    /** Of nodes with their zones; a node without one has an empty one. */
+    /** Builds the domains from each node's zone, which is empty if the node has none. */
     public static FailureDomains of(SortedMap<String, String> zones) {
         boolean known = zones.values().stream().anyMatch(z -> !z.isEmpty());
         SortedMap<String, String> domains = new TreeMap<>();
@@ -39,12 +39,11 @@ public final class FailureDomains {
         return new FailureDomains(domains);
     }
 
-    /** What an operator calls the domain of a node; empty where no node has a zone. */
+    /** The display name of a node's domain; empty if no node has a zone. */
     public String of(String node) {
         return Objects.requireNonNull(domains.get(node), () -> "no node " + node);
     }
 
-    /** The domains of some nodes. */
     public SortedSet<String> of(Collection<String> nodes) {
         SortedSet<String> of = new TreeSet<>();
         nodes.forEach(n -> of.add(of(n)));

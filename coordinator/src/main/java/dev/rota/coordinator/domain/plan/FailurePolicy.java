@@ -7,24 +7,23 @@ import java.util.Optional;
 /**
  * The retries and final action for a failed step.
  *
- * @param retries how often a step is tried again by itself when what failed may pass: 0 to {@value #MAX_RETRIES}
- * @param backoff pause before the first of these; each further one is twice as long, at most {@link #MAX_PAUSE}
- * @param then what comes when they are used up, or would not help
+ * @param retries the number of automatic retries after a possibly transient failure, 0 to {@value #MAX_RETRIES}
+ * @param backoff the pause before the first retry; it doubles for each further retry, up to {@link #MAX_PAUSE}
+ * @param then the action when the retries are exhausted or would not help
  */
 public record FailurePolicy(int retries, Duration backoff, Then then) {
-    /** More would only put off what a person has to look at. */
+    /** More retries would only delay the operator's intervention. */
     public static final int MAX_RETRIES = 20;
-    /** The longest pause between two tries. */
+    /** The longest pause between two attempts. */
     public static final Duration MAX_PAUSE = Duration.ofMinutes(10);
-    /** Pause before the first retry where nothing else is said. */
+    /** The default pause before the first retry. */
     public static final Duration DEFAULT_BACKOFF = Duration.ofSeconds(10);
-    /** No retries, and a person decides. */
+    /** No retries; a failure holds the rollout. */
     public static final FailurePolicy DEFAULT = new FailurePolicy(0, DEFAULT_BACKOFF, Then.HOLD);
 
-    /** Of modules that are loaded again: a node that fails still serves, so nobody need decide that it goes back to what it had. */
+    /** The default for reloads. A node that fails still serves, so its rollback needs no operator decision. */
     public static final FailurePolicy OF_RELOADS = DEFAULT.then(Then.ROLLBACK_NODE);
 
-    /** Checks the bounds. */
     public FailurePolicy {
         if (retries < 0 || retries > MAX_RETRIES) {
             throw new IllegalArgumentException("expected 0 to " + MAX_RETRIES + " retries, found " + retries);
@@ -39,13 +38,13 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
         return new FailurePolicy(retries, backoff, other);
     }
 
-    /** What comes of a step that has failed for good. */
+    /** The action after a step's final failure. */
     public enum Then {
-        /** A person decides. */
+        /** An operator decides. */
         HOLD("hold"),
-        /** The node goes back to the release it comes from, and the rollout ends. */
+        /** The node rolls back to its previous release, and the rollout ends. */
         ROLLBACK_NODE("rollback-node"),
-        /** The same, and all nodes that were upgraded before are to go back, too. */
+        /** Like {@link #ROLLBACK_NODE}, and all nodes upgraded earlier are then to be rolled back too. */
         ROLLBACK_ALL("rollback-all");
 
         private final String label;
@@ -54,12 +53,11 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
             this.label = label;
         }
 
-        /** The word on the command line and in the journal. */
+        /** The name used on the command line and in the journal. */
         public String label() {
             return label;
         }
 
-        /** What has that word. */
         public static Optional<Then> of(String label) {
             return Arrays.stream(values()).filter(t -> t.label.equals(label)).findFirst();
         }

@@ -18,20 +18,19 @@ import java.util.stream.IntStream;
  * @param checks empty if none is due
  */
 public record MetricCheckpoint(List<Check> checks) {
-    /** Copies the list. */
     public MetricCheckpoint {
         checks = List.copyOf(checks);
     }
 
-    /** A gate, and the nodes that it judges in the order of their turns. */
+    /** A gate and the nodes that it evaluates, in the order of their turns. */
     public record Check(MetricGate gate, List<String> nodes) {}
 
-    /** As planned. */
+    /** The checkpoint after a batch if no node is skipped. */
     public static MetricCheckpoint after(Plan plan, int batch) {
         return after(plan, batch, node -> false);
     }
 
-    /** Without the nodes whose turns were skipped. */
+    /** The checkpoint after a batch, without the nodes whose turns were skipped. */
     public static MetricCheckpoint after(Plan plan, int batch, Predicate<String> skipped) {
         List<MetricGate> gates =
                 plan.oversight().metrics().map(MetricPolicy::gates).orElse(List.of());
@@ -105,7 +104,7 @@ public record MetricCheckpoint(List<Check> checks) {
                 .toList();
     }
 
-    /** The total observation time that a plan has from one batch up to, and without, another. */
+    /** The total observation time of the batches {@code from} (inclusive) to {@code to} (exclusive). */
     public static Duration observation(Plan plan, int from, int to) {
         Duration sum = Duration.ZERO;
         for (int batch = from; batch < to; batch++) {
@@ -122,7 +121,7 @@ public record MetricCheckpoint(List<Check> checks) {
                 .orElse(Duration.ZERO);
     }
 
-    /** All nodes that are judged, in the order of their turns. The last one is judged by every check. */
+    /** All evaluated nodes, in the order of their turns. Every check includes the last one. */
     public List<String> nodes() {
         return checks.stream()
                 .map(Check::nodes)
@@ -130,7 +129,6 @@ public record MetricCheckpoint(List<Check> checks) {
                 .orElse(List.of());
     }
 
-    /** The names of the gates. */
     public List<String> names() {
         return checks.stream().map(c -> c.gate().name()).toList();
     }

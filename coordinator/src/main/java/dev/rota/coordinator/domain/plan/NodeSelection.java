@@ -9,10 +9,8 @@ import java.util.List;
  * @param excluded given with {@code --exclude}
  */
 public record NodeSelection(List<String> only, List<String> excluded) {
-    /** Every node. */
     public static final NodeSelection ALL = new NodeSelection(List.of(), List.of());
 
-    /** Copies the lists. */
     public NodeSelection {
         only = List.copyOf(only);
         excluded = List.copyOf(excluded);

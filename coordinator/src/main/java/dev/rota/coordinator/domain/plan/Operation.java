@@ -76,7 +76,7 @@ public sealed interface Operation
      * host runs, or empty.
      */
     record SelfUpgrade() implements Operation {
-        /** Stands in place of the cluster's name in its plans and rollout ids. */
+        /** Replaces the cluster name in self-upgrade plans and rollout ids. */
         public static final String CLUSTER = "self-upgrade";
 
         /** Why there is no rollback. */
@@ -89,10 +89,8 @@ public sealed interface Operation
         }
     }
 
-    /** Its kind. */
     OperationKind kind();
 
-    /** The label of its kind. */
     default String label() {
         return kind().label();
     }
@@ -102,7 +100,7 @@ public sealed interface Operation
         return Optional.empty();
     }
 
-    /** Whether it only undoes earlier work, and so may be the cure for a failing service. */
+    /** Whether it only undoes earlier work, and so may fix a failing service. */
     default boolean recovers() {
         return switch (kind()) {
             case ROLLBACK, RESTORE, REPAIR -> true;
@@ -111,7 +109,7 @@ public sealed interface Operation
         };
     }
 
-    /** Whether the cluster's metric gates apply. They must not delay the cure for a failing service. */
+    /** Whether the cluster's metric gates apply. They must not delay the recovery of a failing service. */
     default boolean gatedByMetrics() {
         return switch (kind()) {
             case UPGRADE, RESTART, PATCH, RELOAD -> !recovers();

@@ -17,39 +17,36 @@ import java.util.stream.Collectors;
  * Updates operating system packages while the product is stopped. The product's release does not change.
  *
  * @param packages packages by node, with versions in place of digests; a node without any is at most rebooted
- * @param recipeDigest of the recipe that says how
+ * @param recipeDigest the digest of the operating system's recipe
  */
 public record Patch(
         SortedMap<String, List<Reload.Change>> packages, Reboot reboot, boolean securityOnly, String recipeDigest)
         implements Operation {
-    /** Phases that the recipe of the operating system carries out in place of the product's. */
+    /** Phases that use the operating system's recipe instead of the product's. */
     public static final Set<Phase> PHASES = Collections.unmodifiableSet(EnumSet.of(Phase.STAGE, Phase.INSTALL));
 
-    /** Copies the collections. */
     public Patch {
         SortedMap<String, List<Reload.Change>> all = new TreeMap<>();
         packages.forEach((node, list) -> all.put(node, List.copyOf(list)));
         packages = Collections.unmodifiableSortedMap(all);
     }
 
-    /** Whether a host is started anew once its packages are installed. */
+    /** Whether a host reboots after its packages are installed. */
     public enum Reboot {
         WHEN_NEEDED,
         ALWAYS,
         NEVER;
 
-        /** The word for it. */
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** What a word means, if it is one. */
         public static Optional<Reboot> of(String label) {
             return Arrays.stream(values()).filter(r -> r.label().equals(label)).findFirst();
         }
     }
 
-    /** What is to be installed on a node, each as {@code NAME=VERSION}, separated by spaces. */
+    /** The packages to install on a node, as space-separated {@code NAME=VERSION} pairs. */
     public String wanted(String node) {
         return packages.getOrDefault(node, List.of()).stream()
                 .map(c -> c.name() + "=" + c.after())

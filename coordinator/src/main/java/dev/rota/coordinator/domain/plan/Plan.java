@@ -21,17 +21,17 @@ import java.util.stream.IntStream;
 /**
  * The complete description of a rollout, fixed before it starts.
  *
- * @param id SHA-256 (hex) of the canonical form of all the rest
- * @param recipeDigest of the recipe it was made with
- * @param hops the way, one release after the other; at least one, each beginning where the one before ends
+ * @param id SHA-256 (hex) of the canonical form of all other fields
+ * @param recipeDigest the digest of the recipe used for planning
+ * @param hops the upgrade path; at least one hop, each starting where the previous one ends
  * @param members every node of the cluster as it was when the plan was made, except {@link Safeguards#absent} ones
- * @param batches of all hops, run one after the other
+ * @param batches the batches of all hops, run in sequence
  * @param membersCompared the product lists its members, and the lists are compared before leave and in the health gate
  * @param replicasCompared the product's replicas are compared before a node leaves
  * @param safeguards the product's requirements
- * @param evidence what the release notes had to say
+ * @param evidence the release note findings and survey facts
  * @param options the request's options, completed by the planner
- * @param basis what else it was made from, by what it is called: digests that must be the same when it is applied
+ * @param basis digests of the other planning inputs, by name; they must be unchanged when the plan is applied
  */
 public record Plan(
         String id,
@@ -52,7 +52,6 @@ public record Plan(
         SortedMap<String, String> basis,
         Instant createdAt,
         String createdBy) {
-    /** Copies the collections. */
     public Plan {
         if (hops.isEmpty() || hops.get(0).firstBatch() != 0) {
             throw new IllegalArgumentException("a plan needs a hop that starts at the first batch");
@@ -69,20 +68,17 @@ public record Plan(
         basis = Collections.unmodifiableSortedMap(new TreeMap<>(basis));
     }
 
-    /** The modules it has loaded again while the product runs, if that is what it does. */
+    /** The operation, if it is a module reload. */
     public Optional<Reload> reload() {
         return operation instanceof Reload r ? Optional.of(r) : Optional.empty();
     }
 
-    /** The packages of the operating systems it updates while the product is stopped, if that is what it does. */
+    /** The operation, if it is an operating system patch. */
     public Optional<Patch> patch() {
         return operation instanceof Patch p ? Optional.of(p) : Optional.empty();
     }
 
-    /**
-     * Whether a step is carried out by the recipe of operating systems instead of the product's: the product has no other undo of
-     * {@code stage}.
-     */
+    /** Whether a step uses the operating system's recipe instead of the product's. The undo of {@code stage} always does. */
     public boolean bySystem(Phase phase, boolean undo) {
         return undo ? phase == Phase.STAGE : patch().isPresent() && Patch.PHASES.contains(phase);
     }
@@ -92,7 +88,7 @@ public record Plan(
         return operation instanceof Operation.SelfUpgrade;
     }
 
-    /** The rollout it takes back, if it is a rollback. */
+    /** The id of the rollout that this plan rolls back, if any. */
     public Optional<String> rollbackOf() {
         return operation.rollbackOf();
     }
@@ -118,12 +114,12 @@ public record Plan(
         return deciding().mode();
     }
 
-    /** The hop that made the mode what it is: the first that is a full stop, else the first. */
+    /** The hop that determines the plan's mode: the first full stop, or else the first hop. */
     public PlannedHop deciding() {
         return hops.stream().filter(h -> h.mode() == Mode.FULL_STOP).findFirst().orElse(hops.get(0));
     }
 
-    /** The hop a batch belongs to; the last one for what comes after the last batch. */
+    /** The hop that a batch belongs to. An index past the last batch maps to the last hop. */
     public PlannedHop hopOf(int batch) {
         PlannedHop last = hops.get(0);
         for (PlannedHop h : hops) {
@@ -134,7 +130,7 @@ public record Plan(
         return last;
     }
 
-    /** Index behind the last batch of a hop. */
+    /** The index after the last batch of a hop. */
     public int endOf(PlannedHop hop) {
         return hops.stream()
                 .mapToInt(PlannedHop::firstBatch)
@@ -170,12 +166,12 @@ public record Plan(
         return hops.get(0).rollbackPath().obstacle();
     }
 
-    /** Whether a batch begins another hop than the first. */
+    /** Whether a batch starts a hop other than the first. */
     public boolean beginsHop(int batch) {
         return batch > 0 && hops.stream().anyMatch(h -> h.firstBatch() == batch);
     }
 
-    /** The versions on the way, the installed one first. */
+    /** The versions on the upgrade path, starting with the installed one. */
     public List<Version> path() {
         List<Version> path = new ArrayList<>(List.of(from()));
         hops.forEach(h -> path.add(h.to()));
@@ -185,17 +181,16 @@ public record Plan(
     /**
      * A node as it was when the plan was made: its name in the product's cluster and the version it ran.
      *
-     * @param artifactSha256 of the artifact it ran from; empty: not known
+     * @param artifactSha256 the artifact it ran from; empty if unknown
      */
     public record Member(String node, String member, String zone, Version version, String artifactSha256) {}
 
     /**
-     * Lanes that run side by side.
+     * Lanes that run in parallel.
      *
      * @param safePoint the run may be paused or aborted before this batch: every node serves
      */
     public record Batch(String title, List<Lane> lanes, boolean safePoint) {
-        /** Copies the lanes. */
         public Batch {
             lanes = KeyedList.copyOf(lanes, Lane::node);
         }
@@ -230,9 +225,8 @@ public record Plan(
         }
     }
 
-    /** What one node does in one batch, one step after the other. */
+    /** One node's steps in one batch, run in sequence. */
     public record Lane(String node, List<PlannedStep> steps) {
-        /** Copies the steps. */
         public Lane {
             steps = List.copyOf(steps);
         }
@@ -241,10 +235,10 @@ public record Plan(
     /**
      * One phase of a lane.
      *
-     * @param acts the recipe has actions for it; without, only its gate is passed
-     * @param estimate how long it will take, where that can be said
-     * @param back it goes back to the release the hop comes from, instead of on to the one it leads to
-     * @param undo it takes back what its phase did
+     * @param acts whether the recipe has actions for the phase; if not, only its gate is evaluated
+     * @param estimate the expected duration, if known
+     * @param back whether the step rolls back to the hop's source release
+     * @param undo whether the step is the compensation of its phase
      */
     public record PlannedStep(
             Phase phase,
@@ -254,66 +248,64 @@ public record Plan(
             Optional<Duration> estimate,
             boolean back,
             boolean undo) {
-        /** A step that carries its phase out. */
+        /** Creates a step that is not a compensation. */
         public PlannedStep(
                 Phase phase, On on, Duration within, boolean acts, Optional<Duration> estimate, boolean back) {
             this(phase, on, within, acts, estimate, back, false);
         }
 
-        /** Takes back what the phase did. */
+        /** Creates the compensation of a phase. */
         public static PlannedStep undo(Phase phase, On on, Duration within, Optional<Duration> estimate) {
             return new PlannedStep(phase, on, within, true, estimate, false, true);
         }
 
-        /** The same phase on the way back. */
+        /** Returns the same phase as a rollback step. */
         public PlannedStep forRollback() {
             return new PlannedStep(phase, on, within, acts, estimate, true);
         }
 
-        /** What it is called in plans and reports. */
+        /** The step's name in plans and reports. */
         public String title() {
             return undo ? "undo " + phase.label() : phase.label();
         }
     }
 
-    /** What watches over the rollout beside its agents. */
+    /** The external monitoring of the rollout. */
     public MonitoringPolicy oversight() {
         return options.monitoring();
     }
 
-    /** The member of a node. */
     public Member member(String node) {
         return KeyedList.copyOf(members, Member::node)
                 .find(node)
                 .orElseThrow(() -> new IllegalArgumentException("node " + node + " is not in plan " + id));
     }
 
-    /** This plan under its content address. */
     public Plan withId(String newId) {
         return copy(newId, recipeDigest, batches, gate, turns, safeguards, evidence, options);
     }
 
-    /** With other options, and so without a content address. */
+    /** Replaces the options and clears the id. */
     public Plan with(RolloutOptions other) {
         return copy("", recipeDigest, batches, gate, turns, safeguards, evidence, other);
     }
 
-    /** With further warnings, and so without a content address. */
+    /** Adds warnings and clears the id. */
     public Plan withWarnings(List<String> more) {
         return copy("", recipeDigest, batches, gate, turns, safeguards, evidence.warning(more), options);
     }
 
-    /** With other monitoring, and without its id. */
+    /** Replaces the monitoring policy and clears the id. */
     public Plan withOversight(MonitoringPolicy policy) {
         return copy("", recipeDigest, batches, gate, turns, safeguards, evidence, options.with(policy));
     }
 
-    /** With the turns in another order. An amended plan keeps the id of the plan that was approved. */
+    /** Changes the order of the turns. An amended plan keeps the id of the approved plan. */
     public Plan reordered(List<Batch> newBatches, Turns newTurns) {
         return copy(id, recipeDigest, newBatches, gate, newTurns, safeguards, evidence, options);
     }
 
-    /** With another revision of the recipe, under the same id. */
+    /** Switches to another revision of the recipe and keeps the id. */
     public Plan withRecipe(String digest, List<Batch> newBatches, GateSettings newGate, Safeguards newSafeguards) {
         return copy(id, digest, newBatches, newGate, turns, newSafeguards, evidence, options);
     }
@@ -358,7 +350,6 @@ public record Plan(
         return options.minServing().atLeast(members.size());
     }
 
-    /** How many steps all batches have together. */
     public int stepCount() {
         return batches.stream()
                 .flatMap(b -> b.lanes().stream())

@@ -10,14 +10,12 @@ import java.util.Optional;
 /**
  * One hop of a plan: it brings the cluster from one release to another.
  *
- * @param firstBatch index of its first batch in the plan; its last is the one before the next hop's first
- * @param mode soft or full stop
+ * @param firstBatch the index of its first batch in the plan; the hop ends before the next hop's first batch
  * @param strategy how a full stop is done; irrelevant for soft
  * @param reasons the evaluated rules in order; exactly one decided
- * @param migrations the new release's scripts to run on the way, in order; one that may have several names has them all,
- *     separated by {@code |}
+ * @param migrations the new release's migration scripts, in order; alternative names of one script are separated by {@code |}
  * @param downgrade the operator asked for an older version and the recipe allows it
- * @param artifact of the release it installs
+ * @param artifact the artifact of the release it installs
  * @param undo the effects that can and cannot be rolled back
  * @param rollbackPath how to roll back a node's turn
  * @param rollbackOf the earlier hop that this one reverts, if any
@@ -35,14 +33,13 @@ public record PlannedHop(
         List<RollbackNote> undo,
         RollbackPath rollbackPath,
         Optional<RollbackSource> rollbackOf) {
-    /** Copies the lists. */
     public PlannedHop {
         reasons = List.copyOf(reasons);
         migrations = List.copyOf(migrations);
         undo = List.copyOf(undo);
     }
 
-    /** A hop that leads on. */
+    /** Creates a hop that is not a rollback. */
     public PlannedHop(
             Version from,
             Version to,
@@ -81,7 +78,7 @@ public record PlannedHop(
         return rollbackOf.map(RollbackSource::detached).orElse(List.of());
     }
 
-    /** This hop and all that follow it up to that one, as a single one. */
+    /** Merges this hop and the following ones, up to {@code last}, into one. */
     public PlannedHop upTo(PlannedHop last) {
         return new PlannedHop(
                 from,

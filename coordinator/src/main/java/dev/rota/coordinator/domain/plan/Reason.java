@@ -8,15 +8,15 @@ import java.util.Optional;
  *
  * @param sentence what was found, for an operator
  * @param decided this rule made the decision; the others did not apply
- * @param cited the lines of the notes it rests on
+ * @param cited the lines of the notes that it is based on
  */
 public record Reason(Code code, String sentence, boolean decided, Optional<Citation> cited) {
-    /** A rule that rests on no note. */
+    /** Creates a reason without a citation. */
     public Reason(Code code, String sentence, boolean decided) {
         this(code, sentence, decided, Optional.empty());
     }
 
-    /** The rules in the order they are looked at. */
+    /** The rules in evaluation order. */
     public enum Code {
         OPERATOR_CHOICE,
         NOT_CLUSTERED,
@@ -25,17 +25,17 @@ public record Reason(Code code, String sentence, boolean decided, Optional<Citat
         NOTES_UNCLEAR,
         SCHEMA_HAZARD,
         PROCEDURE_DEFAULT,
-        /** Of plans that go back, beside OPERATOR_CHOICE and NOT_CLUSTERED: what the hop they take back allows. */
+        /** The mode that the reverted hop allows. Rollback plans use it along with OPERATOR_CHOICE and NOT_CLUSTERED. */
         TAKES_BACK,
-        /** Nothing is installed: what earlier rollouts left over is undone. */
+        /** Nothing is installed: the leftovers of earlier rollouts are undone. */
         LEFT_OVER,
         /** Nothing is installed: the nodes are restarted with the release they have. */
         RESTART,
-        /** The product loads modules again while it runs. */
+        /** The product reloads modules while it runs. */
         RELOAD,
-        /** Of a reload: in what the nodes differ. */
+        /** In a reload: the modules in which the nodes differ. */
         MODULES_DIFFER,
-        /** Of a patch: what an agent could not find out about the packages of its host. */
+        /** In a patch: what an agent could not determine about its host's packages. */
         PACKAGES_UNSURE,
         /** Nothing is installed: an earlier upgrade is finalized. */
         FINALIZE,

@@ -12,14 +12,13 @@ import java.util.stream.Collectors;
 /**
  * Reloads modules while the product runs. The release does not change.
  *
- * @param changes by node, each by name; a node without one is not touched
- * @param artifact the archive they come from; empty: the files that are installed
+ * @param changes the changes by node, sorted by name; a node without changes is not touched
+ * @param artifact the archive that holds the modules; empty to use the installed files
  * @param rollbackOf the earlier reload that it reverts
  */
 public record Reload(
         SortedMap<String, List<Change>> changes, Optional<Release.ArtifactRef> artifact, Optional<String> rollbackOf)
         implements Operation {
-    /** Copies the collections. */
     public Reload {
         SortedMap<String, List<Change>> all = new TreeMap<>();
         changes.forEach((node, list) -> all.put(node, List.copyOf(list)));
@@ -27,14 +26,13 @@ public record Reload(
     }
 
     /**
-     * A module that is loaded again. Digests are the product's own.
+     * A module to reload. The digests are product-specific.
      *
-     * @param before of what ran when the plan was made; empty: it was not loaded
-     * @param after of what is to run
+     * @param before the digest that ran when the plan was made; empty if the module was not loaded
+     * @param after the digest to load
      */
     public record Change(String name, String before, String after) {}
 
-    /** What changes on a node. */
     public List<Change> of(String node) {
         return changes.getOrDefault(node, List.of());
     }

@@ -2,11 +2,11 @@ package dev.rota.coordinator.domain.plan;
 
 /** The extent to which a rollback is possible, ordered from best to worst. */
 public enum Reversibility {
-    /** The old release goes on with the data as it is. */
+    /** The old release can use the data as it is. */
     REVERSIBLE("reversible"),
-    /** Only with the data of the backups: what was written since they were made is lost. */
+    /** Backups must be restored, which loses all later writes. */
     WITH_RESTORE("with-restore"),
-    /** Rota knows no way. */
+    /** Rota cannot roll back. */
     IRREVERSIBLE("irreversible");
 
     private final String label;
@@ -15,12 +15,12 @@ public enum Reversibility {
         this.label = label;
     }
 
-    /** The word on the wire and in reports. */
+    /** The name used on the wire and in reports. */
     public String label() {
         return label;
     }
 
-    /** The worse of two: a way back is as good as its worst part. */
+    /** Returns the worse of the two, because the worst part limits the whole rollback. */
     public Reversibility and(Reversibility other) {
         return compareTo(other) >= 0 ? this : other;
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A statement that some effect of a hop can or cannot be rolled back.
  *
- * @param possible it can
+ * @param possible whether the effect can be rolled back
  * @param sentence for an operator
  * @param cited the lines of the notes that say so
  */

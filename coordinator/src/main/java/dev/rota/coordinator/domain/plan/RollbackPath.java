@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param steps the phases with dedicated rollback actions; others use their forward actions
  * @param artifact the previous release's artifact, if known
- * @param readsNewerData that release runs on data the new one has written
- * @param whileMixed it does so only as long as some node has not run the new release
+ * @param readsNewerData the previous release runs on data that the new one has written
+ * @param whileMixed {@code readsNewerData} applies only until every node has run the new release
  * @param obstacle why that release cannot be installed again; empty when no node reported an obstacle
  * @param needsBackup a rehearsal found that the new release converts the data, although the releases can run together
  */
@@ -21,15 +21,12 @@ public record RollbackPath(
         boolean whileMixed,
         String obstacle,
         boolean needsBackup) {
-    /** Nothing is known. */
     public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
 
-    /** Copies the list. */
     public RollbackPath {
         steps = List.copyOf(steps);
     }
 
-    /** Without an obstacle. */
     public RollbackPath(List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData) {
         this(steps, artifact, readsNewerData, false, "", false);
     }

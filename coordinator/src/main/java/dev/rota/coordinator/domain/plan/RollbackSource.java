@@ -9,24 +9,23 @@ import java.util.TreeMap;
 /**
  * The hop of an earlier rollout that a rollback hop reverts.
  *
- * @param rollout its id
- * @param hopId id of the hop in it, which names its backups
+ * @param rollout the earlier rollout's id
+ * @param hopId the hop's id in that rollout, which names its backups
  * @param restored the backups to restore by node, losing later writes; empty to keep the data
  * @param detached nodes that left the cluster in an aborted rollout, after a verified backup, and have not joined again
  */
 public record RollbackSource(String rollout, String hopId, SortedMap<String, Backup> restored, List<String> detached) {
-    /** Copies the collections. */
     public RollbackSource {
         restored = Collections.unmodifiableSortedMap(new TreeMap<>(restored));
         detached = List.copyOf(detached);
     }
 
-    /** In a cluster that has all its members. */
+    /** Creates a source without detached nodes. */
     public RollbackSource(String rollout, String hopId, SortedMap<String, Backup> restored) {
         this(rollout, hopId, restored, List.of());
     }
 
-    /** Whether data is put back. */
+    /** Whether the rollback restores backups. */
     public boolean restores() {
         return !restored.isEmpty();
     }
@@ -35,7 +34,7 @@ public record RollbackSource(String rollout, String hopId, SortedMap<String, Bac
      * A verified backup of a node.
      *
      * @param sha256 of the archive
-     * @param at when the backup had been made, by the leader's clock
+     * @param at when the backup finished, by the leader's clock
      */
     public record Backup(String sha256, Instant at, long sizeBytes) {}
 }

@@ -71,7 +71,6 @@ public record RolloutOptions(
         }
     }
 
-    /** With another failure policy. */
     public RolloutOptions with(FailurePolicy other) {
         return new RolloutOptions(
                 mode,
@@ -87,7 +86,6 @@ public record RolloutOptions(
                 deferFinalize);
     }
 
-    /** With other monitoring. */
     public RolloutOptions with(MonitoringPolicy other) {
         return new RolloutOptions(
                 mode,
@@ -103,7 +101,6 @@ public record RolloutOptions(
                 deferFinalize);
     }
 
-    /** Bound to a window. */
     public RolloutOptions with(WindowBinding other) {
         return new RolloutOptions(
                 mode,
@@ -119,7 +116,6 @@ public record RolloutOptions(
                 deferFinalize);
     }
 
-    /** Bound to no window. */
     public RolloutOptions unbound() {
         return new RolloutOptions(
                 mode,
@@ -135,7 +131,6 @@ public record RolloutOptions(
                 deferFinalize);
     }
 
-    /** With other availability bounds. */
     public RolloutOptions withBounds(CountOrPercent unavailable, CountOrPercent serving) {
         return new RolloutOptions(
                 mode,
@@ -151,7 +146,6 @@ public record RolloutOptions(
                 deferFinalize);
     }
 
-    /** For other nodes. */
     public RolloutOptions with(NodeSelection other) {
         return new RolloutOptions(
                 mode,
@@ -167,7 +161,6 @@ public record RolloutOptions(
                 deferFinalize);
     }
 
-    /** With the finalize phase deferred, or not. */
     public RolloutOptions withDeferFinalize(boolean defer) {
         return new RolloutOptions(
                 mode,

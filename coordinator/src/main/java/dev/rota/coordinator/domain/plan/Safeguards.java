@@ -8,7 +8,7 @@ import java.util.List;
  * The product's requirements that a rollout enforces.
  *
  * @param quorum a majority of the members must stay up in soft mode
- * @param votersListed the nodes report the voting members; otherwise the member lists and the inventory stand in
+ * @param votersListed the nodes report the voting members; otherwise the member lists and the inventory are used
  * @param okToStop the product is asked before a node is taken out
  * @param finalizes the recipe has a finalize phase
  * @param absent excluded nodes that were down at planning; they are not among the plan's members
@@ -18,7 +18,6 @@ public record Safeguards(
     /** No requirements. */
     public static final Safeguards NONE = new Safeguards(false, false, false, false, List.of());
 
-    /** Copies the list. */
     public Safeguards {
         absent = List.copyOf(absent);
     }

@@ -11,7 +11,6 @@ import java.util.List;
  * @param cited the code blocks they come from
  */
 public record SqlStep(int batch, List<String> statements, List<Citation> cited) {
-    /** Copies the lists. */
     public SqlStep {
         statements = List.copyOf(statements);
         cited = List.copyOf(cited);

@@ -6,20 +6,19 @@ import java.util.Optional;
 /**
  * A plan's node order, pauses and requested availability limits.
  *
- * @param order why nodes stand where they stand, in the order of their turns; empty where all is by the configuration
- * @param pausesBefore batches before which the rollout pauses by itself
+ * @param order the reason for each node's position, in turn order; empty if the order is that of the configuration
+ * @param pausesBefore the batches before which the rollout pauses automatically
  */
 public record Turns(List<Place> order, List<Integer> pausesBefore) {
-    /** One after the other as the configuration has them. */
+    /** One node at a time, in the configured order. */
     public static final Turns PLAIN = new Turns(List.of(), List.of());
 
-    /** Copies the lists. */
     public Turns {
         order = List.copyOf(order);
         pausesBefore = List.copyOf(pausesBefore);
     }
 
-    /** The canaries whose turn comes before this batch and not before the other one, in the order of their turns. */
+    /** The canaries with a turn from {@code firstBatch} (inclusive) to {@code before} (exclusive), in turn order. */
     public List<String> canaries(int firstBatch, int before) {
         return order.stream()
                 .filter(p -> p.why() == Why.CANARY && p.batch() >= firstBatch && p.batch() < before)
@@ -28,27 +27,27 @@ public record Turns(List<Place> order, List<Integer> pausesBefore) {
     }
 
     /**
-     * Where a node stands, and why.
+     * A node's position in the order, with the reason.
      *
-     * @param batch its turn in the plan
+     * @param batch the index of the batch with its turn
      */
     public record Place(int batch, String node, Why why, String sentence) {}
 
-    /** What gives a node its place. */
+    /** The reason for a node's position. */
     public enum Why {
-        /** It does not serve: nothing is lost by taking it first. */
+        /** The node does not serve, so taking it first costs no capacity. */
         UNREADY("unready"),
-        /** The operator wants it to go ahead of the rest. */
+        /** The operator chose the node as a canary. */
         CANARY("canary"),
-        /** It goes side by side with others of its failure domain. */
+        /** The node's turn runs in parallel with others in its failure domain. */
         SIDE_BY_SIDE("side-by-side"),
-        /** Its zone is finished before the next one begins. */
+        /** One zone is finished before the next starts. */
         ZONE("zone"),
         /** The order of the configuration. */
         CONFIGURATION("configuration"),
-        /** It leads the others, so it goes last. */
+        /** The master goes last. */
         MASTER("master"),
-        /** What was upgraded last goes back first. */
+        /** The node that was upgraded last rolls back first. */
         REVERSE("reverse");
 
         private final String label;
@@ -57,12 +56,11 @@ public record Turns(List<Place> order, List<Integer> pausesBefore) {
             this.label = label;
         }
 
-        /** The word in plans. */
+        /** The name used in plans. */
         public String label() {
             return label;
         }
 
-        /** The one with that word. */
         public static Optional<Why> of(String label) {
             for (Why w : values()) {
                 if (w.label.equals(label)) {

@@ -10,23 +10,22 @@ import java.util.TreeMap;
 /**
  * Binds a plan to a maintenance window.
  *
- * @param window its name; empty: any that is about the plan
- * @param atClose what becomes of a node that is still in its turn when the window closes
+ * @param window the window's name; empty for any window that covers the plan
+ * @param atClose the action if a turn is in progress when the window closes
  * @param atMost the time reserved for each phase before the window closes
  */
 public record WindowBinding(String window, AtClose atClose, SortedMap<Phase, Duration> atMost) {
-    /** Copies the map. */
     public WindowBinding {
         atMost = Collections.unmodifiableSortedMap(new TreeMap<>(atMost));
     }
 
-    /** What becomes of a node whose turn is not over when the window closes. */
+    /** The action if a turn is in progress when the window closes. */
     public enum AtClose {
-        /** Its turn goes on until it serves. */
+        /** The turn continues until the node serves. */
         FINISH("finish"),
-        /** Its turn is taken back, and the rollout ends. */
+        /** The turn is rolled back, and the rollout ends. */
         ROLLBACK("rollback"),
-        /** The rollout waits for a person. */
+        /** The rollout waits for an operator. */
         HOLD("hold");
 
         private final String label;
@@ -35,12 +34,11 @@ public record WindowBinding(String window, AtClose atClose, SortedMap<Phase, Dur
             this.label = label;
         }
 
-        /** The word on the command line and in plans. */
+        /** The name used on the command line and in plans. */
         public String label() {
             return label;
         }
 
-        /** The one with that word. */
         public static Optional<AtClose> of(String label) {
             for (AtClose a : values()) {
                 if (a.label.equals(label)) {

@@ -26,12 +26,12 @@ public record HopTrial(Rehearsal rehearsal, int index) {
         return rehearsal.report().filter(r -> r.failed(index)).isPresent();
     }
 
-    /** Whether a node of each release works beside the other. */
+    /** Whether nodes of the two releases work together. */
     public Answer together() {
         return result().map(RehearsalReport.HopResult::together).orElse(Answer.NONE);
     }
 
-    /** Whether the old release works on what the new one left. */
+    /** Whether the old release works on the data that the new one left. */
     public Answer rollback() {
         return result().map(RehearsalReport.HopResult::rollback).orElse(Answer.NONE);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param sequence higher for a later rehearsal
  * @param planId the plan that it was started from
  * @param notTried the parts of that plan that the agent was not given
- * @param deadline without a report by then, it is interrupted
+ * @param deadline the rehearsal counts as interrupted if no report arrives by then
  * @param report empty while it runs
  * @param override set if an admin lets plans proceed although it failed
  */
@@ -30,7 +30,6 @@ public record Rehearsal(
         Instant deadline,
         Optional<RehearsalReport> report,
         Optional<AdminOverride> override) {
-    /** Copies the lists. */
     public Rehearsal {
         hops = List.copyOf(hops);
         notTried = List.copyOf(notTried);
@@ -50,12 +49,12 @@ public record Rehearsal(
         return report.filter(r -> r.outcome() == outcome).isPresent();
     }
 
-    /** The word for its state on the wire and in messages. */
+    /** The name of its state on the wire and in messages. */
     public String state() {
         return report.map(r -> r.outcome().label()).orElse("running");
     }
 
-    /** Such as {@code 1.0 to 2.0}. */
+    /** The version change, such as {@code 1.0 to 2.0}. */
     public String change() {
         return hops.get(0).from() + " to " + hops.get(hops.size() - 1).to();
     }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param code the cause, unless it passed
  * @param restored a fresh backup was restored
- * @param hops those that were begun
+ * @param hops the hops that were started
  * @param leftOut what the agent did not copy or try
  */
 public record RehearsalReport(
@@ -26,7 +26,6 @@ public record RehearsalReport(
         List<HopResult> hops,
         List<String> leftOut,
         Instant at) {
-    /** Copies the lists. */
     public RehearsalReport {
         hops = List.copyOf(hops);
         leftOut = List.copyOf(leftOut);
@@ -48,8 +47,8 @@ public record RehearsalReport(
      * What happened in one hop.
      *
      * @param changes meaningful only if the schema was compared; those that break old nodes first
-     * @param together whether a node of each release works beside the other
-     * @param rollback whether the old release works on what the new one left
+     * @param together whether nodes of the two releases work together
+     * @param rollback whether the old release works on the data that the new one left
      */
     public record HopResult(
             boolean migrated,
@@ -62,7 +61,6 @@ public record RehearsalReport(
             int changesOmitted,
             Answer together,
             Answer rollback) {
-        /** Copies the list. */
         public HopResult {
             changes = List.copyOf(changes);
         }
@@ -70,10 +68,10 @@ public record RehearsalReport(
 
     /** The answer to a question about a hop, with its cause unless it is yes. */
     public record Answer(Verdict verdict, String cause) {
-        /** Of a rehearsal that did not ask. */
+        /** The answer to a question that the rehearsal did not test. */
         public static final Answer NONE = new Answer(Verdict.UNANSWERED, "");
 
-        /** From its stored form. An unknown word is no answer. */
+        /** Parses the stored form. An unknown verdict counts as unanswered. */
         public static Answer of(String verdict, String cause) {
             return new Answer(
                     verdict.equals("yes") ? Verdict.YES : verdict.equals("no") ? Verdict.NO : Verdict.UNANSWERED,
@@ -85,7 +83,6 @@ public record RehearsalReport(
         }
     }
 
-    /** What an {@link Answer} says. */
     public enum Verdict {
         YES,
         NO,
@@ -116,7 +113,7 @@ public record RehearsalReport(
         return outcome == Outcome.PASSED || (outcome == Outcome.FAILED && hop < firstSuspect());
     }
 
-    /** Whether the failure may concern the hop with this index. One before the first hop concerns all. */
+    /** Whether the failure may concern the hop with this index. A failure before the first hop concerns all hops. */
     public boolean failed(int hop) {
         return outcome == Outcome.FAILED && hop >= firstSuspect() && (hop < hops.size() || hops.isEmpty() || !restored);
     }

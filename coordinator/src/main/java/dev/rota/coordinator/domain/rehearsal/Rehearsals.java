@@ -31,7 +31,7 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
         return Optional.ofNullable(all.get(id));
     }
 
-    /** Those of a cluster, newest first. */
+    /** The rehearsals of a cluster, newest first. */
     public List<Rehearsal> of(String cluster) {
         return all.values().stream()
                 .filter(r -> r.cluster().equals(cluster))
@@ -39,7 +39,7 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
                 .toList();
     }
 
-    /** A cluster has at most one. */
+    /** The running rehearsal of a cluster. There is at most one. */
     public Optional<Rehearsal> running(String cluster) {
         return of(cluster).stream().filter(Rehearsal::running).findFirst();
     }
@@ -88,12 +88,12 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
                 .or(() -> denial(trials(cluster, from, to, artifactSha256), HopTrial::together));
     }
 
-    /** Likewise, the trial that found that a rollback needs the backup. */
+    /** The trial that found that a rollback needs the backup, unless a later one disproved that. */
     public Optional<HopTrial> conversion(String cluster, Version from, Version to, String artifactSha256) {
         return denial(trials(cluster, from, to, artifactSha256), HopTrial::rollback);
     }
 
-    /** An answer that only repeats a schema hazard ends with that hazard. */
+    /** Ignores trials with breaking schema changes: their answer only repeats that hazard, and must not outlast it. */
     private static Optional<HopTrial> denial(Stream<HopTrial> newestFirst, Function<HopTrial, Answer> question) {
         return newestFirst
                 .filter(t -> question.apply(t).verdict() != Verdict.UNANSWERED
@@ -118,7 +118,7 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
         return newestFirst.filter(t -> t.passed() || t.failed()).findFirst();
     }
 
-    /** Adds or replaces a rehearsal. A cluster with too many loses the oldest of those that matter least. */
+    /** Adds or replaces a rehearsal. Beyond the cluster's limit, drops the oldest of those with the lowest weight. */
     public Rehearsals with(Rehearsal rehearsal) {
         TreePMap<String, Rehearsal> more = TreePMap.fromSortedMap(all).plus(rehearsal.id(), rehearsal);
         Rehearsals added = new Rehearsals(more);
@@ -133,7 +133,7 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
         return new Rehearsals(more.minus(dropped.id()));
     }
 
-    /** Without those of other clusters. */
+    /** Keeps only the rehearsals of matching clusters. */
     public Rehearsals retaining(Predicate<String> cluster) {
         return new Rehearsals(TreePMap.fromSortedMap(all)
                 .minusAll(all.values().stream()

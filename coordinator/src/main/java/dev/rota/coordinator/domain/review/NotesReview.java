@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param digest of the notes and passages that were shown
  * @param reason not empty unless the verdict is {@code ACCEPT}
  * @param admin the reviewer may override a definite ban
- * @param facts of the list that was shown; it counts as reviewed only for clusters with these facts
+ * @param facts the facts that filtered the list shown; the review counts only for clusters with these facts
  */
 public record NotesReview(
         String product,

@@ -32,12 +32,12 @@ public record NotesReviews(SortedMap<String, NotesReview> all) {
                         .thenComparingInt(r -> r.facts().values().size()));
     }
 
-    /** The review of the notes as the list has them. */
+    /** The latest review, if it was of the list's current notes. */
     public Optional<NotesReview> current(String product, PlannedReview list, ReviewFacts facts) {
         return latest(product, list, facts).filter(r -> r.digest().equals(list.digest()));
     }
 
-    /** A ban also holds for other facts, for a longer hop, and after the notes have changed. */
+    /** Finds a reviewer's ban. A ban also applies to other facts, to a longer hop, and after the notes have changed. */
     public Optional<NotesReview> ban(String product, Version from, Version to) {
         return all.values().stream()
                 .filter(r -> r.product().equals(product) && r.verdict() == NotesReview.Verdict.FULL_STOP)

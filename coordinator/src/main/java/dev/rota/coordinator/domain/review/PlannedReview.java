@@ -9,9 +9,9 @@ import java.util.List;
  *
  * @param digest of the notes and passages; a review counts only for the same digest
  * @param passages the most suspicious ones, at most {@value #MAX_PASSAGES}
- * @param count of all passages
- * @param alarm what the reader holds against a soft upgrade
- * @param effect of the verdicts that were recorded at the time of planning
+ * @param count the total number of passages
+ * @param alarm the notes reader's objection to a soft upgrade
+ * @param effect the effect of the verdicts recorded at planning time
  */
 public record PlannedReview(
         Version from, Version to, String digest, List<Citation> passages, int count, Alarm alarm, Effect effect) {
