@@ -26,7 +26,6 @@ public final class AvailabilityPlanner implements Planner {
 
     private final Planner planner;
 
-    /** Wraps the planner of an operation. */
     public AvailabilityPlanner(Planner planner) {
         this.planner = planner;
     }
@@ -73,7 +72,7 @@ public final class AvailabilityPlanner implements Planner {
                         .count();
     }
 
-    /** Why a plan's full stop might not stop every node, with the remedy. It must be asked again before the plan starts. */
+    /** Why a plan's full stop might not stop every node, with the remedy. Must be checked again before the plan starts. */
     public static Optional<String> absentMayServe(Plan plan, Recipe recipe, Map<String, NodeObservation> view) {
         return plan.safeguards().absent().stream()
                 .filter(node -> stopsTogether(plan, recipe))

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class AvailabilityWarnings {
     private AvailabilityWarnings() {}
 
-    /** For a plan that works on these nodes. */
+    /** The warnings for a plan that works on these nodes. */
     public static List<String> of(PlanInputs in, List<Inventory.Node> nodes, boolean upgrade) {
         List<String> warnings = new ArrayList<>();
         String omitted = Recipe.Availability.NEED_PRODUCT.stream()

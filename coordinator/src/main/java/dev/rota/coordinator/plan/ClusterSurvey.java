@@ -24,7 +24,7 @@ public final class ClusterSurvey {
     private final int nodeCount;
     private final SortedMap<String, Survey> surveys = new TreeMap<>();
 
-    /** From the observations of these nodes; a node may have none, or one without a survey. */
+    /** Collects the surveys of these nodes. A node may lack an observation or a survey. */
     public ClusterSurvey(List<String> nodes, Map<String, NodeObservation> view) {
         nodeCount = nodes.size();
         nodes.forEach(n -> Optional.ofNullable(view.get(n))
@@ -86,7 +86,7 @@ public final class ClusterSurvey {
                         .toList();
     }
 
-    /** Why the first of these nodes that has an obstacle could not install its release again; empty when none has. */
+    /** The first reason why one of these nodes could not reinstall its current release; empty if there is none. */
     public String rollbackObstacle(Collection<String> nodes) {
         return surveys.entrySet().stream()
                 .filter(e -> nodes.contains(e.getKey())
@@ -101,7 +101,7 @@ public final class ClusterSurvey {
         return firstReason("unsupported_installation", surveys.keySet());
     }
 
-    /** The first of these nodes on which the recipe can do anything but install a release, with the reason. */
+    /** The first of these nodes on which the recipe cannot install a release, with the reason. Other operations still work there. */
     public Optional<String> cannotInstall(Collection<String> nodes) {
         return firstReason(CANNOT_INSTALL, nodes);
     }
@@ -126,7 +126,7 @@ public final class ClusterSurvey {
         return survey != null && survey.rollbackVersions().contains(version);
     }
 
-    /** What the surveyed nodes no longer confirm of what a plan relies on. Warnings do not count. */
+    /** Describes the first fact that the plan relies on and the surveys no longer confirm. Warnings do not count. */
     public Optional<String> changeSince(Plan plan) {
         return surveys.entrySet().stream()
                 .flatMap(

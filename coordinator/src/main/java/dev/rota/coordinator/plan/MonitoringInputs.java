@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * A cluster's configured probe and blockers, and the current probe result.
  *
- * @param probe of the service; empty: it is not probed
- * @param blockers what is asked before each node is taken out
- * @param probeSays what the probe finds wrong now; empty: nothing
+ * @param probe the external probe, if any
+ * @param blockers the checks that run before each node is taken out of service
+ * @param probeSays the probe's current failure message; empty if there is none
  * @param metrics the metric gates, if any
  */
 public record MonitoringInputs(
@@ -19,17 +19,14 @@ public record MonitoringInputs(
         List<BlockerPlan> blockers,
         Optional<String> probeSays,
         Optional<MetricPolicy> metrics) {
-    /** Copies the list. */
     public MonitoringInputs {
         blockers = List.copyOf(blockers);
     }
 
-    /** Without metric gates. */
     public MonitoringInputs(Optional<ProbePlan> probe, List<BlockerPlan> blockers, Optional<String> probeSays) {
         this(probe, blockers, probeSays, Optional.empty());
     }
 
-    /** Nothing does. */
     public static MonitoringInputs none() {
         return new MonitoringInputs(Optional.empty(), List.of(), Optional.empty());
     }

@@ -26,7 +26,7 @@ public final class MonitoringPlanner {
                         in.monitoring().probeSays()));
     }
 
-    /** Nothing would measure what a budget limits. */
+    /** Refuses a budget if the cluster has no probe to measure it. */
     public static Optional<Refused> refused(PlanInputs in, PlanRequest request) {
         return request.options().monitoring().budget().unlimited()
                         || in.monitoring().probe().isPresent()

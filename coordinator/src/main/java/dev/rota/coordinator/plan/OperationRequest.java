@@ -47,7 +47,6 @@ public sealed interface OperationRequest {
     record Upgrade(
             Version to, boolean allowDowngrade, SortedMap<String, String> assume, String overrideNotes, String again)
             implements OperationRequest {
-        /** Copies the assumptions. */
         public Upgrade {
             assume = Collections.unmodifiableSortedMap(new TreeMap<>(assume));
         }
@@ -70,7 +69,7 @@ public sealed interface OperationRequest {
 
     /** Roll back an ended rollout, given by id, id prefix or cluster. */
     record Rollback(String rollout, DataLossPolicy loss, boolean fromBackups) implements OperationRequest {
-        /** One that restores backups only where it must. */
+        /** Creates a request that restores backups only where necessary. */
         public Rollback(String rollout, DataLossPolicy loss) {
             this(rollout, loss, false);
         }
@@ -121,7 +120,6 @@ public sealed interface OperationRequest {
      */
     record Reload(List<String> names, String archive, Optional<Version> release, String rollout)
             implements OperationRequest {
-        /** Copies the names. */
         public Reload {
             names = List.copyOf(names);
         }

@@ -28,7 +28,7 @@ public final class PlanBasis {
 
     private PlanBasis() {}
 
-    /** The basis of a plan for this way. */
+    /** The basis of a plan between these two versions. */
     public static SortedMap<String, String> of(
             Inventory.Cluster cluster, Collection<Release> releases, String notesDigest, Version from, Version to) {
         SortedMap<String, String> basis = new TreeMap<>();
@@ -38,14 +38,14 @@ public final class PlanBasis {
         return basis;
     }
 
-    /** That the products on these nodes do not run; one that does meanwhile is another plan. */
+    /** Entries stating that the products on these nodes are stopped. If one starts, the plan is stale. */
     public static SortedMap<String, String> stopped(Collection<String> nodes) {
         SortedMap<String, String> basis = new TreeMap<>();
         nodes.forEach(n -> basis.put(stopped(n), NodeStatus.STOPPED.label()));
         return basis;
     }
 
-    /** That the products on these nodes do not answer. Their turns omit nothing, so they may turn out to be stopped. */
+    /** Entries stating that the products on these nodes do not answer. Their turns omit nothing, so they may turn out to be stopped. */
     static SortedMap<String, String> unanswering(Collection<String> nodes) {
         SortedMap<String, String> basis = new TreeMap<>();
         nodes.forEach(n -> basis.put(stopped(n), UNANSWERING));
@@ -75,7 +75,7 @@ public final class PlanBasis {
         return "whether the product on " + node + " runs";
     }
 
-    /** What the agents say about the modules that are loaded again, by node. */
+    /** One entry per node, with the digest of its agent's report on the modules to reload. */
     public static SortedMap<String, String> modules(Reload reload, Map<String, ObservedModules> seen) {
         SortedMap<String, String> basis = new TreeMap<>();
         reload.changes()
@@ -93,7 +93,7 @@ public final class PlanBasis {
         return basis;
     }
 
-    /** Names a set of notes by their paths and contents. */
+    /** The digest of the notes' paths and contents. */
     public static String notes(Collection<NoteRef> notes) {
         return digest(notes.stream()
                 .sorted(Comparator.comparing(NoteRef::path))
@@ -120,7 +120,7 @@ public final class PlanBasis {
                 new TreeMap<>(cluster.assume()).entrySet().stream().flatMap(e -> Stream.of(e.getKey(), e.getValue())));
     }
 
-    /** Of the digests of the parts, so that no part can be mistaken for two. */
+    /** Hashes each part separately, so that the boundaries between parts are unambiguous. */
     private static String digest(Stream<String> parts) {
         return Digest.sha256(parts.map(Digest::sha256).collect(Collectors.joining()));
     }

@@ -51,7 +51,7 @@ public final class PlanBuilder {
         this.replicasCompared = recipe.replicas().isPresent();
     }
 
-    /** For a request, with the cluster's monitoring added to its options. */
+    /** Creates a builder for a request, and adds the cluster's monitoring to its options. */
     public static PlanBuilder of(PlanInputs in, PlanRequest request, Function<Inventory.Node, Plan.Member> member) {
         RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
         PlanBuilder builder = new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
@@ -91,7 +91,7 @@ public final class PlanBuilder {
         return this;
     }
 
-    /** The plan, not yet under its content address. */
+    /** Builds the plan with an empty id. */
     public Plan build(Operation operation, List<PlannedHop> hops, List<Plan.Batch> batches) {
         return new Plan(
                 "",

@@ -39,8 +39,8 @@ import java.util.stream.Stream;
  *
  * @param releases the product's catalogue
  * @param notes the product's release notes
- * @param notesDigest names these notes, see {@link PlanBasis#notes}
- * @param observations fresh ones by node; a node without one is not connected
+ * @param notesDigest the digest of these notes; see {@link PlanBasis#notes}
+ * @param observations fresh observations by node; a node without one is not connected
  * @param measured how long phases took before, for this cluster or at least this product
  * @param failed versions the cluster was rolled back from
  * @param monitoring the cluster's external checks and current probe result
@@ -66,7 +66,7 @@ public record PlanInputs(
         Optional<NotesReviews> reviews,
         ClusterData data) {
 
-    /** For a whole cluster without records. */
+    /** Creates the inputs for a whole cluster without recorded state. */
     public PlanInputs(
             Inventory.Cluster cluster,
             Recipe recipe,
@@ -96,7 +96,6 @@ public record PlanInputs(
                 Optional.empty(),
                 ClusterData.UNKNOWN);
     }
-    /** The release of that version in the catalogue. */
     public Optional<Release> release(Version version) {
         return releases.stream().filter(r -> r.version().equals(version)).findFirst();
     }
@@ -118,14 +117,14 @@ public record PlanInputs(
         return KnownReleases.spelling(version, releases, recipe);
     }
 
-    /** What keeps a cluster from being planned for. */
+    /** Why no plan can be made for the cluster; empty if it is ready. */
     public Optional<Refused> notReady() {
         return notReady(node -> false, node -> "");
     }
 
     /**
-     * The same for an operation that can also work on nodes that do not answer, if their release is known. If no node runs, the parameters are more
-     * likely wrong than the product stopped, so the operator must name the nodes.
+     * Like {@link #notReady()}, but accepts nodes that do not answer if their release is known. If no node runs, wrong parameters are more
+     * likely than a stopped product, so the operator must name the nodes.
      */
     public Optional<Refused> notReady(NodeSelection selection) {
         boolean anyRuns =
@@ -135,7 +134,10 @@ public record PlanInputs(
                 .or(this::masterUnknown);
     }
 
-    /** Joining can wipe a node, so its turn cannot do without the backup and the leave. */
+    /**
+     * Refuses nodes that do not answer if the recipe needs them running. Joining can wipe a node, so its turn must include backup and
+     * leave.
+     */
     private Optional<Refused> mustRun() {
         boolean able = recipe.availability().stoppedNodes()
                 && (!recipe.phases().containsKey(Phase.JOIN)
@@ -152,7 +154,7 @@ public record PlanInputs(
                                 + cluster.name() + "' lists nodes that an earlier rollout stopped"));
     }
 
-    /** A master that does not answer can neither hand over nor be stopped safely, and the others cannot go before it. */
+    /** Refuses a master that does not answer. It can neither hand over nor be stopped safely, and the other nodes cannot go first. */
     private Optional<Refused> masterUnknown() {
         return unanswering().stream()
                 .filter(node -> NodeStatus.isMaster(node, observations))
@@ -238,7 +240,7 @@ public record PlanInputs(
         return Quorum.of(members, absent.size(), Safeguards.of(recipe, absent).votersListed(), observations);
     }
 
-    /** The same without those nodes outside a selection that report no version. They become {@link #absent}, and keep their observations. */
+    /** Returns a copy without the unselected nodes that report no version. They become {@link #absent} and keep their observations. */
     public PlanInputs without(NodeSelection selection) {
         List<String> down = cluster.nodeNames().stream()
                 .filter(n -> !selection.includes(n)
@@ -267,7 +269,7 @@ public record PlanInputs(
                 data);
     }
 
-    /** The running version; of a stopped node, the release on its disk, or else the one that it last ran. */
+    /** The running version. For a stopped node, the release on its disk, or else the one that it last ran. */
     public Optional<Version> installed(NodeObservation o) {
         return o.version()
                 .or(() -> o.survey().flatMap(Survey::installed))

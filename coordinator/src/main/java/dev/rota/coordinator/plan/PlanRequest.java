@@ -8,12 +8,10 @@ import dev.rota.coordinator.domain.plan.RolloutOptions;
  * @param dryRun preview without saving the plan
  */
 public record PlanRequest(String cluster, OperationRequest operation, RolloutOptions options, boolean dryRun) {
-    /** The same request as a dry run. */
     public PlanRequest dry() {
         return new PlanRequest(cluster, operation, options, true);
     }
 
-    /** The same request with other options. */
     public PlanRequest with(RolloutOptions other) {
         return new PlanRequest(cluster, operation, other, dryRun);
     }

@@ -5,14 +5,14 @@ import dev.rota.coordinator.domain.plan.Plan;
 
 /** A plan or a refusal. */
 public sealed interface PlanResult {
-    /** The plan, not yet under its content address. */
+    /** A plan whose id is still empty. */
     record Planned(Plan plan) implements PlanResult {}
 
     /**
-     * No plan.
+     * A refusal to plan.
      *
      * @param code the name of a {@link RefusalCode}, or the code with which an agent refused an inquiry
-     * @param sentence what is in the way and what to do next
+     * @param sentence the obstacle and the next step
      */
     record Refused(String code, String sentence) implements PlanResult {
         /** A refusal by the planner itself. */

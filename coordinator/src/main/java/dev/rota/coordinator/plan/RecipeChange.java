@@ -20,7 +20,6 @@ public final class RecipeChange {
     private final Plan plan;
     private final Recipe recipe;
 
-    /** From the plan's revision to this one. */
     public RecipeChange(Plan plan, Recipe recipe) {
         this.plan = plan;
         this.recipe = recipe;

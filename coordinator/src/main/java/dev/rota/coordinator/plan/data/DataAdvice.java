@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names the commands that lead out of data on which a release must not run. */
+/** Suggests recovery commands for data on which a release must not run. */
 public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, ClusterData data) {
     /** The problem of the first node whose release does not fit its data. */
     public Optional<Refused> current(Map<String, NodeObservation> view) {
@@ -82,7 +82,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 });
     }
 
-    /** {@code installed} says that a node has the release already, so that upgrading it is a way out. */
+    /** {@code installed} means that the node already has the release, so finishing the upgrade is a remedy. */
     Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed) {
         return refusal(misfit, node, release, installed, "");
     }
@@ -118,7 +118,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         return recipe.availability().stoppedNodes() && !BatchLayout.joins(recipe);
     }
 
-    /** When no node runs, a planner wants them named. */
+    /** If no node runs, planners require the nodes to be named. */
     private String selection() {
         return nodes.size() > NameLists.SHOWN ? " --nodes NODES" : " --nodes " + String.join(",", nodes);
     }

@@ -89,8 +89,8 @@ public final class DataEffects {
     /**
      * Applies a step that may have had its effect.
      *
-     * @param back it belongs to the rollback of a node's turn
-     * @param done it is known to have succeeded
+     * @param back whether the step belongs to the rollback of a node's turn
+     * @param done whether the step is known to have succeeded
      */
     public void step(int batch, String node, Phase phase, boolean back, boolean done) {
         if (!plan.operation().keepsNodesInService()) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Refuses a plan that would start a release on data that it cannot use, repeat or skip a migration, or pass over a finalize phase. */
+/** Refuses a plan that would start a release on data that it cannot use, repeat or skip a migration, or skip a finalize phase. */
 public final class DataRules {
     private final Plan plan;
     private final DataFit fit;
@@ -109,7 +109,7 @@ public final class DataRules {
                 .or(() -> plan.operation().restartsInPlace() ? advice.leftBehind(node, hop.to()) : Optional.empty());
     }
 
-    /** A migration starts from the data of the hop's first release, or continues one that failed on the way to its target. */
+    /** A migration must start from the data of the hop's source release, or resume a failed migration to the hop's target. */
     private Optional<Refused> migration(PlannedHop hop, String node) {
         Optional<DataState> store = fit.migratesOnce() ? effects.shared() : effects.own(node);
         if (store.filter(s -> s.migratedTo(hop.to())).isPresent()) {

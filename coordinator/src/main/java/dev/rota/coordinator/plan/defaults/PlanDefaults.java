@@ -33,7 +33,7 @@ public record PlanDefaults(
             Optional.empty(),
             false);
 
-    /** The same with this failure policy, unless they have one. */
+    /** Sets the failure policy, unless these defaults already have one. */
     public PlanDefaults orOnFailure(FailurePolicy.Then then) {
         return new PlanDefaults(
                 mode,

@@ -9,10 +9,8 @@ import java.util.Optional;
 /**
  * The maximum unavailable and minimum serving nodes, resolved to counts.
  *
- * @param maxUnavailable at most so many are out of service
- * @param minServing at least so many serve
- * @param maxAsked how it was asked for where it was a percentage, else empty
- * @param minAsked likewise
+ * @param maxAsked the requested percentage for {@code maxUnavailable}; empty if a count was requested
+ * @param minAsked the same for {@code minServing}
  */
 public record AvailabilityBounds(int maxUnavailable, int minServing, String maxAsked, String minAsked) {
     /** Resolves the options for a cluster of that size. */
@@ -22,17 +20,17 @@ public record AvailabilityBounds(int maxUnavailable, int minServing, String maxA
         return new AvailabilityBounds(max.atMost(nodes), min.atLeast(nodes), max.percentText(), min.percentText());
     }
 
-    /** As it was asked for, with the number that means. */
+    /** Formats the maximum as requested, with the resolved count after a percentage. */
     public String max() {
         return maxAsked.isEmpty() ? "" + maxUnavailable : maxAsked + " (" + maxUnavailable + ")";
     }
 
-    /** Likewise. */
+    /** Formats the minimum like {@link #max}. */
     public String min() {
         return minAsked.isEmpty() ? "" + minServing : minAsked + " (" + minServing + ")";
     }
 
-    /** Why nodes of a cluster of so many cannot take their turns within these bounds, if they cannot. */
+    /** Refuses if a cluster of this size cannot take turns within these bounds. */
     public Optional<Refused> refused(int nodes) {
         if (maxUnavailable < 1) {
             return Optional.of(
@@ -49,7 +47,7 @@ public record AvailabilityBounds(int maxUnavailable, int minServing, String maxA
                 : Optional.empty();
     }
 
-    /** How many nodes of a cluster may be out of service at once, whatever else is asked. */
+    /** The most nodes that both bounds allow out of service at once. */
     public int atOnce(int nodes) {
         return Math.min(maxUnavailable, nodes - minServing);
     }

@@ -69,7 +69,7 @@ public final class BatchLayout {
         this.scope = scope;
     }
 
-    /** One turn after the other; the nodes of a turn side by side. */
+    /** Lays out the turns in sequence. The nodes of one turn run in parallel. */
     public static List<Batch> soft(Recipe recipe, List<List<String>> turns, Estimates estimates, Scope scope) {
         BatchLayout l =
                 new BatchLayout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, scope);
@@ -81,7 +81,7 @@ public final class BatchLayout {
         return List.copyOf(l.batches);
     }
 
-    /** A full stop by this strategy; who is stopped last is started first. */
+    /** Lays out a full stop. The node that stops last starts first. */
     public static List<Batch> fullStop(
             Recipe recipe, FullStop strategy, List<String> nodes, Estimates estimates, Scope scope) {
         BatchLayout l = new BatchLayout(recipe, nodes, estimates, scope);
@@ -125,7 +125,7 @@ public final class BatchLayout {
         return List.copyOf(batches);
     }
 
-    /** All but the last leave; that one alone is upgraded; the others join it. */
+    /** All nodes but the last leave the cluster. The last is upgraded alone, and the others then join it. */
     private List<Batch> shrink() {
         String last = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);
@@ -146,7 +146,7 @@ public final class BatchLayout {
         return List.copyOf(batches);
     }
 
-    /** Whether a full stop has the backup only when no node runs. */
+    /** Whether a full stop takes its backups after all nodes have stopped. */
     public static boolean backsUpStopped(Recipe recipe) {
         return Optional.ofNullable(recipe.phases().get(Phase.BACKUP))
                 .map(PhaseSpec::stopped)
@@ -225,7 +225,10 @@ public final class BatchLayout {
         return recipe.phases().containsKey(phase) && runs(phase) && (phase != Phase.BACKUP || backsUp());
     }
 
-    /** What keeps its release keeps its data: a backup that is whole only of a stopped product, often of all its users' files, is not made. */
+    /**
+     * Operations that keep the release also keep the data. They skip a backup that needs a stopped product, which often covers all user
+     * files.
+     */
     private boolean backsUp() {
         return kind == OperationKind.UPGRADE || !backsUpStopped(recipe);
     }

@@ -16,7 +16,7 @@ public final class CompensationBatch {
     /**
      * The batch, if the recipe has anything to undo.
      *
-     * @param nodes the first of them makes the announcements
+     * @param nodes the first node makes the announcements
      */
     public static Optional<Batch> batch(Recipe recipe, List<String> nodes, Estimates estimates) {
         List<Lane> lanes = nodes.stream()

@@ -29,9 +29,9 @@ public final class PhaseAllowance {
     }
 
     /**
-     * By phase, for all that the plan has.
+     * The allowance for each phase of the plan.
      *
-     * @param recipe the one the plan was made with
+     * @param recipe the recipe that the plan was made with
      */
     public static SortedMap<Phase, Duration> of(Plan plan, Recipe recipe, DurationBounds longest) {
         PhaseAllowance a = new PhaseAllowance(plan, recipe, longest);
@@ -62,7 +62,7 @@ public final class PhaseAllowance {
                 : recipe.phase(step.phase(), step.back());
     }
 
-    /** Nobody knows how long a node needs to become well: then as long again as it must be well. */
+    /** The gate's fixed waits plus the time to become healthy. If that time is unknown, it is assumed to equal the fixed waits. */
     private Duration gates() {
         Duration waits = plan.gate().initial().plus(plan.gate().stable());
         return waits.plus(shorter(longest.settling().orElse(waits), plan.gate().retry()));

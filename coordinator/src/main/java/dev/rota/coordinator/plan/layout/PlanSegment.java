@@ -19,22 +19,22 @@ import java.util.stream.Stream;
  * following turn so that they are fresh. Undo and cleanup batches belong to the preceding segment.
  *
  * @param first index of its first batch
- * @param end index behind its last
- * @param touches it changes what the nodes run, or how they serve; else it may run at any time
+ * @param end the index after its last batch
+ * @param touches whether it changes what the nodes run or how they serve; if not, it may run at any time
  * @param forward the upper estimate of its duration
  * @param back the upper estimate for rolling back its slowest node
  */
 public record PlanSegment(int first, int end, boolean touches, Duration forward, Duration back) {
-    /** A turn may begin so much after the opening: that has to be committed first, maybe by another coordinator that has to take over. */
+    /** The allowed delay between an opening and the first turn. The admission must be committed first, possibly after a leader change. */
     private static final Duration SPARE = Duration.ofSeconds(10);
 
     private static final Set<Phase> AHEAD = EnumSet.of(Phase.STAGE, Phase.CHECK);
     private static final Set<Phase> LEADS = EnumSet.of(Phase.ANNOUNCE, Phase.BACKUP);
-    /** One node at a time does these; others that take their turns beside it wait. */
+    /** Phases that only one node runs at a time. Nodes with parallel turns wait. */
     private static final Set<Phase> ALONE = EnumSet.of(Phase.LEAVE, Phase.JOIN);
 
     private static final Set<Phase> GOES_OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.RELOAD);
-    /** Phases there is something to take back of. */
+    /** Phases that a rollback has to revert. */
     private static final Set<Phase> TAKEN_BACK = EnumSet.of(
             Phase.DRAIN,
             Phase.LEAVE,
@@ -48,7 +48,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
             Phase.VERIFY,
             Phase.UNDRAIN);
 
-    /** All stretches of a plan, in order. */
+    /** All segments of a plan, in order. */
     public static List<PlanSegment> of(Plan plan) {
         List<PlanSegment> all = new ArrayList<>();
         for (int first = 0; first < plan.batches().size(); ) {
@@ -59,7 +59,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
         return List.copyOf(all);
     }
 
-    /** The stretch that begins with that batch, which need not be the first of its stretch: the run may have paused there. */
+    /** The segment from this batch to its end. The batch may be inside a segment, because the rollout may have paused there. */
     public static PlanSegment from(Plan plan, int first) {
         int end = first + 1;
         while (end < plan.batches().size() && continuesSegment(plan, end)) {
@@ -79,7 +79,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
                         .reduce(Duration.ZERO, Duration::plus));
     }
 
-    /** Whether a batch belongs to the same stretch as the one before it. */
+    /** Whether a batch belongs to the same segment as the previous one. */
     public static boolean continuesSegment(Plan plan, int batch) {
         if (batch == 0 || plan.beginsHop(batch)) {
             return false;
@@ -89,7 +89,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
         return !b.safePoint() || settles(b) || leads(plan, batch - 1) || (!touches(before) && !touches(b));
     }
 
-    /** Whether all the batch does is to announce and to back up: it leads to a turn, and takes nothing out of service. */
+    /** Whether the batch only announces and backs up. Such a batch precedes a turn and takes nothing out of service. */
     public static boolean leads(Plan plan, int batch) {
         return steps(plan.batches().get(batch)).allMatch(PlanSegment::leads);
     }
@@ -99,17 +99,17 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
         return LEADS.contains(s.phase()) && !s.undo();
     }
 
-    /** What a node's turn needs from one of its steps on: to go on until the node serves, and as long as it may take to take it back then. */
+    /** The time needed to finish a node's turn from this step, plus the time to roll the whole turn back. */
     public static Duration turn(Plan plan, List<PlannedStep> lane, int step) {
         return sum(plan, lane.subList(step, lane.size()), s -> true).plus(sum(plan, lane, PlanSegment::isTakenBack));
     }
 
-    /** What has to fit between its beginning and the end of the window. */
+    /** The time that must remain in the window when the segment starts. */
     public Duration needs() {
         return forward.plus(back);
     }
 
-    /** How long an opening must be for it to be of use. */
+    /** The shortest opening that fits the segment. */
     public Duration room() {
         return needs().plus(SPARE);
     }
@@ -118,7 +118,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
         return !settles(b) && steps(b).anyMatch(s -> !AHEAD.contains(s.phase()));
     }
 
-    /** It undoes or cleans up what was done before, and nothing else. */
+    /** Whether the batch has only compensations and cleanup steps. */
     private static boolean settles(Batch b) {
         return steps(b).allMatch(s -> s.undo() || s.phase() == Phase.CLEANUP);
     }
@@ -131,7 +131,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
         return b.lanes().stream().flatMap(l -> l.steps().stream());
     }
 
-    /** The longest lane, and what the others wait for each other: before a node goes out, the cluster must have been well for a while. */
+    /** The longest lane, plus the waits for serialized phases and the stability period before each node leaves service. */
     private static Duration takes(Plan plan, Batch b, Predicate<PlannedStep> counts) {
         boolean goesOut = steps(b).anyMatch(s -> GOES_OUT.contains(s.phase()) && !s.undo());
         Duration well = goesOut ? plan.oversight().betweenStable() : Duration.ZERO;

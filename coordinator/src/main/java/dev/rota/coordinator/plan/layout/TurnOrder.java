@@ -34,9 +34,9 @@ public final class TurnOrder {
     private final List<Turn> turns = new ArrayList<>();
 
     /**
-     * Nodes whose turns are taken side by side.
+     * Nodes whose turns run in parallel.
      *
-     * @param sentences why each of them stands here, by node
+     * @param sentences the reason for each node's position, by node
      */
     public record Turn(List<String> nodes, Why why, SortedMap<String, String> sentences) {
         boolean canary() {
@@ -54,7 +54,7 @@ public final class TurnOrder {
         int waiting = (int) nodes.stream()
                 .filter(n -> masters.contains(n.name()) && !seen(n).healthy())
                 .count();
-        // The product answers ok_to_stop for one node, given that all others stay.
+        // The product answers ok_to_stop for one node, assuming that all others stay up.
         this.atOnce = in.recipe().availability().okToStop().isEmpty() ? Math.max(1, atOnce - waiting) : 1;
         SortedMap<String, String> zones = new TreeMap<>();
         in.cluster().nodes().forEach(n -> zones.put(n.name(), n.zone()));
@@ -64,8 +64,8 @@ public final class TurnOrder {
     /**
      * The turns of these nodes in soft mode.
      *
-     * @param atOnce at most so many side by side
-     * @param firstAlone what the first node does must be done before any other begins
+     * @param atOnce the maximum number of parallel turns
+     * @param firstAlone whether the first node must finish before any other starts
      */
     public static List<Turn> soft(
             PlanInputs in, Canaries request, List<Inventory.Node> nodes, int atOnce, boolean firstAlone) {
@@ -77,7 +77,7 @@ public final class TurnOrder {
         return List.copyOf(o.turns);
     }
 
-    /** The order in a full stop: who is stopped last is started first. */
+    /** The order in a full stop. The node that stops last starts first. */
     public static List<Turn> fullStop(PlanInputs in, List<Inventory.Node> nodes) {
         TurnOrder o = new TurnOrder(in, Canaries.NONE, nodes, 1, false);
         o.unready();
@@ -86,7 +86,7 @@ public final class TurnOrder {
         return List.copyOf(o.turns);
     }
 
-    /** Whom the nodes say leads, by node; empty where the recipe cannot tell. */
+    /** The nodes that are reported as master; empty if the recipe cannot tell. */
     private Set<String> masters() {
         Set<String> named = NodeStatus.masters(in.observations());
         Set<String> masters = new TreeSet<>();
@@ -137,7 +137,7 @@ public final class TurnOrder {
         alone(node, Why.CANARY, "canary " + (all.indexOf(node) + 1) + " of " + all.size() + besides);
     }
 
-    /** A zone is finished before the next one begins; what is alike in that is by the configuration. */
+    /** Finishes one zone before the next starts. Within a zone, the configured order applies. */
     private void byDomain() {
         List<String> rest = rest();
         List<List<String>> byDomain = new ArrayList<>();
@@ -161,7 +161,7 @@ public final class TurnOrder {
         }
     }
 
-    /** The domain that was begun goes on, that of the node that leads is the last. */
+    /** Orders the domains: the one already started continues first, and the master's comes last. */
     private List<String> domainsOf(List<String> rest) {
         Set<String> leading =
                 domains.of(left().stream().filter(masters::contains).toList());
@@ -229,12 +229,12 @@ public final class TurnOrder {
                 .toList();
     }
 
-    /** Those of them that do not lead. */
+    /** The nodes without a turn so far, except masters. */
     private List<String> rest() {
         return left().stream().filter(n -> !masters.contains(n)).toList();
     }
 
-    /** Why the canaries that were asked for cannot be. */
+    /** Why the requested canaries are invalid; empty if they are valid. */
     public static Optional<String> refused(PlanInputs in, Canaries request, List<Inventory.Node> nodes) {
         List<String> todo = nodes.stream().map(Inventory.Node::name).toList();
         List<String> unknown =

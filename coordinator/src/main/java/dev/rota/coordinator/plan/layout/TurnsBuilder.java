@@ -16,7 +16,7 @@ public final class TurnsBuilder {
     private final List<Integer> pauses = new ArrayList<>();
 
     /**
-     * The turns of a hop.
+     * Adds the turns of a hop.
      *
      * @param first index of the hop's first batch in the plan
      * @param pause the rollout pauses after the last canary

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Selects the modules to reload on each node, and finds obstacles and differences between nodes. */
 final class ModuleSelection {
-    /** More are counted, not shown. */
+    /** The most entries that a message lists. */
     private static final int SHOWN = 10;
 
     private final String cluster;
@@ -30,7 +30,7 @@ final class ModuleSelection {
     private final boolean offered;
     private final SortedMap<String, ObservedModules> seen;
 
-    /** Of what every agent of the cluster has said; {@code noun} is what the product calls a module. */
+    /** Selects from the reports of all agents. {@code noun} is the product's word for a module. */
     ModuleSelection(String cluster, String noun, ReloadPlanner.Choice choice) {
         this.cluster = cluster;
         this.noun = noun;
@@ -42,7 +42,7 @@ final class ModuleSelection {
     /** A module on a node. */
     private record Place(String node, ObservedModule module) {}
 
-    /** Why nothing is loaded, if nothing is. */
+    /** Why the reload is refused; empty if it may proceed. */
     Optional<Refused> refused() {
         return unchecked()
                 .or(this::unknown)
@@ -51,7 +51,6 @@ final class ModuleSelection {
                 .or(this::nothing);
     }
 
-    /** What changes, by node. */
     SortedMap<String, List<Reload.Change>> changes() {
         SortedMap<String, List<Reload.Change>> all = new TreeMap<>();
         chosen().forEach(p -> all.computeIfAbsent(p.node(), n -> new ArrayList<>())
@@ -61,8 +60,8 @@ final class ModuleSelection {
     }
 
     /**
-     * What was asked for and changes anything: of an archive, only what is in it. A file that is not the offered one is replaced even where
-     * the node runs that already, or the next restart would undo it.
+     * The requested modules that would change; with an archive, only those it contains. A file that differs from the offered one is
+     * replaced even if the node already runs the offered code, because the next restart would otherwise revert the module.
      */
     private Stream<Place> chosen() {
         return asked().filter(p -> p.module().change() != Change.NONE
@@ -176,7 +175,7 @@ final class ModuleSelection {
                         + ": there is nothing newer to load" + details + mixture()));
     }
 
-    /** That nodes differ although each runs what it has, as after a rollout that was aborted halfway. */
+    /** Describes nodes that differ although each runs its installed files, as after a rollout that was aborted halfway. */
     private String mixture() {
         return asked().map(p -> p.module().name())
                 .distinct()
@@ -200,7 +199,7 @@ final class ModuleSelection {
                 .toList();
     }
 
-    /** What a person must look at, since nobody could compare it. */
+    /** Manual steps for the modules whose changes could not be compared. */
     List<ManualStep> toCompare(int beforeBatch) {
         List<ManualStep> steps = new ArrayList<>();
         for (String name : names(Change.UNKNOWN)) {
@@ -218,7 +217,7 @@ final class ModuleSelection {
         return steps;
     }
 
-    /** In what the nodes differ now, and in what they would still differ afterwards. */
+    /** The differences between nodes now, and those that would remain after the reload. */
     List<Reason> differences() {
         List<Reason> all = new ArrayList<>();
         incomplete().forEach(e -> all.add(differs(describeIncomplete(e))));
@@ -252,7 +251,7 @@ final class ModuleSelection {
                         + " " + name + " and will not get it");
     }
 
-    /** Who has which digest, if those that have one do not have the same. */
+    /** Lists the nodes by digest if their digests differ. Nodes without a digest are ignored. */
     private Optional<String> apart(String name, Function<ObservedModule, String> digest) {
         SortedMap<String, String> byNode = new TreeMap<>();
         seen.forEach((node, list) -> list.module(name).map(digest).ifPresent(d -> byNode.put(node, d)));

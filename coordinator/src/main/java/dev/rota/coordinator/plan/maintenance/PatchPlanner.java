@@ -33,13 +33,13 @@ import java.util.TreeMap;
  */
 public final class PatchPlanner {
 
-    /** What agents list among the packages of a host that waits for its next boot since an earlier update. */
+    /** The pseudo-package that agents list if an earlier update still needs a reboot. */
     private static final String PENDING = "reboot";
 
-    /** How the recipe marks an update that closes a security hole. */
+    /** The recipe's marker for a security update. */
     private static final String SECURITY = "security";
 
-    /** Of a host's packages nobody reads more in a plan, and all go to the agent in one message. */
+    /** Bounds a host's packages: they must be readable in a plan and fit into one message to the agent. */
     private static final int MAX_PACKAGES = 2_000;
 
     /** apt's warnings about its configuration. Earlier revisions of the recipe also report a failed fetch as a warning. */
@@ -81,7 +81,7 @@ public final class PatchPlanner {
     }
 
     /**
-     * Plans it.
+     * Plans the patch.
      *
      * @param system the recipe of the operating system
      * @param seen the packages that could be updated, by node; a node without an answer is missing
@@ -121,7 +121,7 @@ public final class PatchPlanner {
                                         .toList()));
     }
 
-    /** The product's recipe, with what the system's does in its phases. */
+    /** The product's recipe, with the patch phases taken from the operating system's recipe. */
     public static Recipe merged(Recipe product, Recipe system) {
         Map<Phase, PhaseSpec> phases = new EnumMap<>(Phase.class);
         phases.putAll(product.phases());
@@ -160,7 +160,7 @@ public final class PatchPlanner {
         return listed.change() == ObservedModule.Change.CODE && !listed.name().equals(PENDING);
     }
 
-    /** Those that have a reason to leave service. */
+    /** The selected nodes that have packages to install or need a reboot. */
     private List<Inventory.Node> nodes(Patch patch, NodeSelection selection) {
         return in.selected(selection).stream()
                 .filter(n -> patch.packages().containsKey(n.name())
@@ -199,7 +199,7 @@ public final class PatchPlanner {
                 .toList();
     }
 
-    /** What would update the packages in the middle of it, and no agent can suspend. */
+    /** Other package updaters that could run during the patch and that the agents cannot suspend. */
     private List<String> byHand() {
         return seen.entrySet().stream()
                 .flatMap(e -> e.getValue().modules().stream()

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Keeps a patch from installing another release of the product, which would bypass the upgrade path, the checks and the review. */
 record ProductPackages(PlanInputs in) {
-    /** A node's list, in which such updates are kept back. New package revisions of the same release remain. */
+    /** Marks such updates in a node's list as kept back. New package revisions of the same release remain. */
     ObservedModules keptBack(String node, ObservedModules listed) {
         return new ObservedModules(
                 listed.code(),
@@ -48,7 +48,7 @@ record ProductPackages(PlanInputs in) {
                         + next.map(Version::text).orElse("VERSION") + "'");
     }
 
-    /** Of a package that has the product's version. Three equal numbers are taken to be no coincidence. */
+    /** Decides for a package that has the product's version. A match of three version numbers is assumed not to be a coincidence. */
     private boolean belongsToProduct(String name, Version version) {
         Recipe recipe = in.recipe();
         return !recipe.name().equals(Recipes.SYSTEM)

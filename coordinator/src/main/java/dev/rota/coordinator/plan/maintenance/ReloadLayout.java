@@ -33,8 +33,8 @@ record ReloadLayout(Recipe.Modules modules, Map<Phase, Duration> measured, GateS
     }
 
     /**
-     * The batches of a plan that takes a reload back, for nodes in the order of their turns. Nothing is checked before: whatever is in
-     * place now makes way for what ran.
+     * The batches that roll back a reload, for nodes in turn order. There is no check phase: the previous files replace whatever is
+     * installed.
      */
     List<Batch> rollbackBatches(List<String> nodes) {
         List<PlannedStep> steps = TURN.stream()
@@ -51,7 +51,7 @@ record ReloadLayout(Recipe.Modules modules, Map<Phase, Duration> measured, GateS
         return has(Phase.STAGE) || has(Phase.CHECK) ? 1 : 0;
     }
 
-    /** What the recipe has of its own for a node that goes back. */
+    /** The recipe's dedicated rollback steps for a node. */
     List<PlannedStep> rollbackSteps() {
         return modules.rollback().values().stream()
                 .map(s -> new PlannedStep(s.phase(), s.on(), s.within(), true, s.estimate(), true))

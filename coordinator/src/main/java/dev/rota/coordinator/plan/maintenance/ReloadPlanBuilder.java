@@ -41,7 +41,7 @@ final class ReloadPlanBuilder {
     private final GateSettings gate;
     private final ReloadLayout layout;
 
-    /** {@code seen}: what the agents say, by node. */
+    /** {@code seen} holds the agents' module lists, by node. */
     ReloadPlanBuilder(
             PlanInputs in, PlanRequest request, Recipe.Modules modules, SortedMap<String, ObservedModules> seen) {
         this.in = in;
@@ -53,10 +53,10 @@ final class ReloadPlanBuilder {
     }
 
     /**
-     * What a plan is about.
+     * The contents of a plan.
      *
-     * @param toCompare what a person must look at first
-     * @param takesBack the rollout it takes back, if it is not one that leads on
+     * @param toCompare the manual checks that precede the first turn
+     * @param takesBack the rollout that it rolls back, if any
      */
     record Subject(
             Reload reload,
@@ -65,12 +65,12 @@ final class ReloadPlanBuilder {
             List<RollbackNote> undo,
             Optional<RollbackSource> takesBack) {}
 
-    /** What keeps the cluster from being planned for. */
+    /** Why no plan can be made for the cluster; empty if it is ready. */
     Optional<Refused> refused() {
         return staying.refused(true).or(() -> unlisted(staying.nodes(), seen, "modules", "which modules it has"));
     }
 
-    /** Why the plan cannot be made when an agent did not say what it was asked for. */
+    /** Refuses if a node's agent did not return the requested list. */
     static Optional<Refused> unlisted(
             List<Inventory.Node> nodes, SortedMap<String, ObservedModules> seen, String things, String question) {
         for (String node : nodes.stream().map(Inventory.Node::name).toList()) {
@@ -91,12 +91,12 @@ final class ReloadPlanBuilder {
         return Optional.empty();
     }
 
-    /** Index of the batch that changes the first node of a plan that leads on. */
+    /** The index of the batch that changes the first node. Not valid for a rollback. */
     int firstTurn() {
         return layout.firstTurn();
     }
 
-    /** The plan, unless its canaries cannot be. */
+    /** Builds the plan, or refuses invalid canaries. */
     PlanResult plan(Subject subject) {
         List<Inventory.Node> nodes = in.cluster().nodes().stream()
                 .filter(n -> !subject.reload().of(n.name()).isEmpty())
@@ -120,7 +120,7 @@ final class ReloadPlanBuilder {
                 .build(subject.reload(), List.of(hop(subject)), batches));
     }
 
-    /** No node goes out of service, so nothing need settle between two of them unless somebody asks for it. */
+    /** No node leaves service, so there is a stability period between turns only if the operator requests one. */
     private MonitoringPolicy oversight() {
         MonitoringPolicy o = MonitoringPlanner.of(in, request);
         return new MonitoringPolicy(

@@ -38,21 +38,19 @@ public final class ReloadPlanner {
     }
 
     /**
-     * What is to be loaded, and what the agents say about it.
+     * The modules to load, and the agents' reports.
      *
-     * @param names of modules; none: all that have changed
-     * @param offered the archive they come from; empty: the files that are installed
+     * @param names the module names; empty for all that have changed
+     * @param offered the archive that holds the modules; empty to use the installed files
      * @param seen by node; a node without an answer is missing
      */
     public record Choice(List<String> names, Optional<ArtifactRef> offered, SortedMap<String, ObservedModules> seen) {
-        /** Copies the collections. */
         public Choice {
             names = List.copyOf(names);
             seen = new TreeMap<>(seen);
         }
     }
 
-    /** Plans it. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, Choice choice) {
         return in.recipe()
                 .modules()
@@ -60,7 +58,7 @@ public final class ReloadPlanner {
                 .orElseGet(() -> noModules(in.cluster()));
     }
 
-    /** There is nothing to ask the agents for. */
+    /** The refusal for a recipe that cannot reload modules. */
     public static Refused noModules(Inventory.Cluster cluster) {
         return new Refused(
                 RefusalCode.NO_MODULES,

@@ -40,20 +40,18 @@ public final class ReloadRollbackPlanner {
     }
 
     /**
-     * The reload that is taken back.
+     * The reload to roll back.
      *
      * @param changed the nodes it has changed, or may have
-     * @param seen what the agents say now, by node; a node without an answer is missing
+     * @param seen the agents' current reports, by node; a node without an answer is missing
      */
     public record Past(RolloutSummary rollout, SortedSet<String> changed, SortedMap<String, ObservedModules> seen) {
-        /** Copies the collections. */
         public Past {
             changed = new TreeSet<>(changed);
             seen = new TreeMap<>(seen);
         }
     }
 
-    /** Plans the rollback. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, Past past) {
         if (in.recipe().modules().isEmpty()) {
             return ReloadPlanner.noModules(in.cluster());
@@ -66,7 +64,7 @@ public final class ReloadRollbackPlanner {
         return refused.isPresent() ? refused.get() : planner.plan(loading);
     }
 
-    /** Why what ran before a reload cannot be put back by Rota; empty when it can. */
+    /** Why Rota cannot roll back a reload; empty if it can. */
     public static Optional<String> obstacle(Plan plan) {
         if (plan.rollbackOf().isPresent()) {
             return Optional.of("it is itself the rollback of a reload");
@@ -134,7 +132,7 @@ public final class ReloadRollbackPlanner {
                 Optional.of(new RollbackSource(id, id + ".1", new TreeMap<>()))));
     }
 
-    /** What a module goes back to, if there is anything of the reload. */
+    /** The change that rolls a module back; empty if the node neither runs nor has the reloaded version. */
     private Optional<Reload.Change> back(String node, Reload.Change c) {
         Optional<ObservedModule> now =
                 Optional.ofNullable(past.seen().get(node)).flatMap(n -> n.module(c.name()));

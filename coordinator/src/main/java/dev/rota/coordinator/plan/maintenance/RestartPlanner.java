@@ -44,7 +44,7 @@ import java.util.Set;
 
 /** Plans a restart of every node with its installed release. Returns a plan or an actionable refusal. */
 public final class RestartPlanner {
-    /** What the recipe does of its own on the way back for these is about another release. */
+    /** Phases whose rollback actions concern another release, and so do not apply to a restart. */
     private static final Set<Phase> INSTALLS = EnumSet.of(Phase.STAGE, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE);
 
     private static final Set<Phase> OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP);
@@ -76,12 +76,12 @@ public final class RestartPlanner {
     }
 
     /**
-     * What happens to the operating systems while the product is stopped.
+     * The operating system updates to install while the product is stopped.
      *
-     * @param recipe the product's, with the phases of the system's
-     * @param nodes that are concerned, at least one
-     * @param unsure what could not be found out
-     * @param byHand what else updates packages, and a person must keep from it meanwhile
+     * @param recipe the product's recipe, merged with the phases of the operating system's recipe
+     * @param nodes the affected nodes, at least one
+     * @param unsure what the agents could not determine
+     * @param byHand other package updaters, which an operator must suspend during the patch
      */
     record Patching(
             Recipe recipe,
@@ -91,12 +91,12 @@ public final class RestartPlanner {
             List<String> byHand,
             List<String> warnings) {}
 
-    /** Plans it; a full stop only where the operator asks for one. */
+    /** Plans a restart. It is a full stop only if the operator requests one. */
     public static PlanResult plan(PlanInputs in, PlanRequest request) {
         return new RestartPlanner(in, request, Optional.empty()).plan();
     }
 
-    /** The same with updates of the operating systems. */
+    /** Plans a restart that also updates the operating systems. */
     static PlanResult plan(PlanInputs in, PlanRequest request, Patching patching) {
         return new RestartPlanner(in, request, Optional.of(patching)).plan();
     }
@@ -143,7 +143,7 @@ public final class RestartPlanner {
                 : Optional.empty();
     }
 
-    /** Nobody should learn only from the users that a restart was an outage. */
+    /** Refuses a soft restart that violates the bounds or would cause an outage. The operator must accept an outage explicitly. */
     private Optional<Refused> outage() {
         if (!ModeDecision.notClustered(in, request).decided()) {
             return bounds.refused(in.cluster().nodes().size());
@@ -190,7 +190,7 @@ public final class RestartPlanner {
                 new RollbackPath(back, known, true));
     }
 
-    /** Before the first node leaves service. */
+    /** The manual step to suspend other package updaters. It is due before the first node leaves service. */
     private List<ManualStep> byHand(List<Batch> batches) {
         List<String> lines = patching.map(Patching::byHand).orElse(List.of());
         if (lines.isEmpty()) {

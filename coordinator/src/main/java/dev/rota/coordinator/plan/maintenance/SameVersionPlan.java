@@ -28,7 +28,7 @@ final class SameVersionPlan {
         this.request = request;
     }
 
-    /** What keeps the cluster from being planned for. */
+    /** Why no plan can be made for the cluster; empty if it is ready. */
     Optional<Refused> refused(boolean needsProduct) {
         return (needsProduct ? in.notReady() : in.notReady(request.options().selection()))
                 .or(() -> MonitoringPlanner.refused(in, request))
@@ -47,23 +47,25 @@ final class SameVersionPlan {
                 : Optional.empty();
     }
 
-    /** Why the canaries that were asked for cannot be. */
+    /** Refuses invalid canaries. */
     Optional<Refused> canaries(List<Inventory.Node> nodes) {
         return TurnOrder.refused(in, request.options().canaries(), nodes)
                 .map(why -> new Refused(RefusalCode.CANARY, why));
     }
 
-    /** The selected nodes. */
     List<Inventory.Node> nodes() {
         return in.selected(request.options().selection());
     }
 
-    /** What the selected nodes run. */
+    /** The version that the selected nodes run. */
     Version version() {
         return in.version(nodes().get(0));
     }
 
-    /** What all nodes run from; without a name where that is no release of the catalogue, without a digest where they differ or it is not known. */
+    /**
+     * The artifact that all selected nodes run. It has no name if it is not in the catalogue, and no digest if that is unknown or the nodes
+     * differ.
+     */
     ArtifactRef artifact() {
         List<String> digests = nodes().stream()
                 .map(Inventory.Node::name)
@@ -75,7 +77,6 @@ final class SameVersionPlan {
         return Release.from(same, in.releases()).map(Release::artifact).orElseGet(() -> new ArtifactRef(same, 0, ""));
     }
 
-    /** How long phases take. */
     Estimates estimates(GateSettings gate) {
         return new Estimates(in.recipe(), in.measured(), gate);
     }

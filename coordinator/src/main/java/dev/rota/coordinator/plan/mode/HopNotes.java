@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 /**
  * The analysis of one hop's release notes for a plan.
  *
- * @param assumed what was taken as known about the cluster
- * @param missing releases on the way that no note is about, although the recipe asks for notes
+ * @param assumed the detected and assumed facts about the cluster
+ * @param missing the releases on the path that have no notes, although the recipe requires notes
  */
 public record HopNotes(
         NotesVerdict verdict, List<Finding> findings, SortedMap<String, String> assumed, List<Version> missing) {
 
-    /** Reads the notes of the catalogue; nothing is read for the way back. */
+    /** Reads the catalogue's notes for a hop. A downgrade reads none. */
     public static HopNotes of(PlanInputs in, OperationRequest.Upgrade request, Hop hop, ProductNotes notes) {
         SortedMap<String, String> assumed = in.survey().facts(in.assumptions(request));
         if (hop.to().compareTo(hop.from()) <= 0) {
@@ -47,7 +47,7 @@ public record HopNotes(
         return new HopNotes(reading.verdict(), reading.findings(), assumed, missing);
     }
 
-    /** Whether statements are for the database the cluster is known to use; what is not known concerns it. */
+    /** Whether an SQL block applies to the cluster's database. An unknown database or schema counts as a match. */
     public boolean concerns(SqlBlock sql) {
         String storage = assumed.getOrDefault("storage", "sql");
         String schema = assumed.getOrDefault("schema", "");
@@ -63,17 +63,17 @@ public record HopNotes(
         return !named.isEmpty() && (sql.database() == Database.ANY || named.contains(sql.database()));
     }
 
-    /** What the verdict rests on, if it rests on lines. */
+    /** The lines that the verdict is based on, if any. */
     Optional<Citation> cited() {
         return verdict.evidence().map(HopNotes::citation);
     }
 
-    /** Whether they have a step that stops the server. */
+    /** Whether the notes have a mandatory step that stops the server. */
     boolean stops() {
         return findings.stream().anyMatch(f -> f.kind() == Finding.Kind.STOP_STEP && !f.optional());
     }
 
-    /** A ban under a condition that is known not to hold. */
+    /** A conditional ban whose condition is known to be false. */
     Optional<Finding> passedBan() {
         return verdict.reasons().stream()
                 .filter(r -> !r.decided())
@@ -82,12 +82,12 @@ public record HopNotes(
                 .findFirst();
     }
 
-    /** The first words of why. */
+    /** The verdict's first reason, or an empty string. */
     String sentence() {
         return verdict.reasons().isEmpty() ? "" : verdict.reasons().get(0).sentence();
     }
 
-    /** For the plan, as many as a person reads. */
+    /** The citations for the plan, at most {@link Evidence#MAX_FINDINGS}. */
     public List<Citation> citations() {
         return findings.stream()
                 .map(HopNotes::citation)

@@ -48,7 +48,7 @@ public record HopReview(Optional<PlannedReview> list, Optional<NotesReview> verd
         return doubt ? Alarm.DOUBT : Alarm.NONE;
     }
 
-    /** Whether a reviewer has dismissed what the reader holds against a soft upgrade. */
+    /** Whether a reviewer has dismissed the reader's objection to a soft upgrade. */
     boolean cleared() {
         return list.filter(l -> l.effect() == Effect.CLEARED).isPresent();
     }
@@ -75,7 +75,7 @@ public record HopReview(Optional<PlannedReview> list, Optional<NotesReview> verd
                         true));
     }
 
-    /** A reason from the notes, with the reviewer's answer to it. */
+    /** Adds the reviewer's verdict to a reason from the notes. */
     Reason applyTo(Reason reason) {
         Optional<NotesReview> soft = verdict.filter(v -> v.verdict() == NotesReview.Verdict.SOFT);
         if (!reason.decided() || soft.isEmpty()) {

@@ -28,9 +28,9 @@ import java.util.Optional;
 public record ModeDecision(Mode mode, List<Reason> reasons) {
 
     /**
-     * Decides a hop.
+     * Chooses the mode of a hop.
      *
-     * @param target the release it leads to
+     * @param target the release that the hop installs
      * @param rehearsed the schema hazard that a rehearsal of the hop found
      */
     public static ModeDecision of(
@@ -199,7 +199,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         return newer(hop.from(), hop.to()) + " directly follows " + older(hop.from(), hop.to());
     }
 
-    /** A release's notes speak of the step up to it, whichever way it is taken. */
+    /** A release's ban covers the step between it and its predecessor, in both directions. */
     private static Reason notesBan(PlanInputs in, Hop hop, HopNotes notes, HopReview review) {
         if (review.ban().isPresent()) {
             return review.ban().get();

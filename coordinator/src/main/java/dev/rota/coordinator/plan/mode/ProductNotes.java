@@ -35,7 +35,7 @@ public final class ProductNotes {
         this.index = notes.analyse(List.of("hops"), parsed -> HopFinder.told(parsed.documents()));
     }
 
-    /** What they say about a hop. */
+    /** Analyzes the notes for a hop. */
     NotesReading read(Hop hop, Map<String, String> assumed) {
         VersionHop versions = new VersionHop(hop.from(), hop.to());
         Assumptions facts = new Assumptions(assumed);
@@ -57,7 +57,9 @@ public final class ProductNotes {
         return notes.ignored();
     }
 
-    /** The releases of a hop that no note is about. An operator who added one with --soft or --full-stop has said what its notes say. */
+    /**
+     * The releases of a hop that have no notes. A release added with --soft or --full-stop needs none, because the operator has decided.
+     */
     List<Version> missing(Recipe recipe, Collection<Release> releases, Hop hop) {
         return Stream.concat(hop.skipped().stream(), Stream.of(hop.to()))
                 .filter(v -> !recipe.notes().none().contains(v))
@@ -67,7 +69,7 @@ public final class ProductNotes {
                 .toList();
     }
 
-    /** Whether a note is about the release: it leads there, or from a range of releases that contains it. */
+    /** Whether a note covers the release, either as its target or within its range of source releases. */
     boolean about(Version release) {
         return index.stream()
                 .filter(hop -> !hop.to().text().endsWith("+"))
@@ -78,7 +80,7 @@ public final class ProductNotes {
                                 .isPresent());
     }
 
-    /** The release in whose notes a finding stands; empty for general documentation. */
+    /** The release whose notes contain a finding; empty for general documentation. */
     Optional<Version> releaseOf(Finding f) {
         return index.stream()
                 .filter(h ->
@@ -87,7 +89,7 @@ public final class ProductNotes {
                 .map(h -> h.to().low());
     }
 
-    /** A condition of an SQL finding that only a person can answer. */
+    /** A condition of an SQL finding that only an operator can evaluate. */
     Optional<String> openCondition(Finding f) {
         return notes.analyse(
                 List.of("condition", f),

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  *
  * @param passages most suspicious first
  * @param others notes of the hop without a passage
- * @param facts those that the list depends on; none if they have removed nothing
- * @param omitted sentences on what is not shown
+ * @param facts the facts that filtered the list; none if they removed nothing
+ * @param omitted sentences that describe what is not shown
  * @param objections the reader's reasons against a soft upgrade
  */
 public record ReviewReading(

@@ -47,7 +47,7 @@ public final class SchemaHazards {
                 .findFirst();
     }
 
-    /** Whether the hop leads past that release, or to it. */
+    /** Whether the hop reaches or crosses that release. */
     public static boolean between(Version release, Hop hop) {
         return between(release, hop.from(), hop.to());
     }
@@ -58,7 +58,7 @@ public final class SchemaHazards {
         return release.compareTo(older) > 0 && release.compareTo(newer) <= 0;
     }
 
-    /** Whether nobody has said that one of these is not so. */
+    /** Whether no known fact contradicts these conditions. */
     public static boolean mayHold(Map<String, String> when, SortedMap<String, String> assumed) {
         return when.entrySet().stream().allMatch(w -> mayHold(w, assumed));
     }

@@ -16,14 +16,14 @@ import java.util.StringTokenizer;
  * needs a different name.
  */
 final class SqlRenames {
-    /** A statement that is longer is no rename. */
+    /** Longer statements are assumed not to be renames. */
     private static final int MAX_LENGTH = 10_000;
-    /** What may be renamed without anybody looking for it by name. */
+    /** Objects that are safe to rename, because the product does not refer to them by name. */
     private static final Set<String> HARMLESS = Set.of("index", "key", "constraint");
 
     private SqlRenames() {}
 
-    /** The first one that concerns the cluster. */
+    /** The first rename that applies to the cluster. */
     static Optional<Reason> find(HopNotes notes) {
         return notes.findings().stream()
                 .filter(f -> !f.optional() && f.sql().filter(notes::concerns).isPresent())

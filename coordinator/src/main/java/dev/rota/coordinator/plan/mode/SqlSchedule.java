@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Decides which SQL statements of a hop's notes Rota runs, and when each statement is due. Dependent statements keep their order. */
 public final class SqlSchedule {
-    /** All of them go into one journal entry and one message to an agent. */
+    /** Bounded because all statements go into one journal entry and one message to an agent. */
     private static final int MAX_STATEMENTS = 400;
 
     private static final int MAX_CHARACTERS = 200_000;
@@ -39,7 +39,7 @@ public final class SqlSchedule {
         AFTER
     }
 
-    /** A statement; {@code manual} says why a person must run it, and is empty when Rota does. */
+    /** A scheduled statement. {@code manual} is the reason why an operator must run it, or empty if Rota runs it. */
     public record Item(Finding finding, SqlStatement statement, Slot slot, Optional<String> manual) {}
 
     /** The schedule of a hop. It has no items where all statements are left to {@code ManualSteps}. */
@@ -78,12 +78,12 @@ public final class SqlSchedule {
         return !items.isEmpty() && shortfall.isEmpty();
     }
 
-    /** Why it is not complete although the agents permit SQL steps. */
+    /** Why the schedule is incomplete although the agents permit SQL steps. */
     Optional<String> shortfall() {
         return shortfall;
     }
 
-    /** A statement that fits neither before the first new node nor after the last old one. */
+    /** Finds a statement that is unsafe while old nodes run, but that new nodes may need. */
     Optional<Reason> hazard() {
         return items.stream()
                 .filter(i -> i.slot() == Slot.WITHOUT_OLD_NODES && SqlDependencies.neededByNewRelease(i.statement()))

@@ -10,11 +10,10 @@ import java.util.stream.Collectors;
  * One step of a path: it installs one release.
  *
  * @param change update or upgrade, by the product's series; a downgrade where that was asked for
- * @param skipped what it jumps over, in ascending order: releases, or series where the recipe's steps are series
+ * @param skipped the skipped releases in ascending order, or the skipped series if the recipe steps by series
  * @param migrations scripts of the new release to run, in order
  */
 public record Hop(Version from, Version to, Change change, List<Version> skipped, List<Migration> migrations) {
-    /** Copies the lists. */
     public Hop {
         skipped = List.copyOf(skipped);
         migrations = List.copyOf(migrations);

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** Computes the hops between two versions that have no required intermediate release. */
 final class HopRules {
-    /** So many stops are named in a refusal. */
+    /** The most intermediate releases that a refusal names. */
     private static final int MAX_NAMED = 20;
 
     private final Recipe recipe;
@@ -57,7 +57,7 @@ final class HopRules {
         return through(from, stops);
     }
 
-    /** The newest release of the installed major, then that of each major between, then the target. */
+    /** The path through the newest release of the installed major and of each intermediate major. */
     private PathResult everyMajor(Version from, Version to) {
         int first = from.parts().get(0);
         int last = to.parts().get(0);
@@ -135,7 +135,7 @@ final class HopRules {
         return nearest;
     }
 
-    /** Nothing when the chain does not know where one of the two stands. */
+    /** The migrations between two versions; empty if the chain does not cover one of them. */
     private Optional<List<Migration>> migrations(Version from, Version to) {
         if (rule.migrations().isEmpty()) {
             return Optional.of(List.of());

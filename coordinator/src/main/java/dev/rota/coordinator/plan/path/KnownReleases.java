@@ -24,7 +24,7 @@ public final class KnownReleases {
         this(recipe, catalogue, List.of());
     }
 
-    /** A withdrawn release cannot be installed, and whoever jumps over it still jumps over its changes. */
+    /** A withdrawn release cannot be installed, but still counts as skipped because later releases include its changes. */
     KnownReleases(Recipe recipe, Collection<Version> catalogue, Collection<Version> withdrawn) {
         this.rule = recipe.path();
         this.seriesParts = recipe.seriesParts();
@@ -58,12 +58,10 @@ public final class KnownReleases {
         return List.copyOf(installable.tailSet(version, false));
     }
 
-    /** Whether the catalogue has the release. */
     boolean installable(Version version) {
         return installable.contains(version);
     }
 
-    /** Whether the release was withdrawn from the catalogue. */
     boolean withdrawn(Version version) {
         return withdrawn.contains(version);
     }
@@ -75,7 +73,7 @@ public final class KnownReleases {
                 : List.copyOf(versions.subSet(up ? one : other, false, up ? other : one, false));
     }
 
-    /** What a step jumps over: releases, or series where the recipe's steps are series. */
+    /** The releases that a hop skips, or the series if the recipe steps by series. */
     List<Version> skipped(Version from, Version to) {
         if (rule.by() == By.RELEASE) {
             return between(from, to);
@@ -87,7 +85,10 @@ public final class KnownReleases {
                 .toList();
     }
 
-    /** Whether the recipe lists both, so that nothing unknown can lie between them; a series follows itself. */
+    /**
+     * Whether the recipe lists both versions, so that no unknown release can lie between them. If it steps by series, two versions of one
+     * series also qualify.
+     */
     public boolean listed(Version from, Version to) {
         return rule.by() == By.RELEASE
                 ? rule.releases().contains(from) && rule.releases().contains(to)

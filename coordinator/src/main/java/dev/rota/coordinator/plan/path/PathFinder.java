@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** Finds the hops between two versions using the recipe's path rule. Returns a path or a refusal. */
 public final class PathFinder {
-    /** Of the releases that could serve as one stepping stone, so many of the newest are tried. */
+    /** The most candidates tried for one stepping stone, newest first. */
     private static final int MAX_CANDIDATES = 16;
 
     private final Recipe recipe;
@@ -31,10 +31,10 @@ public final class PathFinder {
     }
 
     /**
-     * The way from the installed version to another one.
+     * Finds the path from the installed version to another one.
      *
      * @param catalogue versions that can be installed
-     * @param allowDowngrade the operator means it if {@code to} is older
+     * @param allowDowngrade whether the operator allows {@code to} to be older
      */
     public static PathResult find(
             Recipe recipe, Version from, Version to, Collection<Version> catalogue, boolean allowDowngrade) {
@@ -42,7 +42,7 @@ public final class PathFinder {
     }
 
     /**
-     * The way from the installed version to another one.
+     * Finds the path from the installed version to another one, avoiding withdrawn releases.
      *
      * @param withdrawn versions that exist and must not be installed
      */
@@ -87,7 +87,7 @@ public final class PathFinder {
         return search(from, to);
     }
 
-    /** Each part of a path is shorter than the whole, so this ends. */
+    /** The recursion terminates because each part of a path is shorter than the whole. */
     private PathResult search(Version from, Version to) {
         Map<Version, PathResult> ends = found.computeIfAbsent(from, v -> new TreeMap<>());
         PathResult before = ends.get(to);

@@ -6,26 +6,24 @@ import java.util.List;
 /** The hops between two versions, or the reason there is no path. */
 public sealed interface PathResult {
     /**
-     * The way.
+     * A path.
      *
-     * @param hops in order, each from where the one before ended; none when there is nowhere to go
+     * @param hops in order, each starting where the previous one ends; empty if the versions are equal
      */
     record Found(List<Hop> hops) implements PathResult {
-        /** Copies the hops. */
         public Found {
             hops = List.copyOf(hops);
         }
     }
 
     /**
-     * No way.
+     * There is no path.
      *
      * @param code PATH_FORBIDDEN or DOWNGRADE
-     * @param sentence what is in the way and what to do next
+     * @param sentence the obstacle and the next step
      * @param instead the stepping stones to take, in order, each a version or its leading numbers; empty when there are none
      */
     record Refused(RefusalCode code, String sentence, List<String> instead) implements PathResult {
-        /** Copies the stones. */
         public Refused {
             instead = List.copyOf(instead);
         }

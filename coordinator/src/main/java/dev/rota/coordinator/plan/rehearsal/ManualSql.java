@@ -4,9 +4,9 @@ import dev.rota.coordinator.domain.plan.ManualStep;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the SQL statements back from the manual steps of a plan. */
+/** Extracts the SQL statements from the manual steps of a plan. */
 final class ManualSql {
-    /** Excludes the titles of steps that are conditional or were cut. */
+    /** Excludes the titles of conditional or truncated steps. */
     private static final String TITLE = "run \\d{1,6} SQL statements?( \\([^():]+\\))?";
 
     private ManualSql() {}
@@ -42,7 +42,7 @@ final class ManualSql {
         return step.title().startsWith("run " + statements.size() + " ") ? List.copyOf(statements) : List.of();
     }
 
-    /** The planner's comments say why a person must judge a statement. A client may read a backslash as a meta-command. */
+    /** The planner's comments mark statements that an operator must review. A client may read a backslash as a meta-command. */
     private static boolean doubtful(String line) {
         return line.startsWith("-- not run by Rota") || line.startsWith("-- line ") || line.contains("\\");
     }

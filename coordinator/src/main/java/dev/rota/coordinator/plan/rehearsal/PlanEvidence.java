@@ -33,7 +33,7 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
         }
     }
 
-    /** That old and new nodes work together. Release notes that allow a soft upgrade are a promise. */
+    /** The evidence that old and new nodes work together. Release notes that allow a soft upgrade count as a promise. */
     public Source soft(PlannedHop hop) {
         if (rehearsals
                 .hazard(plan.cluster(), hop.from(), hop.to(), hop.artifact().sha256())
@@ -47,7 +47,7 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
         return best == Source.UNPROVEN && allowed ? Source.PROMISED : best;
     }
 
-    /** That the old release works on what the new one leaves. */
+    /** The evidence that the old release works on the data that the new one leaves. */
     public Source rollback(PlannedHop hop) {
         return best(hop, HopTrial::rollback, Recipe.HopEvidence::rollback);
     }

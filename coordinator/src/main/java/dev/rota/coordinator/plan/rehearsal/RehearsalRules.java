@@ -60,7 +60,7 @@ public final class RehearsalRules {
                 + (all.size() > CITED_CHANGES ? "; and more" : "");
     }
 
-    /** Whether a plan is an upgrade, or a rollback that returns to a newer release, as that of a rollback does. */
+    /** Whether a plan is an upgrade, or a rollback to a newer release (such as the rollback of a rollback). */
     public static boolean upgrades(Plan plan) {
         return plan.operation() instanceof Operation.Upgrade
                 || (plan.operation() instanceof Operation.Rollback && plan.to().compareTo(plan.from()) > 0);
@@ -128,7 +128,7 @@ public final class RehearsalRules {
                 .toList();
     }
 
-    /** A hazard contradicts a soft hop, and one that promises a rollback on the new data. */
+    /** Why later rehearsals make a plan stale. A hazard contradicts a soft hop, and a hop that promises a rollback on the new data. */
     private static Optional<String> staleness(Rehearsals rehearsals, Plan plan) {
         return plan.hops().stream()
                 .filter(hop -> hop.mode() == Mode.SOFT

@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
  * @param manual the ids of the manual steps that are not tried
  */
 public record RehearsalScope(List<String> statements, int later, List<String> manual) {
-    /** Copies the lists. */
     public RehearsalScope {
         statements = List.copyOf(statements);
         manual = List.copyOf(manual);

@@ -67,7 +67,7 @@ public final class RehearsedDurations {
     /**
      * The time to reserve for each phase before a window closes.
      *
-     * @param unrehearsed the allowances without rehearsals; they still hold for steps that were not measured
+     * @param unrehearsed the allowances without rehearsals; they still apply to steps that were not measured
      * @param history the upper estimates from past rollouts
      */
     public static SortedMap<Phase, Duration> allowances(
@@ -121,7 +121,7 @@ public final class RehearsedDurations {
                 + " in the rehearsal";
     }
 
-    /** By the phase of the plan that does the same work; empty unless the hop's latest verdict is a pass. */
+    /** The rehearsed times by the plan's corresponding phase; empty unless the hop's latest verdict is a pass. */
     private static Map<Phase, Duration> measured(Rehearsals rehearsals, Plan plan, PlannedHop hop) {
         Map<Phase, Duration> times = new EnumMap<>(Phase.class);
         rehearsals

@@ -38,8 +38,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Plans {@code --from-backups}: a full stop that installs the release from before a rollout and restores the recorded backups of that release.
- * It needs only the agents, so it works whatever the products do and whatever ran after the rollout.
+ * Plans {@code --from-backups}: a full stop that installs the release from before a rollout and restores the recorded backups of that
+ * release. It needs only the agents, so it works regardless of the products' state and of later rollouts.
  */
 public final class BackupRollbackPlanner {
     /** Refusals of an ordinary rollback that are due to the cluster's state or history. */
@@ -240,7 +240,7 @@ public final class BackupRollbackPlanner {
                 && in.data().node(node).equals(Optional.of(DataState.of(release)));
     }
 
-    /** In a soft hop, later backups have the shared store as the first node has left it. */
+    /** Whether a backup's data fits the release. In a soft hop, later backups contain the first node's changes to the shared store. */
     private boolean sound(RecordedBackup b) {
         Optional<DataState> shared = Optional.of(b.shared()).filter(state -> fit.coversShared(b));
         return shared.filter(s -> s.unfinished().isPresent()
@@ -250,7 +250,9 @@ public final class BackupRollbackPlanner {
                 && fit.misfit(shared, Optional.of(b.own()), b.node(), release).isEmpty();
     }
 
-    /** Its backups may have a newer format than the release, after an earlier rollback that kept the data. */
+    /**
+     * The first attempt at the upgrade. Its backups may have a newer format than the release, after an earlier rollback that kept the data.
+     */
     private String firstAttempt() {
         return in.data().needs(past.id())
                 ? in.data().needed().stream().findFirst().orElse(past.id())

@@ -23,17 +23,13 @@ final class InstalledVersions {
     private final PlanInputs in;
     private final Map<String, Version> left;
 
-    /**
-     * Creates it.
-     *
-     * @param left what the last rollout has left on the nodes, as far as it knows
-     */
+    /** {@code left} holds the release that the last rollout left on each node, where known. */
     InstalledVersions(PlanInputs in, Map<String, Version> left) {
         this.in = in;
         this.left = Map.copyOf(left);
     }
 
-    /** What keeps the cluster from being planned for. */
+    /** Why no plan can be made for the cluster; empty if it is ready. */
     Optional<Refused> notReady() {
         boolean allAnswer = in.observations().keySet().containsAll(in.cluster().nodeNames());
         if (BatchLayout.joins(in.recipe()) || !allAnswer || stopped().isEmpty()) {
@@ -50,7 +46,7 @@ final class InstalledVersions {
                                         + ". The installed release cannot be determined from the node's files or an earlier rollout"));
     }
 
-    /** Nodes whose product does not say its version. */
+    /** The nodes whose product does not report a version. */
     List<String> stopped() {
         return in.cluster().nodes().stream()
                 .map(Inventory.Node::name)
@@ -59,12 +55,12 @@ final class InstalledVersions {
                 .toList();
     }
 
-    /** Of a cluster that is ready. */
+    /** The node's release. Requires {@link #notReady} to be empty. */
     Version version(Inventory.Node n) {
         return in.spelling(found(n).orElseThrow());
     }
 
-    /** A node as a plan writes it down. */
+    /** The node as a plan records it. */
     Plan.Member member(Inventory.Node n) {
         NodeObservation seen = seen(n.name());
         return new Plan.Member(n.name(), seen.member(), n.zone(), version(n), seen.artifactSha256());

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Finds the release that a rollback returns to, in the catalogue or on the nodes' disks. */
 record PreviousRelease(PlanInputs in, Plan undone, InstalledVersions standing, Version version) {
-    /** Why it cannot be installed. */
+    /** Refuses if the release cannot be installed. */
     Optional<Refused> missing() {
         Optional<Release> listed = in.release(version);
         ClusterSurvey survey = in.survey();

@@ -47,7 +47,7 @@ final class RecoveryPlanBuilder {
         this(in, request, standing, loss, standing.stopped());
     }
 
-    /** With other nodes that are neither checked nor backed up than those that report no version. */
+    /** {@code broken} lists the nodes that are neither checked nor backed up. The default is those that report no version. */
     RecoveryPlanBuilder(
             PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss, List<String> broken) {
         this.broken = broken;
@@ -62,7 +62,7 @@ final class RecoveryPlanBuilder {
         return MonitoringPlanner.refused(in, request);
     }
 
-    /** A node that leaves needs a backup of this very rollout, so it cannot do without. */
+    /** Refuses {@code --no-backup} if nodes leave the cluster, because leaving requires a backup from the same rollout. */
     Optional<Refused> backupNeeded() {
         return loss.now() && BatchLayout.joins(in.recipe())
                 ? Optional.of(
@@ -73,7 +73,7 @@ final class RecoveryPlanBuilder {
                 : Optional.empty();
     }
 
-    /** What is overwritten is gone for good, so somebody must have said that it may be. */
+    /** Refuses a restore unless the operator has accepted the loss of the overwritten data, or it is a dry run. */
     Optional<Refused> refused(List<PlannedHop> hops, String what) {
         Optional<Instant> since = hops.stream()
                 .flatMap(h -> h.rollbackOf().stream())
@@ -88,12 +88,12 @@ final class RecoveryPlanBuilder {
                                 + " is lost. To accept that, add --accept-loss; --dry-run shows the plan"));
     }
 
-    /** Whether all nodes but one leave, and join that one again. */
+    /** Whether all nodes but one can leave the cluster and rejoin the remaining one. */
     boolean canShrink() {
         return BatchLayout.joins(in.recipe()) && in.cluster().nodes().size() > 1;
     }
 
-    /** The strategy of a full stop that takes this hop back. */
+    /** The strategy of a full stop that rolls back this hop. */
     FullStop strategy(RollbackSource hop) {
         return canShrink()
                         && (hop.restores()
@@ -104,12 +104,12 @@ final class RecoveryPlanBuilder {
     }
 
     /**
-     * Lays a hop out.
+     * Lays out the batches of a hop.
      *
-     * @param order in which nodes are taken out; the last one comes up first
-     * @param arrived nodes that have the release the hop leads to already
+     * @param order the order in which nodes leave service; the last one starts first
+     * @param arrived nodes that already have the hop's target release
      * @param reverted nodes that revert a migration
-     * @param source of the release to install
+     * @param source where the release to install comes from
      * @param trial the node that is rolled back alone before a full stop
      */
     List<Plan.Batch> layout(
@@ -151,7 +151,7 @@ final class RecoveryPlanBuilder {
                 request.options().gate().applyTo(in.recipe().gate()));
     }
 
-    /** What can be taken back after it, and what cannot. */
+    /** Notes on which effects of the hop can be undone. */
     List<RollbackNote> undo(SortedMap<String, RollbackSource.Backup> restored) {
         List<RollbackNote> all = new ArrayList<>();
         restored.forEach((node, b) -> all.add(new RollbackNote(
@@ -200,7 +200,6 @@ final class RecoveryPlanBuilder {
         return all;
     }
 
-    /** The plan of these hops. */
     Plan whole(
             Operation operation,
             List<PlannedHop> hops,

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 final class RepairEligibility {
     private RepairEligibility() {}
 
-    /** Why not; empty: it may. */
+    /** Why Rota cannot return the node to service; empty if it can. */
     static Optional<String> obstacle(Inputs in, String node, List<Compensation> out) {
         if (!in.cluster().nodeNames().contains(node)) {
             return Optional.of(gone(in, node));
@@ -175,7 +175,7 @@ final class RepairEligibility {
                 : "";
     }
 
-    /** Whom a person starts first when nobody serves. */
+    /** Advises the operator which node to start first when none serves. */
     private static String first(Inputs in) {
         List<String> members = in.cluster().nodeNames().stream()
                 .filter(n -> in.leftOver().stream().noneMatch(c -> c.node().equals(n) && c.phase() == Phase.LEAVE))

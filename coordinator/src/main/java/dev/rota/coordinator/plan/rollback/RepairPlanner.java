@@ -51,10 +51,10 @@ public final class RepairPlanner {
     }
 
     /**
-     * What a repair is made from.
+     * The inputs of a repair.
      *
-     * @param leftOver what is to be undone
-     * @param untouched stopped nodes whose release and data are known to fit together, by that release
+     * @param leftOver the pending compensations
+     * @param untouched the release of each stopped node whose release and data are known to match
      * @param installed the release that rollouts have left on each node, where that is certain
      * @param observations by node; a node without one is not connected
      * @param failedRollbacks by node, the advice if the old release has failed on its data
@@ -97,25 +97,23 @@ public final class RepairPlanner {
         }
     }
 
-    /** What is not undone, and why. */
+    /** A compensation that stays pending, with the reason. */
     public record Kept(Compensation compensation, String why) {}
 
     /**
-     * What was planned.
+     * The plan and the compensations that it omits.
      *
      * @param plan without an id; empty when nothing may be undone
      */
     public record Result(Optional<Plan> plan, List<Kept> kept) {
-        /** Copies the list. */
         public Result {
             kept = List.copyOf(kept);
         }
     }
 
-    /** What a node is proven to run when it is brought back. */
+    /** The release that a node is proven to run when it returns to service. */
     private record Found(Version version, String artifactSha256) {}
 
-    /** Plans the repair. */
     public static Result plan(Inputs in) {
         return new RepairPlanner(in).plan();
     }
@@ -174,7 +172,7 @@ public final class RepairPlanner {
                 .toList();
     }
 
-    /** Where nobody serves, the one that was stopped last has the newest data, and the others can join only it. */
+    /** If no node serves, the one that stopped last has the newest data, and the others can join only that one. */
     private List<String> lastStoppedFirst() {
         Comparator<Compensation> order =
                 Comparator.comparing(c -> c.phase() == Phase.STOP ? c.since() : Instant.MIN, Comparator.reverseOrder());
@@ -197,7 +195,7 @@ public final class RepairPlanner {
                 .map(v -> new Found(KnownReleases.spelling(v, in.releases(), in.recipe()), o.artifactSha256()));
     }
 
-    /** One node back into service, if it may be. */
+    /** Plans a node's return to service, if it is eligible. */
     private void bringBack(String node) {
         List<Compensation> out = in.leftOver().stream()
                 .filter(c -> c.node().equals(node) && Compensation.TAKES_OUT.contains(c.phase()))
@@ -231,7 +229,7 @@ public final class RepairPlanner {
         returning.add(new Lane(node, steps));
     }
 
-    /** What can be undone whatever the node's product does. */
+    /** Plans the compensations that do not depend on the state of the node's product. */
     private void undo() {
         List<Lane> lanes = new ArrayList<>();
         for (String node : in.cluster().nodeNames()) {

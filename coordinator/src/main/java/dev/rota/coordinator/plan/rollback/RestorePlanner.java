@@ -55,14 +55,13 @@ public final class RestorePlanner {
     }
 
     /**
-     * What is to be put back, and what is known about it.
+     * The backup to restore, and what is known about the node.
      *
-     * @param backup the hop that names the backup; empty: the newest of the installed release
+     * @param backup the hop that names the backup; empty for the newest of the installed release
      * @param saved all backups of the node that rollouts have made, newest first
-     * @param left what the cluster's last rollout has left on its nodes, as far as it knows
+     * @param left the release that the cluster's last rollout left on each node, where known
      */
     public record Restoring(String node, String backup, List<SavedBackup> saved, Map<String, Version> left) {
-        /** Copies the collections. */
         public Restoring {
             saved = List.copyOf(saved);
             left = Map.copyOf(left);
@@ -70,9 +69,9 @@ public final class RestorePlanner {
     }
 
     /**
-     * Plans it.
+     * Plans the restore.
      *
-     * @param loss if what was written since the backup may not be lost, only a dry run shows the plan
+     * @param loss unless it accepts losing the writes since the backup, only a dry run shows the plan
      */
     public static PlanResult plan(PlanInputs in, PlanRequest request, Restoring what, DataLossPolicy loss) {
         return new RestorePlanner(in, request, what, loss).plan();
@@ -131,7 +130,7 @@ public final class RestorePlanner {
                                 + "' shows its location; restore it with the product's own procedure"));
     }
 
-    /** All nodes are stopped and proven afterwards, by one release. */
+    /** Refuses mixed versions, because all nodes are stopped and then verified against one release. */
     private Optional<Refused> mixed() {
         TreeSet<Version> versions =
                 in.cluster().nodes().stream().map(standing::version).collect(Collectors.toCollection(TreeSet::new));
@@ -151,7 +150,7 @@ public final class RestorePlanner {
                         + in.cluster().name() + " --rollback-of " + s.rollout() + "' rolls back both release and data");
     }
 
-    /** Why there is no backup to put back. */
+    /** Explains that there is no backup to restore. */
     public static String none(Restoring what) {
         String known = what.saved().stream()
                 .map(s -> s.hop() + " (" + s.version() + ", " + s.backup().at() + ")")
@@ -193,7 +192,7 @@ public final class RestorePlanner {
                 Optional.of(takenBack));
     }
 
-    /** The node itself comes up first, unready ones are stopped first. */
+    /** The restored node starts first. Nodes that do not serve stop first. */
     private List<Plan.Batch> batches(PlannedHop hop) {
         List<String> order = new ArrayList<>(in.cluster().nodes().stream()
                 .map(Inventory.Node::name)

@@ -29,8 +29,9 @@ import java.util.stream.Collectors;
 /** Decides what a rollback must do to the data of the cluster's present nodes: which backups to restore and which migrations to revert. */
 record RollbackData(PlanInputs in, Plan undone) {
     /**
-     * The backups to restore. Where nodes join, one is enough: the one with the shared data. Failing that, of a full stop that of the node
-     * that comes up first, else the oldest, from before any node had changed. Otherwise each node whose data has changed needs its own.
+     * The backups to restore. If nodes do not join, each node whose data has changed needs its own. If they join, the backup with the
+     * shared data is enough. Without that one, a full stop uses the backup of the node that starts first, and a soft hop uses the oldest,
+     * which predates all changes.
      */
     SortedMap<String, RollbackSource.Backup> restored(RolloutSummary.Done done, List<String> order, boolean joins) {
         SortedMap<String, RollbackSource.Backup> there = present(done);
@@ -131,7 +132,7 @@ record RollbackData(PlanInputs in, Plan undone) {
         return new DataFit(in.recipe()).hasHolder() && !withoutSql;
     }
 
-    /** Whether every node would revert a migration that may have changed the shared data, which the first would do under the others. */
+    /** Whether several nodes would revert a migration of shared data, so that the first would change it while the others still use it. */
     boolean revertsUnderOthers(RolloutSummary.Done done) {
         return in.recipe().dataShared()
                 && !new DataFit(in.recipe()).migratesOnce()

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** Lays out the batches of a rollback, using the recipe's rollback actions for phases that change a node. */
 final class RollbackLayout {
-    /** Phases that are the same whatever release they lead to. */
+    /** Phases that use their forward actions, because they do not depend on the target release. */
     private static final Set<Phase> AS_ALWAYS =
             EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.BACKUP, Phase.CLEANUP);
 
@@ -47,29 +47,28 @@ final class RollbackLayout {
     private final Estimates estimates;
     private final LeftOut leftOut;
     private final List<Batch> batches = new ArrayList<>();
-    /** Serves again after its trial, whatever its state was before. */
+    /** The node that had the trial rollback. It serves afterwards, regardless of its earlier state. */
     private String tried = "";
 
-    /** Where the release to go back to comes from. */
+    /** The source of the release to roll back to. */
     enum Source {
-        /** Its artifact is staged and installed. */
+        /** The release's artifact is staged and installed. */
         CATALOGUE,
         /** The nodes have kept it, so there is nothing to stage. */
         DISK,
-        /** It is installed already. */
+        /** The release is already installed. */
         INSTALLED
     }
 
     /**
-     * What is not done.
+     * The steps to omit.
      *
      * @param stopped nodes that are proven to be stopped, so there is nothing to drain
-     * @param broken nodes whose product cannot be asked whether it is fit, and often cannot be backed up. Their backup is read before it is
-     *     restored
-     * @param arrived nodes that have the release to go back to already, and would be checked for the other one
+     * @param broken nodes whose product cannot be checked, and often cannot be backed up; their backup is read before it is restored
+     * @param arrived nodes that already have the previous release, and would be checked against the other one
      * @param detached nodes that have left the cluster already
-     * @param backup no node is backed up
-     * @param source of the release
+     * @param backup whether to omit all backups
+     * @param source where the release comes from
      */
     record LeftOut(
             Set<String> stopped,
@@ -78,7 +77,6 @@ final class RollbackLayout {
             Set<String> detached,
             boolean backup,
             Source source) {
-        /** Copies the sets. */
         LeftOut {
             stopped = Set.copyOf(stopped);
             broken = Set.copyOf(broken);
@@ -100,11 +98,11 @@ final class RollbackLayout {
     }
 
     /**
-     * Creates it.
+     * Creates the layout of one hop.
      *
-     * @param nodes in the order they are taken out; the last one is the first that comes up
-     * @param restored those whose data is put back
-     * @param reverted those that revert a migration
+     * @param nodes in the order in which they leave service; the last one starts first
+     * @param restored the nodes whose backups are restored
+     * @param reverted the nodes that revert a migration
      */
     RollbackLayout(
             Recipe recipe,
@@ -121,7 +119,7 @@ final class RollbackLayout {
         this.leftOut = leftOut;
     }
 
-    /** One node after the other. */
+    /** Rolls back one node at a time. */
     List<Batch> soft() {
         prepare();
         for (String node : nodes) {
@@ -132,7 +130,7 @@ final class RollbackLayout {
         return List.copyOf(batches);
     }
 
-    /** Stop all, take all back, start the last stopped first; a quorum product starts all nodes together. */
+    /** Stops all nodes, rolls them back and starts the last stopped one first. A quorum product starts all nodes together. */
     List<Batch> stopAll(Optional<String> trial) {
         String firstUp = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);
@@ -169,7 +167,7 @@ final class RollbackLayout {
         return List.copyOf(batches);
     }
 
-    /** All but the last leave; that one alone is taken back; the others join it and get what it has. */
+    /** All nodes but the last leave the cluster. The last is rolled back alone, and the others then join it and receive its data. */
     List<Batch> shrink(Optional<String> trial) {
         String last = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);

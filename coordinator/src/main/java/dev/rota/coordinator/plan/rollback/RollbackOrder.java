@@ -37,7 +37,7 @@ final class RollbackOrder {
         this.masters = NodeStatus.masters(in.observations());
     }
 
-    /** These nodes; in a full stop the last one is the first to come up. */
+    /** Sorts these nodes. In a full stop, the last one starts first. */
     List<String> of(List<Inventory.Node> nodes, boolean soft) {
         return nodes.stream()
                 .map(Inventory.Node::name)

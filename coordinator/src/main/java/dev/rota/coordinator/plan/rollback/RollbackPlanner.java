@@ -88,9 +88,9 @@ public final class RollbackPlanner {
     }
 
     /**
-     * Plans the way back from what the cluster runs now to what it ran before the rollout.
+     * Plans the rollback from the cluster's current release to the one before the rollout.
      *
-     * @param loss where data is put back and nothing of it may be lost, only a dry run shows the plan
+     * @param loss if backups are restored and this accepts no loss, only a dry run shows the plan
      */
     public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
         PlanResult result = new RollbackPlanner(withoutAbsent(in, past), request, past, loss).plan();
@@ -165,14 +165,14 @@ public final class RollbackPlanner {
                                 .withWarnings(warnings)));
     }
 
-    /** A node that was not started after an installation had begun may have half of each release, whichever its files name. */
+    /** A node that was not started after an installation began may have parts of both releases, whichever version its files report. */
     private boolean leftStopped(RolloutSummary.Done done) {
         return done.hop().mode() == Mode.FULL_STOP
                 && done.phases().contains(Phase.INSTALL)
                 && !standing.stopped().isEmpty();
     }
 
-    /** What is taken back at once: a hop, or several with the oldest one's backup; {@code newest} is the last of them as it was. */
+    /** One hop to roll back, or several merged hops that use the oldest one's backup. {@code newest} is the last of them before merging. */
     private record Leg(RolloutSummary.Done done, Reversibility way, RolloutSummary.Done newest) {}
 
     private List<Leg> legs() {
@@ -210,7 +210,7 @@ public final class RollbackPlanner {
                 : Optional.empty();
     }
 
-    /** A rollout is taken back as a whole only after its end. */
+    /** Refuses to roll back a whole rollout that has not ended. */
     public static Optional<Refused> notEnded(RolloutSummary past) {
         return past.state()
                 .map(state -> new Refused(
@@ -221,7 +221,7 @@ public final class RollbackPlanner {
                                 + "'; then plan again"));
     }
 
-    /** What came later is taken back first. */
+    /** Refuses if a later rollout must be rolled back first. */
     public static Optional<Refused> tooOld(RolloutSummary past, Inventory.Cluster cluster) {
         return past.later()
                 .map(later -> new Refused(
@@ -275,7 +275,7 @@ public final class RollbackPlanner {
 
     private Optional<Refused> versionsOf(Leg leg) {
         RolloutSummary.Done done = leg.newest();
-        // The last is where a way back that was given up may have brought a node.
+        // An abandoned rollback may have left a node on the last of these versions.
         List<Version> expected =
                 List.of(done.hop().to(), done.hop().from(), leg.done().hop().from());
         TreeSet<String> strange = new TreeSet<>();

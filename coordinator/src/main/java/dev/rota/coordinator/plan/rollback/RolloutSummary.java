@@ -23,12 +23,11 @@ import java.util.stream.Collectors;
 /**
  * The effects of a past rollout that are needed to plan its rollback.
  *
- * @param id of the rollout
- * @param state its status in a word, if it has not ended
+ * @param state its status label, if it has not ended
  * @param later a later rollout of the cluster, other than an abandoned rollback of this one
  * @param hops the hops that were started and not yet rolled back, in order
  * @param left the release it has left on each node, as far as that is certain
- * @param halfChangedBy the rollout in whose unfinished migration or restore it has found the data
+ * @param halfChangedBy the rollout whose unfinished migration or restore had left the data partly changed when this one started
  * @param departed nodes that started to leave the cluster and were not verified to have rejoined
  * @param bypassed nodes that it left out or skipped, and did not change
  */
@@ -42,7 +41,6 @@ public record RolloutSummary(
         Optional<String> halfChangedBy,
         Set<String> departed,
         Set<String> bypassed) {
-    /** Copies the collections. */
     public RolloutSummary {
         hops = List.copyOf(hops);
         left = Map.copyOf(left);
@@ -50,7 +48,7 @@ public record RolloutSummary(
         bypassed = Set.copyOf(bypassed);
     }
 
-    /** In a cluster that has all its members. */
+    /** Creates a summary without departed or bypassed nodes. */
     public RolloutSummary(
             String id,
             Plan plan,
@@ -63,13 +61,13 @@ public record RolloutSummary(
     }
 
     /**
-     * What was done of a hop.
+     * The progress of one hop.
      *
-     * @param id of the hop, such as {@code chat-7.1}
-     * @param phases done or at least begun, on any node
-     * @param started nodes that came up with the hop's release, in the order they did
+     * @param id the hop's id, such as {@code chat-7.1}
+     * @param phases the phases that started on any node
+     * @param started the nodes that started with the hop's release, in that order
      * @param backups verified backups that were taken, by node
-     * @param byHand manual steps that a person confirmed once nodes had been changed
+     * @param byHand manual steps that an operator confirmed after nodes had been changed
      * @param changed see {@link HopProgress#changed}
      * @param converted a hazard that the plan did not allow for has changed the data irreversibly
      */
@@ -82,7 +80,7 @@ public record RolloutSummary(
             List<ManualStep> byHand,
             Set<String> changed,
             boolean converted) {
-        /** Of a hop that changed the nodes it started, and was not finalized. */
+        /** Creates the progress of a hop that changed exactly the nodes it started, and was not finalized. */
         public Done(
                 String id,
                 PlannedHop hop,
@@ -131,7 +129,7 @@ public record RolloutSummary(
         return own;
     }
 
-    /** The verdict on all hops if the old releases are only as available as the plan found them. */
+    /** The verdict on all hops, using the availability of the old releases at planning time. */
     public static Verdict verdict(Plan plan, List<Done> hops) {
         return hops.stream()
                 .map(done -> verdict(hops, done, Scope.CHANGED_NODES, hop -> RollbackFeasibility.of(plan, hop)))

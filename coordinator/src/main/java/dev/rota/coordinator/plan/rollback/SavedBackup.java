@@ -6,9 +6,8 @@ import dev.rota.coordinator.domain.plan.RollbackSource;
 /**
  * A verified node backup made by a rollout.
  *
- * @param rollout its id
- * @param hop id of the hop in it, which names the backup of a node
- * @param version of the product that was backed up
+ * @param hop the hop's id in that rollout, which names the node's backup
+ * @param version the product version that was backed up
  * @param sharedNode the node whose backup of that hop includes what the cluster shares
  */
 public record SavedBackup(

@@ -18,7 +18,7 @@ record ShrunkCluster(List<String> detached) {
     /**
      * Recognises that state. The remaining members must run and list exactly each other, unless there is only one, which may be stopped.
      *
-     * @param departed nodes that began to leave and were not proven to be back
+     * @param departed nodes that started to leave the cluster and were not verified to have rejoined
      */
     static Optional<ShrunkCluster> of(PlanInputs in, Set<String> departed) {
         List<String> names = in.cluster().nodeNames();

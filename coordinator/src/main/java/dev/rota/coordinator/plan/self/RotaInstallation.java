@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why the agent cannot upgrade the host, or empty
  */
 record RotaInstallation(String platform, Optional<Version> installed, String coordinator, String obstacle) {
-    /** Reads an agent's answer; null if it gave none. */
+    /** Parses an agent's answer. {@code answer} is null if the agent gave none. */
     static RotaInstallation of(@Nullable ObservedModules answer) {
         if (answer == null) {
             return unusable("its agent did not report how Rota is installed");

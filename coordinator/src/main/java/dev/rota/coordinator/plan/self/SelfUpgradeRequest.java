@@ -12,7 +12,6 @@ import java.util.List;
  */
 public record SelfUpgradeRequest(
         Version to, NodeSelection selection, List<String> platforms, int parallel, boolean dryRun) {
-    /** Copies the list. */
     public SelfUpgradeRequest {
         platforms = List.copyOf(platforms);
     }

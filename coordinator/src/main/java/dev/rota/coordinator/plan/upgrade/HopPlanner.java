@@ -78,7 +78,7 @@ final class HopPlanner {
     private final List<PlannedReview> reviewLists = new ArrayList<>();
 
     /**
-     * Creates it.
+     * Creates the planner for one request.
      *
      * @param todo the selected nodes that do not run the target yet; all run the same version
      * @param partial some nodes stay behind
@@ -203,7 +203,7 @@ final class HopPlanner {
                         .isPresent();
     }
 
-    /** The first version on the way that the cluster was rolled back from. */
+    /** The first version on the path that the cluster was rolled back from. */
     private Optional<FailedVersion> failed(List<Hop> hops) {
         return hops.stream()
                 .flatMap(h -> in.failed().stream().filter(f -> f.version().equals(h.to())))
@@ -218,7 +218,7 @@ final class HopPlanner {
                         + in.cluster().name() + " --to " + upgrade.to() + " --again WHY'");
     }
 
-    /** A reason nobody needs is not kept. */
+    /** The reason for the retry. It is dropped if no version on the path was rolled back. */
     private String again(List<Hop> hops) {
         return failed(hops).isPresent() ? upgrade.again() : "";
     }

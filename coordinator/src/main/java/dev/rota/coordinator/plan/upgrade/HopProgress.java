@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * How far a hop has come, on all nodes or on one.
+ * The progress of a hop, on all nodes or on one.
  *
- * @param phases those that have begun; a failed step may have had its effect
+ * @param phases the phases that have started; a failed step may have had its effect
  * @param changed nodes whose release or data it may have changed, and that were not rolled back
  * @param backedUp nodes with a verified backup
  */

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /** Converts instructions in release notes to manual steps before the batches that depend on them. */
 public final class ManualSteps {
-    /** More would be confirmed unread; the last step says so. */
+    /** An operator would confirm more steps without reading them. If the limit is reached, the last step says so. */
     private static final int MAX_STEPS = 50;
 
     private static final int MAX_LINES = 400;
@@ -59,7 +59,7 @@ public final class ManualSteps {
     /**
      * The steps for a hop.
      *
-     * @param before how many steps the hops before have
+     * @param before the number of manual steps in the preceding hops
      * @param first index of the hop's first batch in the plan
      * @param layout the hop's batches and SQL statements
      */
@@ -150,8 +150,8 @@ public final class ManualSteps {
     }
 
     /**
-     * While nodes take turns, what takes away comes after the last of them. In a full stop, what only adds comes before, to keep it
-     * short, and all else while no node runs that could stumble over it.
+     * In soft mode, contracting statements follow the last node. In a full stop, additive statements run beforehand to shorten the outage,
+     * and all others run while every node is stopped.
      */
     private void statements(Finding f, SqlBlock sql) {
         boolean late = f.timing().equals(Optional.of(Timing.AFTER));
@@ -226,7 +226,7 @@ public final class ManualSteps {
         put(f, batch, what + ": " + action.summary(), quoted ? List.of() : action.lines());
     }
 
-    /** The warning comes first, whenever the change happens. "Fixed an unrecoverable error" is not one. */
+    /** The warning is due at the start, regardless of when the change happens. "Fixed an unrecoverable error" is not a warning. */
     private void oneWay(Finding f) {
         if (!f.quote().toLowerCase(Locale.ROOT).startsWith("fix")) {
             put(f, start, "a rollback needs a backup: " + f.quote(), List.of());

@@ -30,7 +30,7 @@ final class RecipeCommands {
         });
     }
 
-    /** Whether there are command lines, and Rota runs each of them, from whatever directory and as whatever user. */
+    /** Whether there are command lines and Rota runs each of them. The directory and the user are ignored. */
     boolean include(List<String> lines) {
         return !lines.isEmpty()
                 && lines.stream()

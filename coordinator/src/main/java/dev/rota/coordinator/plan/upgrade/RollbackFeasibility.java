@@ -48,7 +48,7 @@ public record RollbackFeasibility(
     /**
      * The decision.
      *
-     * @param code and {@code why} explain {@link Reversibility#IRREVERSIBLE}
+     * @param code together with {@code why}, explains {@link Reversibility#IRREVERSIBLE}
      */
     public record Verdict(Reversibility reversibility, RefusalCode code, String why) {
         /** The old release continues with the current data. */
@@ -71,7 +71,6 @@ public record RollbackFeasibility(
         }
     }
 
-    /** For a hop of a plan. */
     public static RollbackFeasibility of(Plan plan, PlannedHop hop) {
         boolean mixedAtStart = hop.firstBatch() == 0 && plan.operation() instanceof Operation.Upgrade;
         return new RollbackFeasibility(
@@ -91,19 +90,22 @@ public record RollbackFeasibility(
                         .toList());
     }
 
-    /** The same once the old release can be installed after all, from the catalogue or the nodes' disks. */
+    /** Returns a copy that assumes the old release can be installed, from the catalogue or the nodes' disks. */
     public RollbackFeasibility withOldRelease() {
         RollbackPath open = new RollbackPath(
                 path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "", path.needsBackup());
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
-    /** The same for a hop that changed the data irreversibly, whatever its plan says. */
+    /** Returns a copy for a hop that changed the data irreversibly, regardless of its plan. */
     public RollbackFeasibility asOneWay() {
         return new RollbackFeasibility(from, to, mode, path, planned, true, runsSql, holders, upgradedBefore);
     }
 
-    /** The same, given every node that may have run the new release. This matters where data is compatible only while versions are mixed. */
+    /**
+     * Returns a copy that accounts for every node that may have run the new release. This matters if data is compatible only while versions
+     * are mixed.
+     */
     public RollbackFeasibility given(Collection<String> changed) {
         if (!path.whileMixed()) {
             return this;

@@ -21,14 +21,14 @@ import java.util.Optional;
 
 /** Lists the effects of a hop that can and cannot be rolled back, according to the recipe and notes. */
 final class RollbackNotes {
-    /** More is not read. */
+    /** The most irreversible changes that a plan cites. */
     private static final int MAX_CITED = 10;
 
     private final List<RollbackNote> found = new ArrayList<>();
 
     private RollbackNotes() {}
 
-    /** For a hop with these batches; {@code obstacle} is why its old release cannot be installed again, or empty. */
+    /** The notes for a hop with these batches. {@code obstacle} is why its old release cannot be reinstalled, or empty. */
     static List<RollbackNote> of(
             Recipe recipe, Hop hop, Mode mode, HopNotes notes, List<Batch> batches, String obstacle, boolean converts) {
         boolean kept = !converts && RollbackPaths.keepsData(recipe, hop);

@@ -21,7 +21,8 @@ public final class RollbackPaths {
     private RollbackPaths() {}
 
     /**
-     * Of a hop that comes after these. Where nodes share their data and take turns, old ones run on what new ones write all the time.
+     * The rollback path of the hop that follows {@code before}. With shared data in soft mode, old nodes already run on what new ones
+     * write.
      *
      * @param converts a rehearsal found that the old release cannot use what the new one leaves, whatever the recipe says
      */
@@ -56,7 +57,7 @@ public final class RollbackPaths {
             String obstacle,
             boolean converts) {
         boolean kept = !converts && keepsData(recipe, hop);
-        // One node's revert would change the shared data under the upgraded nodes. The old release runs on it as it is.
+        // One node's revert would change the shared data that upgraded nodes use. The old release runs on it unchanged.
         boolean revertsShared = mode == Mode.SOFT && recipe.dataShared() && !new DataFit(recipe).migratesOnce();
         return new RollbackPath(
                 steps(recipe, estimates).stream()
@@ -95,7 +96,7 @@ public final class RollbackPaths {
         return Stream.concat(Stream.of(step), steps.stream()).toList();
     }
 
-    /** What the recipe does of its own when it goes back. */
+    /** The recipe's dedicated rollback steps. */
     public static List<PlannedStep> steps(Recipe recipe, Estimates estimates) {
         return recipe.rollback().values().stream()
                 .map(s -> new PlannedStep(

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What the data record means for an upgrade: where each node really stands, and which migrations are still due. */
+/** Derives from the data record each node's effective release, and which migrations are still due. */
 final class UpgradeData {
     private final PlanInputs in;
     private final DataFit fit;

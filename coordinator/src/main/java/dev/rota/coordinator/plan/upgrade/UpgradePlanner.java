@@ -21,7 +21,7 @@ import java.util.TreeSet;
 
 /** Plans an upgrade. Returns a plan or an actionable refusal. */
 public final class UpgradePlanner {
-    /** More cannot be overseen, nor done in a night. */
+    /** A longer path is too much to review, or to run in one night. */
     static final int MAX_HOPS = 30;
 
     private UpgradePlanner() {}
@@ -126,7 +126,7 @@ public final class UpgradePlanner {
                 : result;
     }
 
-    /** What is assumed may be any word of the notes, so only what looks like a word of the recipe, and is none, is refused. */
+    /** An assumption may name any word in the notes, so only a likely misspelling of one of the recipe's conditions is refused. */
     private static Optional<Refused> mistyped(PlanInputs in, OperationRequest.Upgrade request) {
         return request.assume().keySet().stream()
                 .flatMap(key -> in.recipe().conditionLike(key).stream()
