@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Keeps the product's leader last: a node that leads when its turn comes trades places with the last node of the hop. */
+/** Keeps the product's leader last: a node that is the leader when its turn comes swaps places with the last node of the hop. */
 public final class LeaderDeferral {
-    /** A leader that moves after every trade must not stall the rollout. */
+    /** A leadership that moves after every swap must not stall the rollout. */
     private static final int MAX_PER_TURN = 3;
 
     private LeaderDeferral() {}
 
-    /** The state with the turns traded, if the node leads and another one can go first. */
+    /** The state with the turns swapped, if the node is the leader and another node can go first. */
     public static Optional<RolloutState> of(
             RolloutState s, String node, Map<String, NodeObservation> view, Instant now) {
         Plan plan = s.plan();
@@ -49,7 +49,7 @@ public final class LeaderDeferral {
         return Optional.empty();
     }
 
-    /** A healthy node knows best whether it leads; for any other, its peers answer. */
+    /** A healthy node's own report decides whether it is the leader. For any other node, its peers' reports decide. */
     private static boolean leads(Plan.Member member, Map<String, NodeObservation> view) {
         return Optional.ofNullable(view.get(member.node()))
                 .filter(NodeObservation::healthy)
@@ -58,7 +58,7 @@ public final class LeaderDeferral {
                 .orElseGet(() -> NodeStatus.masters(view).contains(member.member()));
     }
 
-    /** Nodes that go in parallel must share a zone. */
+    /** Nodes whose turns run in parallel must share a zone. */
     private static boolean interchangeable(RolloutState s, String node, int later, Plan.Lane other) {
         Plan plan = s.plan();
         if (!phases(s.lane(node)).equals(phases(other.steps())) || s.leftOut(other.node())) {

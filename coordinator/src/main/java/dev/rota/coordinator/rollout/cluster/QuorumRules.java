@@ -50,7 +50,7 @@ public final class QuorumRules {
         int out = after.facts().outOfService().size();
         int all = after.plan().members().size()
                 + after.plan().safeguards().absent().size();
-        // A single node may be a stopped one, which only its gate can tell.
+        // A single node may already be stopped, which only its gate can determine.
         boolean broken =
                 apply(after) && out > 1 && out > before.facts().outOfService().size() && all - out <= all / 2;
         return broken

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 
 /** Repeats backups and announcements that became stale while a rollout waited before the turns they were made for. */
 final class BackupFreshness {
-    /** What was done ahead of a turn counts for so long. */
+    /** How long a backup or announcement stays valid before its turn. */
     static final Duration MAX_AGE = Duration.ofMinutes(15);
 
     private BackupFreshness() {}
 
-    /** The rollout, which runs again, with all that leads to a turn done or to be done. */
+    /** Rewinds a resumed rollout to repeat the stale steps that precede its next turn. */
     static RolloutState resume(RolloutState state, Instant now) {
         if (!state.rollbacks().isEmpty() || state.currentBatch().isEmpty()) {
             return state;
@@ -39,7 +39,7 @@ final class BackupFreshness {
         return StepScheduler.open(s);
     }
 
-    /** Backups that are a part of the turns themselves. */
+    /** Repeats stale backups that are part of the turns themselves. */
     private static RolloutState turns(RolloutState state, Instant now) {
         RolloutState s = state;
         for (String node : state.nodes().keySet()) {
@@ -52,7 +52,7 @@ final class BackupFreshness {
         return s;
     }
 
-    /** Whether something of that kind was done, the last of it too long ago. */
+    /** Whether the latest matching record is older than {@link #MAX_AGE}. */
     private static boolean old(RolloutState s, Predicate<StepRecord> kind, Instant now) {
         return s.history().stream()
                 .filter(kind)

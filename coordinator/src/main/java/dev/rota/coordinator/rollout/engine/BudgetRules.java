@@ -44,7 +44,7 @@ public final class BudgetRules {
         return over.isPresent() && runs && t.rollbacks().isEmpty() ? held(t, over.get(), e.at()) : t;
     }
 
-    /** What happens to the service while the rollout waits for the calendar has nothing to do with it. */
+    /** Resumes probing after a calendar wait. Outages during the wait do not count against the rollout. */
     static RolloutState probedAgain(RolloutState s, Instant now) {
         return s.plan().oversight().probe().isEmpty()
                 ? s
@@ -82,17 +82,17 @@ public final class BudgetRules {
         return lines;
     }
 
-    /** Whether it is held for its budget. */
+    /** Whether the rollout is held because it exceeded its budget. */
     public static boolean spent(RolloutState s) {
         return s.status() instanceof Held h && h.is(HoldCode.BUDGET_EXCEEDED);
     }
 
-    /** A person answered the hold: what was spent is forgiven. */
+    /** Resets the budget after an operator has answered the hold. */
     static RolloutState reset(RolloutState s) {
         return spent(s) ? s.with(s.monitoring().with(s.monitoring().probe().budgetReset())) : s;
     }
 
-    /** Whether a node goes on although the rollout is held: it is out of service, and no step of it has failed. */
+    /** Whether a node continues during a budget hold, because it is out of service or its reload is not verified yet. */
     static boolean continues(RolloutState s, String node) {
         return s.hop().mode() == Mode.SOFT
                 ? spent(s)
@@ -101,14 +101,14 @@ public final class BudgetRules {
                 : anyContinues(s);
     }
 
-    /** Whether any node does: in a full stop all do until every one serves again. */
+    /** Whether any node continues during a budget hold. In a full stop, all continue until every node serves. */
     public static boolean anyContinues(RolloutState s) {
         return spent(s)
                 && (!s.facts().outOfService().isEmpty()
                         || !ReloadRules.unproven(s).isEmpty());
     }
 
-    /** Whether the batch after the current one belongs to what goes on: in a full stop, until all nodes serve again. */
+    /** Whether the next batch starts during a budget hold. A full stop continues until all nodes serve. */
     static boolean nextBatchContinues(RolloutState s) {
         int next = s.batch() + 1;
         return s.hop().mode() != Mode.SOFT

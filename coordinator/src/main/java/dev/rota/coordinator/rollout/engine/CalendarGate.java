@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * after the window closes. A node already out of service returns first.
  */
 final class CalendarGate {
-    /** Under these nothing begins; under the others, what touches no node does. */
+    /** These codes block every batch. The others allow batches that touch no node. */
     private static final Set<String> STOPS_ALL = Set.of(
             CalendarAdmission.FROZEN,
             CalendarAdmission.ALL_HELD,
@@ -47,9 +47,9 @@ final class CalendarGate {
     private CalendarGate() {}
 
     /**
-     * Why the current batch may not begin now; empty when it may, or has begun.
+     * Why the current batch may not start now; empty if it may, or has already started.
      *
-     * @param onward it follows the batch before it without a break
+     * @param onward whether the batch follows the previous one without a wait
      */
     static Optional<WaitingForCalendar> batchObstacle(RolloutState s, boolean onward, Instant now) {
         boolean asks = !s.admission().equals(CalendarAdmission.FREE)
@@ -66,7 +66,7 @@ final class CalendarGate {
         return refused(s.plan(), s.batch(), onward, s.admission(), now);
     }
 
-    /** What was begun before the close goes on to the next safe point; what no longer fits does not. */
+    /** Work that touches nodes needs an open calendar and must fit. Other work continues if its segment started before the close. */
     private static Optional<WaitingForCalendar> refused(
             Plan plan, int batch, boolean onward, CalendarAdmission a, Instant now) {
         PlanSegment next = PlanSegment.from(plan, batch);
@@ -94,8 +94,8 @@ final class CalendarGate {
     }
 
     /**
-     * Why the node stays in service, although this step of its lane comes next, which would take it out. It was admitted when its turn
-     * began; but a backup may have taken long, or a gate.
+     * Why the calendar keeps the node in service although its next step would take it out. The turn was admitted when it started, but a
+     * backup or a gate may have taken long.
      */
     static Optional<WaitingForCalendar> takeOutObstacle(RolloutState s, String node, int step, Instant now) {
         if (unadmitted(s, node, step)) {
@@ -121,7 +121,7 @@ final class CalendarGate {
                 : Optional.of(closed(s.admission(), now));
     }
 
-    /** Until its first change, a rollout that is not admitted stops before any step that leads there, also away from a safe point. */
+    /** Before its first change, a rollout that is not admitted stops at any step that leads to a change, even between safe points. */
     private static boolean unadmitted(RolloutState s, String node, int step) {
         return !s.admission().code().isEmpty()
                 && step < s.lane(node).size()
@@ -129,7 +129,7 @@ final class CalendarGate {
                 && FirstChange.ahead(s);
     }
 
-    /** Nodes that were about to go out stay in service when they may not any more. */
+    /** Keeps nodes in service that were about to be taken out and are no longer admitted. */
     static RolloutState keepInService(RolloutState state, Instant now) {
         if (state.admission().equals(CalendarAdmission.FREE)) {
             return state;
@@ -145,7 +145,7 @@ final class CalendarGate {
         return s;
     }
 
-    /** Why the rollout rests in the middle of a batch: what has begun has come to where it serves, and no other node may go out. */
+    /** Why the rollout waits within a batch: all nodes that started serve again, and no other node may be taken out. */
     static Optional<WaitingForCalendar> midBatchWait(RolloutState s, Instant now) {
         if (s.admission().equals(CalendarAdmission.FREE) || !s.rollbacks().isEmpty()) {
             return Optional.empty();
@@ -165,14 +165,14 @@ final class CalendarGate {
         return why;
     }
 
-    /** Why no further node goes back now, although all were to: everything is stopped. */
+    /** Makes a rollback of all nodes wait before the next node during the global pause. */
     static Optional<WaitingForCalendar> allHeld(RolloutState s, Instant now) {
         return s.admission().code().equals(CalendarAdmission.ALL_HELD)
                 ? Optional.of(closed(s.admission(), now))
                 : Optional.empty();
     }
 
-    /** It waits; or it pauses or ends there, if a person has asked for that. */
+    /** Waits for the calendar, or pauses or aborts instead if an operator has requested that. */
     static RolloutState wait(RolloutState s, WaitingForCalendar why, Instant now) {
         if (s.status() instanceof Stopping st) {
             return st.abort() ? StepScheduler.abort(s, st.by(), now) : s.with(new Paused(st.by(), now));
@@ -180,7 +180,7 @@ final class CalendarGate {
         return s.with(why).closing("");
     }
 
-    /** The calendar was read anew: a rollout that waits for it goes on, or waits for another reason. */
+    /** Applies a new calendar decision to a waiting rollout, which resumes or keeps waiting with the current reason. */
     static RolloutState reevaluate(RolloutState s, Instant now) {
         if (!(s.status() instanceof WaitingForCalendar b)) {
             return s;
@@ -191,14 +191,14 @@ final class CalendarGate {
                 .orElse(on);
     }
 
-    /** Whether the calendar has a say in the rollout, or had one where it is now. One it has nothing to do with goes on as ever. */
+    /** Whether the calendar governs the rollout, or stopped it at its current position. Other rollouts resume without a freshness check. */
     static boolean waited(RolloutState s) {
         return s.plan().options().binding().isPresent()
                 || !s.admission().equals(CalendarAdmission.FREE)
                 || (s.status() instanceof Paused && open(s));
     }
 
-    /** Whether the lanes of the current batch are open, though none may have begun. */
+    /** Whether the lanes of the current batch are open, even if none has started. */
     static boolean open(RolloutState s) {
         return lanes(s).anyMatch(n -> s.node(n) instanceof Ready);
     }
@@ -217,7 +217,7 @@ final class CalendarGate {
         return s.currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node);
     }
 
-    /** Rule 8: nothing begins that may not, or does not fit, and no node goes out of service then. */
+    /** Rule 8: no segment starts, and no node leaves service, unless the calendar admits it and it fits. */
     static Optional<Violation> rule(RolloutState before, RolloutState after) {
         CalendarAdmission a = after.admission();
         if (a.equals(CalendarAdmission.FREE) || !after.rollbacks().isEmpty() || StepScheduler.undoing(after)) {
@@ -237,7 +237,7 @@ final class CalendarGate {
                 .flatMap(why -> broken(lanes(after).findFirst().orElse(""), "would start: " + why.sentence()));
     }
 
-    /** The nodes that are out of service, or run what nobody has proven. */
+    /** The nodes that are out of service or run unverified modules. */
     private static SortedSet<String> out(RolloutState s) {
         SortedSet<String> out = new TreeSet<>(s.facts().outOfService());
         out.addAll(ReloadRules.unproven(s));

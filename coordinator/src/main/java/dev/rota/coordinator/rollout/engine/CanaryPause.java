@@ -15,35 +15,34 @@ import java.util.Optional;
 /**
  * The planned pause after the canaries, which lasts until an operator resumes the rollout.
  *
- * @param canaries that have had their turn, in its order
+ * @param canaries the canaries that have had their turn, in turn order
  */
 public record CanaryPause(Instant since, List<String> canaries) {
 
-    /** Copies the list. */
     public CanaryPause {
         canaries = List.copyOf(canaries);
     }
 
-    /** The pause the rollout is in, if its plan has one here and nobody has asked for another one. */
+    /** The current pause, if the plan caused it and not an operator. */
     public static Optional<CanaryPause> of(RolloutState s) {
         return s.status() instanceof RolloutStatus.Paused p && p.by().equals(RolloutStatus.Paused.BY_PLAN)
                 ? Optional.of(new CanaryPause(p.at(), s.plan().turns().canaries(hop(s).firstBatch(), s.batch())))
                 : Optional.empty();
     }
 
-    /** The one whose canaries were the last to have their turn. */
+    /** The hop whose canaries have just finished. */
     private static PlannedHop hop(RolloutState s) {
         return s.plan().hopOf(s.batch() - 1);
     }
 
-    /** What it waits for. */
+    /** Explains the pause to an operator. */
     public String sentence() {
         return (canaries.size() == 1 ? "the canary " : "the canaries ") + String.join(", ", canaries)
                 + (canaries.size() == 1 ? " has finished its turn" : " have finished their turns")
                 + ", and the plan pauses here";
     }
 
-    /** What is known about the canaries, and who comes after them. */
+    /** The state of each canary, and the nodes that follow. */
     public List<String> evidence(RolloutState s) {
         List<String> lines = new ArrayList<>();
         canaries.forEach(n -> lines.add(s.history().stream()
@@ -62,7 +61,7 @@ public record CanaryPause(Instant since, List<String> canaries) {
         return lines;
     }
 
-    /** What ending the rollout here would mean. */
+    /** Describes the effect of aborting the rollout here. */
     public static String abortEffect(RolloutState s) {
         return of(s).isEmpty()
                 ? "end the rollout here; every node is in service"

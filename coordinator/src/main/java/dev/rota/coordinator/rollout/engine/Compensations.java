@@ -22,8 +22,8 @@ public final class Compensations {
     private Compensations() {}
 
     /**
-     * A rollout before its first event, with what earlier ones of its cluster left over. A repair knows which nodes are not there: those it
-     * will start, and those it cannot bring back.
+     * Adds the leftovers of the cluster's earlier rollouts to a new rollout. A repair also records which nodes are missing: those it will
+     * start, and those it cannot return to service.
      */
     public static RolloutState takenOver(RolloutState fresh, List<Compensation> leftOver) {
         RolloutState s = fresh.withCompensations(leftOver);
@@ -37,7 +37,7 @@ public final class Compensations {
         SortedSet<String> down = new TreeSet<>();
         for (Compensation c : leftOver) {
             if (!s.nodes().containsKey(c.node())) {
-                // It has been removed from the inventory.
+                // The node was removed from the inventory.
                 continue;
             }
             boolean proven = steps(s.plan(), c.node()).anyMatch(p -> p.phase() == Phase.VERIFY);
@@ -56,12 +56,12 @@ public final class Compensations {
         return plan.batches().stream().flatMap(b -> b.lane(node).stream()).flatMap(l -> l.steps().stream());
     }
 
-    /** Whether what the phase did to the node is to be undone. */
+    /** Whether the node has a pending compensation for the phase. */
     static boolean open(RolloutState s, String node, Phase phase) {
         return s.compensations().stream().anyMatch(is(node, phase));
     }
 
-    /** The step is about to be dispatched. */
+    /** Records the compensation of a step that is about to be dispatched. */
     static RolloutState dispatched(RolloutState s, String node, PlannedStep step, Instant now) {
         if (step.undo() || open(s, node, step.phase()) || !undone(s, node, step.phase())) {
             return s;
@@ -71,7 +71,7 @@ public final class Compensations {
         return s.withCompensations(all);
     }
 
-    /** Whether a step of this phase has an effect that is undone some day. */
+    /** Whether a step of this phase needs a compensation. */
     static boolean undone(RolloutState s, String node, Phase phase) {
         return Compensation.TAKES_OUT.contains(phase) || undoPlanned(s, node, phase);
     }
@@ -83,7 +83,7 @@ public final class Compensations {
                 .anyMatch(p -> p.undo() && p.phase() == phase);
     }
 
-    /** The step is done. */
+    /** Clears the compensation that a finished step undoes. */
     static RolloutState done(RolloutState s, String node, PlannedStep step) {
         if (step.undo()) {
             return without(s, is(node, step.phase()));
@@ -92,9 +92,9 @@ public final class Compensations {
     }
 
     /**
-     * The node has passed its health gate: it runs, and all members see it. A reload returns no node to service.
+     * Clears the compensations that a passed health gate proves undone: the node runs, and all members see it. A reload clears none.
      *
-     * @param undrainComes it is put back into the balancer by a step of its own
+     * @param undrainComes whether a separate step will return the node to the load balancer
      */
     static RolloutState verified(RolloutState s, String node, boolean undrainComes) {
         if (s.plan().operation().keepsNodesInService()) {
@@ -116,7 +116,7 @@ public final class Compensations {
         return left.size() == s.compensations().size() ? s : s.withCompensations(left);
     }
 
-    /** Index of the batch of the current hop that undoes what can be undone at any time; -1: there is none. */
+    /** The index of the current hop's compensation batch, or -1 if there is none. */
     static int undoBatch(RolloutState s) {
         List<Plan.Batch> batches = s.plan().batches();
         for (int i = Math.max(0, s.batch()); i < s.plan().endOf(s.hop()); i++) {

@@ -24,15 +24,15 @@ import java.util.stream.Stream;
  * comes only from events. {@link PendingEffects} derives the work to dispatch from the resulting state.
  */
 public final class Engine {
-    /** How long a gate before a step may fail until the rollout is held; the health gate has its own setting. */
+    /** How long a gate before a step may fail before the rollout is held. The health gate has its own setting. */
     public static final Duration PERMIT_RETRY = Duration.ofSeconds(30);
 
-    /** How long the coordinator waits for an answer beyond the step's own deadline, for an agent that must restart first. */
+    /** How long the coordinator waits for a result beyond the step's deadline, so that an agent has time to restart. */
     public static final Duration ANSWER_GRACE = Duration.ofSeconds(30);
 
     private Engine() {}
 
-    /** What the event makes of the state. */
+    /** Applies an event to a state. */
     public static Transition next(RolloutState state, Event event) {
         if (state.status().ended()) {
             return new Rejected(
@@ -74,7 +74,7 @@ public final class Engine {
                 after.equals(state) ? state : waited(state, after, event.at()).nextRevision());
     }
 
-    /** Counts the time a person or the calendar let the rollout wait. */
+    /** Accumulates the time that the rollout waited for an operator or the calendar. */
     private static RolloutState waited(RolloutState before, RolloutState state, Instant now) {
         boolean goesOn =
                 before.status() instanceof WaitingForCalendar && !(state.status() instanceof WaitingForCalendar);
@@ -87,7 +87,7 @@ public final class Engine {
                         .orElse(after);
     }
 
-    /** Undoes the passing of a gate that led to what a safety rule forbids: the node waits for a person before it. */
+    /** Marks a gate as stuck when passing it would violate a safety rule, so that the node waits for an operator. */
     private static RolloutState gateStuck(RolloutState s, Event event) {
         return event instanceof Event.GateObserved e && s.nodes().get(e.node()) instanceof Gating g
                 ? s.with(e.node(), g.stuck())

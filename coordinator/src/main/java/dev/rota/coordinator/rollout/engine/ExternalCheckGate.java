@@ -20,9 +20,9 @@ final class ExternalCheckGate {
     private ExternalCheckGate() {}
 
     /**
-     * What the external probe has against the gate.
+     * The problems that the external probe raises for a gate.
      *
-     * @param holdingSince since when the gate holds; a probe that failed since then ends that
+     * @param holdingSince since when the gate has been passing; a probe that failed after that fails the gate
      */
     static List<GateProblem> probe(
             RolloutState state, ExternalCheckResults sight, Optional<Instant> holdingSince, Instant now) {
@@ -53,7 +53,7 @@ final class ExternalCheckGate {
                 .map(failed -> "the outside probe (" + plan.what() + ") failed at " + failed);
     }
 
-    /** Every blocker of the plan must have been asked and let the node pass. */
+    /** Every blocker of the plan must have run and must not block. */
     static List<GateProblem> blockers(RolloutState state, ExternalCheckResults sight) {
         List<GateProblem> problems = new ArrayList<>();
         for (BlockerPlan b : state.plan().oversight().blockers()) {

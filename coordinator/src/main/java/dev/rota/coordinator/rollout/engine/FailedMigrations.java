@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the migrations that an operator may accept, or has accepted, as repaired by hand. A recipe opts in by printing
- * {@code failed-migration: NAME}. The step is never skipped, since it may hold further migrations: it runs again with the accepted names.
+ * Finds the migrations that an operator may accept, or has accepted, as repaired manually. A recipe opts in by printing
+ * {@code failed-migration: NAME}. The step is never skipped, since it may contain further migrations: it runs again with the accepted
+ * names.
  */
 public final class FailedMigrations {
     private static final String MARKER = "failed-migration: ";

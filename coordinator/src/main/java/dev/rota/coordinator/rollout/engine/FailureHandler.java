@@ -18,10 +18,10 @@ final class FailureHandler {
     private FailureHandler() {}
 
     /**
-     * The state after the failure: the step waits to be tried again, the node's turn is taken back, or the rollout is held.
+     * Handles a failure: schedules a retry, rolls back the node's turn, or holds the rollout.
      *
-     * @param held the hold it leads to unless the policy says otherwise; of a rollout that is held for its budget already, always
-     * @param mayPass trying again may help
+     * @param held the hold to apply unless the policy retries or rolls back; a rollout that is held for its budget never rolls back
+     * @param mayPass whether a retry may succeed
      */
     static RolloutState failed(RolloutState s, String node, Stuck stuck, Held held, boolean mayPass, Instant now) {
         FailurePolicy policy = s.plan().options().failure();
@@ -50,7 +50,7 @@ final class FailureHandler {
                         now));
     }
 
-    /** The node's turn is taken back from here on. */
+    /** Starts the rollback of the node's turn. */
     static RolloutState startRollback(
             RolloutState s, String node, Stuck stuck, String by, String why, boolean all, Instant now) {
         NodeRollback turnback = new NodeRollback(by, now, why, all, NodeRollbackSteps.steps(s, node));
@@ -58,8 +58,8 @@ final class FailureHandler {
     }
 
     /**
-     * The first hold stays; its answers apply to all that are stuck. One for a spent budget, for which nothing is stuck, gives way to
-     * what has failed meanwhile. That a person has asked for it to pause or to end is kept.
+     * Holds the rollout. An earlier hold stays, and its answers apply to all stuck nodes. A budget hold has no stuck node, so a later
+     * failure replaces it. A requested pause or abort is kept.
      */
     static RolloutState hold(RolloutState s, Held held) {
         if (s.status() instanceof Held before) {

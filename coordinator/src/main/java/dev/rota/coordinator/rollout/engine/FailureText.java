@@ -4,7 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 
-/** Words the cause of a hold: the node, what it failed to do, and why. */
+/** Describes the cause of a hold: the node, what it failed to do, and why. */
 final class FailureText {
     private FailureText() {}
 

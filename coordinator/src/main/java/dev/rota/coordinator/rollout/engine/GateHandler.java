@@ -119,7 +119,7 @@ public final class GateHandler {
                 e.at());
     }
 
-    /** The failure policy of a recovery would return nodes to what they were to be recovered from, so it does not apply. */
+    /** The failure policy does not apply to a recovery, because it would return nodes to the state they are being recovered from. */
     private static RolloutState smoke(RolloutState s, Gating g, Event.GateObserved e) {
         SmokeEvaluation result = new SmokeEvaluation(s, e.view());
         if (result.problems().isEmpty()) {
@@ -231,7 +231,7 @@ public final class GateHandler {
                 PendingEffects.rollsBack(s, node, g.step()));
     }
 
-    /** How long a gate must pass without a break. */
+    /** How long a gate must pass continuously. */
     public static Duration stable(Plan plan, GatePurpose purpose) {
         return switch (purpose) {
             case VERIFY -> plan.gate().stable();
@@ -240,7 +240,7 @@ public final class GateHandler {
         };
     }
 
-    /** The longest it may fail without a break, whatever the reason. */
+    /** The longest that a gate may fail continuously, for any reason. */
     public static Duration longestFailure(Plan plan, GatePurpose purpose) {
         boolean impatient = purpose == GatePurpose.SMOKE && plan.gate().retry().compareTo(Engine.PERMIT_RETRY) < 0;
         if (purpose == GatePurpose.VERIFY || impatient || plan.upgradesRota()) {
@@ -268,10 +268,10 @@ public final class GateHandler {
     }
 
     /**
-     * Whether a gate that does not hold has failed for too long. What only blockers or {@code ok_to_stop} say may last longer than what the cluster itself
-     * shows.
+     * Whether a failing gate has exceeded its time limit. Failures from blockers or {@code ok_to_stop} alone may last longer than problems
+     * of the cluster itself.
      *
-     * @param from since when its failures count
+     * @param from the instant from which failures count
      */
     private static boolean failsTooLong(
             Plan plan, Gating failing, List<GateProblem> problems, boolean objected, Instant from, Instant now) {

@@ -42,7 +42,7 @@ final class HealthGate {
     private final Map<String, NodeObservation> view;
     private final boolean known;
     private final boolean back;
-    /** The nodes that are to run as members of the cluster now, and what they are called in it. */
+    /** The nodes that should currently run as cluster members, with their member names. */
     private final SortedMap<String, String> members;
 
     private final SortedSet<String> elsewhere;
@@ -65,7 +65,7 @@ final class HealthGate {
         this.elsewhere = ParallelTurnRules.elsewhere(state, node);
     }
 
-    /** Everything that keeps the gate from holding; empty when it holds. What only an external blocker says comes last. */
+    /** All problems that keep the gate from passing; empty if it passes. Problems from external blockers come last. */
     static List<GateProblem> problems(RolloutState state, Gating gate, Event.GateObserved e) {
         boolean known = gate.purpose() == GatePurpose.TAKE_OUT || gate.purpose() == GatePurpose.VERIFY;
         HealthGate h = new HealthGate(state, e.node(), e.view(), known);
@@ -144,7 +144,7 @@ final class HealthGate {
         }
     }
 
-    /** A stopped node has nothing to ask, and a broken one must not veto its own rollback. */
+    /** Checks {@code ok_to_stop}. A stopped node cannot answer, and a broken one must not veto its own rollback. */
     private void productAgrees() {
         NodeObservation own = view.get(node);
         if (plan.operation().keepsNodesInService() || own == null || stopped() || (cures() && !own.healthy())) {
@@ -172,8 +172,8 @@ final class HealthGate {
     }
 
     /**
-     * What the node itself says is no matter when it goes back: it may be broken, and what it holds the others gave it. So may be those
-     * that are out beside it. On the way on, all that are still members must agree and hold the same, drained ones too.
+     * A rollback ignores the node's own reports, because it may be broken and its data came from its peers. It also ignores other nodes
+     * that are out of service. Otherwise all remaining members, including drained ones, must agree on members and replicas.
      */
     private void leave() {
         boolean gone = back || goneAlready();
@@ -191,7 +191,7 @@ final class HealthGate {
         replicasAlike(gone);
     }
 
-    /** An earlier attempt made the node leave although its answer never came: no other member lists it any more. */
+    /** Whether an earlier attempt made the node leave although its result never arrived, so that no other member lists it. */
     private boolean goneAlready() {
         String own = plan.member(node).member();
         return state.attempts(node, Phase.LEAVE) > 0
@@ -201,7 +201,7 @@ final class HealthGate {
                         .noneMatch(o -> o.members().orElse(List.of()).contains(own));
     }
 
-    /** The joining node itself may be listed already: an earlier attempt may have got that far. */
+    /** The joining node may already be listed, because an earlier attempt may have partly succeeded. */
     private void join() {
         if (PeerSelector.candidates(state, node).isEmpty()) {
             add(HoldCode.NO_PEER, "no serving node is available for " + node + " to join");
@@ -250,15 +250,12 @@ final class HealthGate {
         }
     }
 
-    /**
-     * Going back, putting back and repairing may be what makes the service well again: what is wrong with it, as seen from outside, does
-     * not keep it from that.
-     */
+    /** Whether this is a rollback, restore or repair. These may fix a failing service, so external checks must not block them. */
     private boolean cures() {
         return back || plan.operation().recovers();
     }
 
-    /** Clients can be expected to get an answer: while all nodes are kept from them, none will before the first one is back. */
+    /** Whether clients can be expected to reach the service. While all nodes are drained, they cannot until the first one is undrained. */
     private boolean reachable() {
         return !state.hasAhead(node, Phase.UNDRAIN)
                 || plan.members().stream()
@@ -305,7 +302,10 @@ final class HealthGate {
         }
     }
 
-    /** Does not serve, and the rollout expects that: it is excluded or skipped, or was down at the start and has not had its turn. */
+    /**
+     * Whether the node does not serve and the rollout expects that: it is excluded or skipped, or was down at the start and has not had its
+     * turn.
+     */
     private boolean excused(String n) {
         NodeObservation o = view.get(n);
         // A repair, or a rollback that restores a member of a quorum, must not wait for other nodes that are down.
@@ -323,7 +323,7 @@ final class HealthGate {
                 && state.monitoring().known(n, HoldCode.NODE_UNHEALTHY);
     }
 
-    /** What the node holds is not known while its agent is silent; it may be the only one that has it. */
+    /** The node's data is unknown while its agent does not answer, and it may have the only copy. */
     private void ownAnswers() {
         if (!view.containsKey(node)) {
             silent(node);
@@ -345,10 +345,10 @@ final class HealthGate {
     }
 
     /**
-     * Every member must list exactly the members.
+     * Every member must list exactly the expected members.
      *
-     * @param ownOptional whether the node itself is listed, or answers, is no matter
-     * @param unasked nodes whose own list is no matter
+     * @param ownOptional whether to ignore the node's own list and its presence in the other lists
+     * @param unasked nodes whose own list is ignored
      * @param optional nodes that may be listed or not
      */
     private void membersAgree(boolean ownOptional, Set<String> unasked, Set<String> optional) {
@@ -414,7 +414,7 @@ final class HealthGate {
         return others;
     }
 
-    /** Those of the nodes that did not leave the cluster. */
+    /** The given nodes that have not left the cluster. */
     private SortedSet<String> membersOf(Set<String> nodes) {
         SortedSet<String> members = new TreeSet<>(nodes);
         members.removeAll(state.facts().left());
@@ -422,10 +422,10 @@ final class HealthGate {
     }
 
     /**
-     * Every member must hold the same. A node that does not serve but answers counts too: it may hold what no other has. Known
-     * differences come first, since a hold names its first problem.
+     * Every member must report the same replicas. A node that answers but does not serve counts too, because it may have data that no other
+     * has. Known differences come first, since a hold names its first problem.
      *
-     * @param gone the node has left already, what it holds is its own
+     * @param gone whether the node has already left, so that its replicas are not compared
      */
     private void replicasAlike(boolean gone) {
         if (!plan.replicasCompared()) {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * is undone, and no step requires a healthy node.
  */
 public final class NodeRollbackSteps {
-    /** Phases the node does not run through: it must be started anew to be what it was. */
+    /** Phases after which a rollback must restart the node. */
     private static final Set<Phase> RESTARTS =
             EnumSet.of(Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START);
 
@@ -52,17 +52,20 @@ public final class NodeRollbackSteps {
         this.facts = state.facts();
     }
 
-    /** Why the node's turn cannot be taken back, if it cannot. */
+    /** Why the node's turn cannot be rolled back; empty if it can. */
     public static Optional<String> obstacle(RolloutState state, String node) {
         return new NodeRollbackSteps(state, node).obstacle();
     }
 
-    /** The way back; none when nothing that takes effect was begun. */
+    /** The rollback steps; empty if the node has not been changed. */
     public static List<PlannedStep> steps(RolloutState state, String node) {
         return new NodeRollbackSteps(state, node).steps();
     }
 
-    /** The node that goes back next, of those that were upgraded before and are to go back as well: the last one upgraded first. Nodes that failed a gate together after their turn are all rolled back. */
+    /**
+     * The next upgraded node to roll back, most recently upgraded first. Nodes that failed a gate together after their turn are all rolled
+     * back.
+     */
     static Optional<String> next(RolloutState state) {
         boolean all = state.rollbacks().values().stream().anyMatch(NodeRollback::all);
         if (!all
@@ -192,7 +195,7 @@ public final class NodeRollbackSteps {
                 && state.plan().members().stream().anyMatch(m -> state.begun(m.node(), Phase.FINALIZE));
     }
 
-    /** What puts the new files in place does not put the old ones back. */
+    /** Whether the modules can be rolled back. The actions that install the new files cannot restore the old ones. */
     private boolean loadsBack() {
         Optional<Phase> first = Stream.of(Phase.INSTALL, Phase.RELOAD)
                 .filter(p -> step(p).isPresent())
@@ -222,7 +225,7 @@ public final class NodeRollbackSteps {
         add(way, leavesAgain(), step(Phase.LEAVE));
         add(way, restarts && (begun(Phase.START) || !facts.down().contains(node)), step(Phase.STOP));
         add(way, begun(Phase.MIGRATE), own(Phase.MIGRATE));
-        // packages of the operating system stay as they are
+        // Operating system packages are not rolled back.
         add(way, begun(Phase.INSTALL) && !state.plan().operation().installsPermanently(), step(Phase.INSTALL));
         add(way, verdict().reversibility() == Reversibility.WITH_RESTORE, own(Phase.RESTORE));
         add(way, restarts, step(Phase.START));
@@ -254,8 +257,8 @@ public final class NodeRollbackSteps {
     }
 
     /**
-     * Whether a rollback's drain is left out. It usually needs a working product, so it would block the rollback of a release that did not come
-     * up. A master, a healthy node and a node that cannot be observed are always drained.
+     * Whether a rollback's drain is skipped. It usually needs a working product, so it would block the rollback of a release that did not
+     * start. A master, a healthy node and a node that cannot be observed are always drained.
      */
     static boolean skipsDrain(RolloutState s, String node, PlannedStep step, Map<String, NodeObservation> view) {
         NodeObservation own = view.get(node);
@@ -283,7 +286,7 @@ public final class NodeRollbackSteps {
         return r.gate().equals(Optional.of(GatePurpose.VERIFY)) && r.outcome() == StepReport.Outcome.DONE;
     }
 
-    /** A node that has joined, or half joined, is a member of the release it goes back from; a survivor removes it. */
+    /** A node that has fully or partly joined is a member on the release being rolled back, so a remaining member removes it. */
     private boolean leavesAgain() {
         return begun(Phase.JOIN) || (begun(Phase.LEAVE) && !facts.left().contains(node));
     }
@@ -317,7 +320,7 @@ public final class NodeRollbackSteps {
                         .findFirst());
     }
 
-    /** What the recipe has for the phase when it goes back. */
+    /** The recipe's dedicated rollback step for the phase. */
     private Optional<PlannedStep> own(Phase phase) {
         return hop.rollbackPath().steps().stream()
                 .filter(s -> s.phase() == phase)

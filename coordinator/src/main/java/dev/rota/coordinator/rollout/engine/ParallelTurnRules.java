@@ -38,8 +38,7 @@ public final class ParallelTurnRules {
     private ParallelTurnRules() {}
 
     /**
-     * Whether the node may begin its next step now. While the rollout is held, only what is needed for a node that has left or was stopped
-     * to serve again.
+     * Whether the node may start its next step now. During a hold, only nodes that have left or were stopped continue, until they serve.
      */
     static boolean mayStart(RolloutState s, String node, Ready ready) {
         if (s.status() instanceof RolloutStatus.Held h) {
@@ -81,7 +80,7 @@ public final class ParallelTurnRules {
                 .findFirst();
     }
 
-    /** The nodes other than this one that are out of service in soft mode, and so may be anything between up and down. */
+    /** The other nodes that are out of service in soft mode, and so may be in any state. */
     static SortedSet<String> elsewhere(RolloutState s, String node) {
         SortedSet<String> out = new TreeSet<>();
         if (s.hop().mode() == Mode.SOFT) {
@@ -91,7 +90,7 @@ public final class ParallelTurnRules {
         return out;
     }
 
-    /** What lanes wait for each other, one line each; while the rollout is held, what becomes of those beside it. */
+    /** One line for each lane that waits for another. During a hold, also describes the lanes that are not stuck. */
     public static List<String> explained(RolloutState s) {
         if (!several(s) || s.status().ended()) {
             return List.of();
@@ -116,7 +115,7 @@ public final class ParallelTurnRules {
         return lines;
     }
 
-    /** Whether the node is about to go out of service, so that nobody should count on its help. */
+    /** Whether the node is about to leave service, and so must not be chosen as a peer. */
     static boolean isLeaving(NodeState state) {
         return state instanceof Gating g
                 && (g.purpose() == GatePurpose.TAKE_OUT
@@ -125,9 +124,9 @@ public final class ParallelTurnRules {
     }
 
     /**
-     * What a failure makes of the lanes beside it. Held: whoever is about to go out stays in. Once nodes go back: a lane that has changed
-     * nothing ends; a node that is only drained goes back as well, and so does one that is gone, if all are to; else it goes on until it
-     * serves.
+     * Applies a failure to the parallel lanes. A node that was about to leave service stays in. Once a rollback has started, a lane that
+     * has changed nothing ends, and a node that is only drained rolls back too. A node that has left or stopped rolls back if all nodes
+     * must; otherwise it continues until it serves.
      */
     static RolloutState afterFailure(RolloutState state, Instant now) {
         boolean held = state.status() instanceof RolloutStatus.Held;
@@ -163,7 +162,7 @@ public final class ParallelTurnRules {
         return s.turned(node, turnback).with(s.facts().rollbackStarted(node)).with(node, r.turnBack());
     }
 
-    /** Whether nodes take their turns side by side now; what they do before and after that is not about anybody's place. */
+    /** Whether the current batch runs several turns in parallel. Batches before and after the turns take no node out of service. */
     private static boolean several(RolloutState s) {
         return s.hop().mode() == Mode.SOFT
                 && s.currentBatch()
@@ -180,7 +179,7 @@ public final class ParallelTurnRules {
         return s.facts().outOfService().contains(node);
     }
 
-    /** Out of service, and told to leave or to stop: it must be brought back, or it stays out. */
+    /** Whether the node is out of service and has started to leave or stop, so that it cannot serve without further steps. */
     private static boolean isGone(RolloutState s, String node) {
         int first = s.hop().firstBatch();
         return out(s, node) && GONE.stream().anyMatch(p -> s.attempts(node, p) > s.attemptsBefore(first, node, p));
@@ -191,13 +190,13 @@ public final class ParallelTurnRules {
                 || (state instanceof Working w && MEMBERSHIP.contains(w.phase()));
     }
 
-    /** Whether it is a member is not known: it was told to leave or to join, is to be so again, and that has not come to a good end. */
+    /** Whether the node's membership is unknown: a leave or join was attempted without success, and its next step is one again. */
     private static boolean unsure(RolloutState s, String node) {
         return next(s, node).filter(MEMBERSHIP::contains).isPresent()
                 && MEMBERSHIP.stream().anyMatch(p -> s.attempts(node, p) > lastDone(s, node, p));
     }
 
-    /** Of two nodes of which that is not known, and that could go on, one must be the first. */
+    /** Breaks the tie between two ready nodes whose membership is unknown. */
     private static boolean goesBefore(RolloutState s, String node, String other) {
         return unsure(s, node) && s.node(other) instanceof Ready && node.compareTo(other) < 0;
     }
@@ -217,7 +216,7 @@ public final class ParallelTurnRules {
                 .orElse(0);
     }
 
-    /** Was gone and is a member again, but has not passed its health gate. */
+    /** Whether the node is a member again after leaving or stopping, but has not passed its health gate. */
     private static boolean unproven(RolloutState s, String node) {
         return isGone(s, node)
                 && !s.facts().verified().contains(node)

@@ -21,8 +21,8 @@ final class PeerSelector {
     }
 
     /**
-     * The peer for an attempt: the next candidate each time, since the last one may be the reason for the failure. A node joins
-     * through one of its own release as long as there is any.
+     * The peer for an attempt. Each attempt uses the next candidate, since the previous one may have caused the failure. A node joins
+     * through a peer on its own release if there is one.
      */
     static Optional<String> choose(RolloutState state, String node, Plan.PlannedStep step, int attempt) {
         List<String> alike = step.back() ? others(state, node) : upgraded(state, node);
@@ -42,7 +42,7 @@ final class PeerSelector {
         return serving(state, node).filter(n -> !upgraded.contains(n)).toList();
     }
 
-    /** One that is about to go out of service is no help. */
+    /** The serving peers, without those that are about to leave service. */
     private static Stream<String> serving(RolloutState state, String node) {
         List<String> all = state.plan().members().stream()
                 .map(Plan.Member::node)

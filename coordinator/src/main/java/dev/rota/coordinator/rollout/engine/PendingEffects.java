@@ -21,7 +21,6 @@ import java.util.Optional;
 public final class PendingEffects {
     private PendingEffects() {}
 
-    /** All effects the state asks for. */
     public static List<Effect> of(RolloutState state) {
         if (state.status().ended()) {
             return List.of();
@@ -81,30 +80,30 @@ public final class PendingEffects {
                 g.since().plus(initial));
     }
 
-    /** The step of what a node does in the current batch. */
+    /** The step at this index of the node's current lane. */
     static Optional<Plan.PlannedStep> step(RolloutState state, String node, int step) {
         List<Plan.PlannedStep> lane = state.lane(node);
         return step < lane.size() ? Optional.of(lane.get(step)) : Optional.empty();
     }
 
-    /** Whether the step goes back to the release the hop comes from. */
+    /** Whether the step rolls back to the hop's source release. */
     static boolean rollsBack(RolloutState state, String node, int step) {
         return step(state, node, step).filter(Plan.PlannedStep::back).isPresent();
     }
 
-    /** Whether the step takes back what its phase did. */
+    /** Whether the step is a compensation. */
     static boolean undoes(RolloutState state, String node, int step) {
         return step(state, node, step).filter(Plan.PlannedStep::undo).isPresent();
     }
 
-    /** What the step a node works on is called. */
+    /** The title of the step that a node is running. */
     public static String title(RolloutState state, String node, NodeState.Working w) {
         return step(state, node, w.step())
                 .map(Plan.PlannedStep::title)
                 .orElse(w.phase().label());
     }
 
-    /** Whether a peer's agent carries the step out. */
+    /** Whether a peer's agent runs the step. */
     static boolean onPeer(Plan.PlannedStep step) {
         return step.on() == On.PEER;
     }

@@ -16,7 +16,7 @@ public final class ReloadRollbackCheck {
 
     private ReloadRollbackCheck() {}
 
-    /** The report, or that of a failure where the agent's own words say that the way back led elsewhere. */
+    /** Returns the report, or a failure if its facts show that the node does not run the previous modules. */
     public static StepReport checked(RolloutState s, StepKey key, StepReport report) {
         boolean proves = s.plan().reload().isPresent()
                 && s.plan().rollbackOf().isPresent()
@@ -44,7 +44,7 @@ public final class ReloadRollbackCheck {
                         report.facts());
     }
 
-    /** Not every recipe can tell. */
+    /** The digest that the node runs. If the recipe does not report it, the expected one is assumed. */
     private static String runs(StepReport report, Reload.Change c) {
         return report.facts().getOrDefault("module." + c.name() + ".after", c.after());
     }

@@ -17,12 +17,12 @@ import java.util.TreeSet;
  * gate.
  */
 public final class ReloadRules {
-    /** What changes a node. */
+    /** The phases that change a node. */
     public static final Set<Phase> CHANGES = EnumSet.of(Phase.INSTALL, Phase.RELOAD);
 
     private ReloadRules() {}
 
-    /** Whether the step is the first that changes the node; going back needs no leave. */
+    /** Whether the step is the first that changes the node. Rollback steps do not count, because they need no gate. */
     static boolean begins(RolloutState s, String node, int index) {
         List<PlannedStep> lane = s.lane(node);
         PlannedStep step = lane.get(index);
@@ -45,7 +45,7 @@ public final class ReloadRules {
         return all;
     }
 
-    /** Rule 1 where nobody is taken out. */
+    /** Rule 1 for reloads, in which no node leaves service. */
     static Optional<Violation> oneAtATime(RolloutState before, RolloutState after) {
         if (after.plan().reload().isEmpty()) {
             return Optional.empty();

@@ -54,11 +54,7 @@ public final class SafetyRules {
 
     private SafetyRules() {}
 
-    /**
-     * A rule that would be broken.
-     *
-     * @param number of the rule
-     */
+    /** A rule that a transition would break, identified by its number. */
     public record Violation(int number, String node, Phase phase, String sentence) {}
 
     private interface Rule {
@@ -98,7 +94,7 @@ public final class SafetyRules {
                 : Optional.empty();
     }
 
-    /** In soft mode no node leaves or joins while another one does: neither would know who the members are. */
+    /** In soft mode, no two nodes leave or join at once, because neither would know the current members. */
     private static Optional<Violation> oneLeavesOrJoins(RolloutState before, RolloutState after) {
         List<String> changing = after.nodes().entrySet().stream()
                 .filter(e -> e.getValue() instanceof Working w && (w.phase() == Phase.LEAVE || w.phase() == Phase.JOIN))
@@ -109,7 +105,7 @@ public final class SafetyRules {
                 : Optional.empty();
     }
 
-    /** In soft mode a node that helps another one is not taken out meanwhile. */
+    /** In soft mode, a node is not taken out while it assists another. */
     private static Optional<Violation> helperStays(RolloutState before, RolloutState after) {
         if (after.hop().mode() != Mode.SOFT
                 || before.facts().outOfService().equals(after.facts().outOfService())) {
@@ -216,7 +212,7 @@ public final class SafetyRules {
                 .or(() -> provenForTheWayBack(before, after));
     }
 
-    /** What a node has proven with the new release says nothing about the old one it goes back to. */
+    /** Verification with the new release does not count for the old release after a rollback. */
     private static Optional<Violation> provenForTheWayBack(RolloutState before, RolloutState after) {
         return newlyBack(before, after)
                 .filter(n -> after.facts().verified().contains(n)
@@ -231,7 +227,7 @@ public final class SafetyRules {
                 .filter(n -> !before.rollbacks().containsKey(n));
     }
 
-    /** A node goes back only from where there is a way. */
+    /** A node rolls back only if it has no rollback obstacle. */
     private static Optional<Violation> backOnlyWhereAsked(RolloutState before, RolloutState after) {
         RolloutState asked = before;
         for (Map.Entry<String, NodeRollback> e : after.rollbacks().entrySet()) {
@@ -247,7 +243,7 @@ public final class SafetyRules {
         return Optional.empty();
     }
 
-    /** A node that stays behind, or goes back, is one of two versions; the next hop would bring a third. */
+    /** A skipped or rolled-back node leaves the cluster on two versions, and the next hop would add a third. */
     private static Optional<Violation> twoVersions(RolloutState before, RolloutState after) {
         boolean next = after.batch() != before.batch() && after.plan().beginsHop(after.batch());
         boolean behind = after.skipped().stream().anyMatch(Skip::turn)
@@ -293,7 +289,7 @@ public final class SafetyRules {
                         13, n, Phase.VERIFY, "rule 13: the slot of " + n + " would be freed before it serves"));
     }
 
-    /** Since it was taken out; what was verified is forgotten when the same transition begins the next hop. */
+    /** Whether the node was verified since it was taken out. Also checks the history, because starting the next hop clears that fact. */
     private static boolean verified(RolloutState before, RolloutState after, String node) {
         return before.facts().verified().contains(node)
                 || after.facts().verified().contains(node)
@@ -304,7 +300,7 @@ public final class SafetyRules {
                                 && r.gate().equals(Optional.of(GatePurpose.VERIFY)));
     }
 
-    /** Only what leads to turns is done again, before a rollout goes on that has waited. */
+    /** A rollout only moves forward, except to repeat announcements and backups after a wait. */
     private static Optional<Violation> onlyForward(RolloutState before, RolloutState after) {
         boolean waited = before.status().waitsSince().isPresent() && !(before.status() instanceof RolloutStatus.Held);
         boolean back = IntStream.range(after.batch(), before.batch())
@@ -326,7 +322,7 @@ public final class SafetyRules {
         boolean sameBatch = after.batch() == before.batch();
         for (Map.Entry<String, NodeState> e : after.nodes().entrySet()) {
             if (e.getValue() instanceof NodeState.Waiting) {
-                // Its position is behind every step.
+                // A waiting node counts as past its last step.
                 continue;
             }
             String n = e.getKey();
@@ -346,7 +342,7 @@ public final class SafetyRules {
         return Optional.empty();
     }
 
-    /** The nodes whose phase the transition begins. */
+    /** The nodes on which the transition starts this phase. */
     private static Stream<String> begun(RolloutState before, RolloutState after, Phase phase) {
         List<String> begun = new ArrayList<>();
         after.nodes().forEach((node, s) -> {
@@ -366,7 +362,7 @@ public final class SafetyRules {
         return Optional.of(new Violation(number, node, Phase.DRAIN, "rule " + number + ": " + sentence));
     }
 
-    /** Rule 12: a side effect is on record before it is caused, and stays there until it is undone. */
+    /** Rule 12: a side effect is recorded before it is caused, and stays recorded until it is undone. */
     static Optional<Violation> recordedBefore(RolloutState before, RolloutState after) {
         for (Map.Entry<String, NodeState> e : after.nodes().entrySet()) {
             String node = e.getKey();

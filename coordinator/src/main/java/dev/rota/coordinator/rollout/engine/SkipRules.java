@@ -29,7 +29,7 @@ public final class SkipRules {
 
     private SkipRules() {}
 
-    /** Why going on without the node's step, or its turn, is not safe, if it is not. */
+    /** Why skipping the node's step or turn is unsafe; empty if it is safe. */
     public static Optional<String> obstacle(RolloutState s, String node, Stuck stuck) {
         if (s.rollbacks().containsKey(node)) {
             return Optional.of(node + " is rolling back, and rollback steps cannot be skipped");
@@ -61,7 +61,7 @@ public final class SkipRules {
                 .findFirst();
     }
 
-    /** Whether skipping gets the rollout further. It does not if the next node's gate would fail for the same reason. */
+    /** Whether skipping lets the rollout progress. It does not if the next node's gate would fail for the same reason. */
     public static boolean helps(RolloutState s, String node, Stuck stuck) {
         boolean clusterWide = stuck.gate().isPresent()
                 && !stepOnly(s, node, stuck)
@@ -149,7 +149,7 @@ public final class SkipRules {
                 || PendingEffects.undoes(s, node, stuck.step());
     }
 
-    /** Goes on without. */
+    /** Skips the stuck step, gate or turn, or the faulty nodes. */
     static RolloutState skip(
             RolloutState state, String node, Stuck stuck, List<String> faulty, String by, Instant now) {
         if (TurnGates.holds(stuck)) {
@@ -171,7 +171,7 @@ public final class SkipRules {
         return s.with(new Skip(node, stuck.phase(), turn, by, now)).with(node, turn ? stuck.leaveOut() : stuck.skip());
     }
 
-    /** What is left out, for an operator. */
+    /** Describes the effect of a skip to an operator. */
     public static String effect(RolloutState s, String node, Stuck stuck) {
         if (stuck.gate().equals(Optional.of(GatePurpose.SMOKE)) || SmokeEvaluation.keepsInService(s, node)) {
             return "accept these failures for the rest of the rollout; other failures still hold it";

@@ -102,8 +102,8 @@ final class StepResultHandler {
     }
 
     /**
-     * Records the result of a step whose outcome was unknown. A stuck node stays so, because an operator may be at work on it. A retry
-     * that was already requested is dropped: the dispatcher has withheld it while the agent had the earlier attempt.
+     * Records the result of a step whose outcome was unknown. A stuck node stays stuck, because an operator may be working on it. A retry
+     * that was already requested is dropped: the dispatcher withheld it while the agent had the earlier attempt.
      */
     static RolloutState late(RolloutState s, StepRecord unknown, StepReport r, Instant now) {
         String node = unknown.node();

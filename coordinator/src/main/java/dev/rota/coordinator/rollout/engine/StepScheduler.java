@@ -97,12 +97,12 @@ final class StepScheduler {
         return s;
     }
 
-    /** Nothing new starts; what has begun comes to where it serves. */
+    /** During a hold no new turn starts, but turns in progress continue until their nodes serve. */
     private static RolloutState held(RolloutState s, Instant now) {
         return BudgetRules.spent(s) ? finish(s, now) : comeBack(s, now);
     }
 
-    /** Takes to its safe point what goes on although the rollout is held. */
+    /** Advances the nodes that continue during a budget hold to the next safe point. */
     private static RolloutState finish(RolloutState state, Instant now) {
         RolloutState s = state;
         for (Optional<Batch> batch = s.currentBatch(); batch.isPresent(); batch = s.currentBatch()) {
@@ -121,18 +121,18 @@ final class StepScheduler {
         return s;
     }
 
-    /** It ends early, and all that is left to do is to undo something. */
+    /** Whether the rollout is ending early and only compensations remain. */
     static boolean undoing(RolloutState s) {
         boolean early = !s.rollbacks().isEmpty() || aborting(s);
         return early && s.currentBatch().filter(Plan.Batch::undoes).isPresent();
     }
 
-    /** Nothing new starts; but what was taken out beside the node that is stuck, and is gone, goes on until it serves again. */
+    /** Advances the parallel nodes that have left or stopped until they serve again. Nothing else starts. */
     private static RolloutState comeBack(RolloutState s, Instant now) {
         return s.currentBatch().map(b -> startReady(s, b, now)).orElse(s);
     }
 
-    /** Begins the lanes of the current batch; once nodes go back, no other lane begins. */
+    /** Opens the lanes of the current batch, unless a rollback has started. */
     static RolloutState open(RolloutState state) {
         if (!state.rollbacks().isEmpty()) {
             return state;
@@ -167,7 +167,7 @@ final class StepScheduler {
         return open(s);
     }
 
-    /** A node that is upgraded and in service goes back, too. */
+    /** Starts the rollback of a node that is upgraded and in service. */
     private static RolloutState turnBackAsWell(RolloutState s, String node, Instant now) {
         NodeRollback first = s.rollbacks().values().stream()
                 .filter(NodeRollback::all)
@@ -202,7 +202,7 @@ final class StepScheduler {
         return busy(s, batch).allMatch(n -> s.node(n) instanceof NodeState.Waiting);
     }
 
-    /** The nodes of the batch, and those of earlier ones that go back. */
+    /** The nodes of the batch, and the nodes of earlier batches that are rolling back. */
     private static Stream<String> busy(RolloutState s, Batch batch) {
         return Stream.concat(batch.lanes().stream().map(Plan.Lane::node), s.rollbacks().keySet().stream())
                 .distinct();
@@ -222,7 +222,7 @@ final class StepScheduler {
         return s;
     }
 
-    /** Passes over an undo that has nothing to undo, and a finalize step that is withheld. */
+    /** Starts the node's next step, skipping an undo that has nothing to undo and a finalize step that is withheld. */
     private static RolloutState startNext(RolloutState s, String node, NodeState.Ready ready, Instant now) {
         List<PlannedStep> steps = s.lane(node);
         NodeState.Ready r = ready;
@@ -238,7 +238,7 @@ final class StepScheduler {
                 : step.phase() == Phase.FINALIZE && FinalizeRules.withheld(s);
     }
 
-    /** Ends the rollout before its last batch, once what can be undone at any time is undone. */
+    /** Ends the rollout early, after running its compensation batch. */
     static RolloutState abort(RolloutState s, String by, Instant now) {
         boolean tried = s.currentBatch().filter(Plan.Batch::undoes).isPresent()
                 && s.nodes().values().stream().anyMatch(NodeState.Stuck.class::isInstance);
@@ -252,7 +252,7 @@ final class StepScheduler {
                 : undo(t, busy).with(new RolloutStatus.Stopping(true, by, now));
     }
 
-    /** Goes on with what undoes something, but not on nodes whose agents are still at work: there it stays on record. */
+    /** Jumps to the compensation batch. Nodes whose agents are still busy are omitted, and their compensations stay recorded. */
     private static RolloutState undo(RolloutState s, Set<String> busy) {
         int last = Compensations.undoBatch(s);
         RolloutState t = s.withBatch(last);
@@ -278,7 +278,7 @@ final class StepScheduler {
         return work(t, node, r.step(), step, now);
     }
 
-    /** The gate a step has to pass before it begins. */
+    /** The gate that must pass before a step starts. */
     static Optional<GatePurpose> gateBefore(RolloutState s, String node, int index, PlannedStep step) {
         if (ReloadRules.begins(s, node, index) || (s.plan().upgradesRota() && step.phase() == Phase.INSTALL)) {
             return Optional.of(GatePurpose.TAKE_OUT);
@@ -306,7 +306,7 @@ final class StepScheduler {
         };
     }
 
-    /** Has the agent begin the step; holds when there is nobody to help. */
+    /** Starts the step on an agent, or holds the rollout if it needs a peer and none is available. */
     static RolloutState work(RolloutState s, String node, int index, PlannedStep step, Instant now) {
         RolloutState t = s.withAttempt(node, step.phase());
         int attempt = t.attempts(node, step.phase());

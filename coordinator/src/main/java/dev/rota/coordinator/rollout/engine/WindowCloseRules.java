@@ -33,13 +33,13 @@ import java.util.TreeSet;
  * serves, or end the turn after the current step. A later operator answer to a hold overrides it.
  */
 public final class WindowCloseRules {
-    /** The closes a plan has an answer to; when everything is stopped, or the clock is wrong, turns go on. */
+    /** The codes to which the plan's policy applies. During the global pause or a clock problem, turns continue. */
     private static final Set<String> ANSWERED =
             Set.of(CalendarAdmission.OUTSIDE_WINDOW, CalendarAdmission.FROZEN, CalendarAdmission.WINDOW_CLOSED);
 
     private WindowCloseRules() {}
 
-    /** The calendar lets the rollout do this now. */
+    /** Applies a new calendar decision. */
     static RolloutState admitted(RolloutState s, CalendarAdmission a) {
         RolloutState t = s.with(a);
         if (a.code().isEmpty()) {
@@ -49,7 +49,7 @@ public final class WindowCloseRules {
         return closes && atClose(s) != AtClose.FINISH && !inTurn(s).isEmpty() ? t.closing(a.sentence()) : t;
     }
 
-    /** The end of an opening counts from that instant on, whether or not the leader has read the calendar since. */
+    /** An opening ends on time, even if the leader has not evaluated the calendar since. */
     static RolloutState noticed(RolloutState s, Instant now) {
         CalendarAdmission a = s.admission();
         return a.code().isEmpty() && !a.open(now)
@@ -62,14 +62,14 @@ public final class WindowCloseRules {
                 : s;
     }
 
-    /** In a full stop no node can stay as it is, or go back by itself: it goes on. */
+    /** A full stop always continues, because a single node can neither wait nor roll back alone. */
     private static AtClose atClose(RolloutState s) {
         return s.hop().mode() == Mode.SOFT
                 ? s.plan().options().binding().map(WindowBinding::atClose).orElse(AtClose.FINISH)
                 : AtClose.FINISH;
     }
 
-    /** The nodes that were changed or taken out, and have not proven themselves since; one that has goes back into service. */
+    /** The nodes that were changed or taken out and have not been verified since. A verified node returns to service. */
     private static SortedSet<String> inTurn(RolloutState s) {
         SortedSet<String> nodes = new TreeSet<>(s.facts().outOfService());
         nodes.addAll(ReloadRules.unproven(s));
@@ -78,7 +78,7 @@ public final class WindowCloseRules {
         return nodes;
     }
 
-    /** Ends the turns of the nodes that have come to the end of a step. */
+    /** Ends the turns of the nodes that are between steps. */
     static RolloutState endTurns(RolloutState state, Instant now) {
         if (state.closing().isEmpty()) {
             return state;
@@ -132,7 +132,7 @@ public final class WindowCloseRules {
                 s.closing(""), new Held(HoldCode.WINDOW_CLOSED, node, next.phase(), sentence, List.of(), now));
     }
 
-    /** Where the node goes on if nothing of it is in progress; a health gate is. */
+    /** The state from which the node would continue; empty if a step or its health gate is in progress. */
     private static Optional<Ready> betweenSteps(NodeState n) {
         if (n instanceof Retrying r) {
             return Optional.of(r.again());
@@ -142,7 +142,7 @@ public final class WindowCloseRules {
         return n instanceof Ready r ? Optional.of(r) : Optional.empty();
     }
 
-    /** Whether the rollout is held because of the close. */
+    /** Whether the rollout is held because the window closed. */
     public static boolean holds(RolloutState s) {
         return s.status() instanceof Held h && h.is(HoldCode.WINDOW_CLOSED);
     }
@@ -170,7 +170,7 @@ public final class WindowCloseRules {
         return new Stuck(r.step(), next, s.attempts(node, next), Optional.empty());
     }
 
-    /** Why nodes go on although they were to go back, one line each. */
+    /** One line for each node that is still in its turn after the close, saying what happens next. */
     public static List<String> explained(RolloutState s) {
         List<String> lines = new ArrayList<>();
         if (!s.closing().isEmpty()) {

@@ -7,14 +7,14 @@ import java.time.Duration;
  * Availability measured by the external probe. An outage lasts from a failed probe to the next successful one, so each
  * end is accurate to one probe interval.
  *
- * @param probes how many were sent
- * @param failed how many of them failed
- * @param down how long the service was unavailable, all outages together
+ * @param probes the number of probes sent
+ * @param failed the number of failed probes
+ * @param down the total duration of all outages
  * @param longest the longest outage
- * @param current the outage that has not ended; zero when there is none
- * @param outages how many there were
+ * @param current the duration of the ongoing outage; zero if there is none
+ * @param outages the number of outages
  * @param unwatched time without probes; counts as downtime only if an outage was in progress at its start
- * @param holes how many such times there were
+ * @param holes the number of periods without probes
  */
 public record Availability(
         long probes,
@@ -25,17 +25,16 @@ public record Availability(
         long outages,
         Duration unwatched,
         long holes) {
-    /** Before the first probe. */
     public static Availability none() {
         return new Availability(0, 0, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, Duration.ZERO, 0);
     }
 
     /**
-     * With more probes.
+     * Adds a span of probes.
      *
-     * @param wasDown whether the probe before them failed
-     * @param gap time since the probe before them
-     * @param hole a longer gap was not watched
+     * @param wasDown whether the previous probe failed
+     * @param gap the time since the previous probe
+     * @param hole the longest gap that still counts as monitored
      */
     Availability and(boolean wasDown, Duration gap, Duration hole, ProbeSpan span) {
         Availability until = passed(wasDown, gap, hole);
@@ -53,7 +52,7 @@ public record Availability(
                 until.holes);
     }
 
-    /** Time has passed since the last probe. */
+    /** Adds the time that has passed since the last probe. */
     Availability passed(boolean wasDown, Duration gap, Duration hole) {
         boolean missed = gap.compareTo(hole) > 0;
         Duration now = wasDown ? current.plus(gap) : current;

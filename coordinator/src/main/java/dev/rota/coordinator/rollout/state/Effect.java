@@ -8,22 +8,22 @@ import java.util.Optional;
 /** An idempotent action to perform once the state that requests it is committed. */
 public sealed interface Effect {
     /**
-     * Have an agent carry out a step.
+     * Runs a step on an agent.
      *
      * @param within the step's own deadline, counted by the agent
-     * @param back it goes back to the release the hop comes from
-     * @param undo take back what the phase did
+     * @param back whether the step rolls back to the hop's source release
+     * @param undo whether the step is the compensation of its phase
      */
     record RunStep(StepKey key, String executor, Optional<String> peer, Duration within, boolean back, boolean undo)
             implements Effect {
-        /** A step that carries its phase out. */
+        /** Creates a step that is not a compensation. */
         public RunStep(StepKey key, String executor, Optional<String> peer, Duration within, boolean back) {
             this(key, executor, peer, within, back, false);
         }
     }
 
     /**
-     * Look at the cluster for a node's gate, at this moment or later.
+     * Observes the cluster for a node's gate, no earlier than {@code notBefore}.
      *
      * @param replicas also compare replicas
      * @param smoke also run the smoke tests

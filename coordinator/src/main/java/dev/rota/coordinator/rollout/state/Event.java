@@ -15,10 +15,9 @@ import java.util.TreeMap;
 
 /** An input to the rollout state machine, timestamped by the leader. */
 public sealed interface Event {
-    /** When, by the leader's clock. */
+    /** The time of the event, by the leader's clock. */
     Instant at();
 
-    /** Calls the visitor's method for this event. */
     <R> R accept(Visitor<R> visitor);
 
     /** Exhaustive dispatch, returning {@code R}. */
@@ -50,7 +49,7 @@ public sealed interface Event {
         }
     }
 
-    /** An agent answered a step. */
+    /** An agent reported the result of a step. */
     record StepReported(StepKey key, StepReport report, Instant at) implements Event {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -59,10 +58,10 @@ public sealed interface Event {
     }
 
     /**
-     * The cluster was looked at for a node's gate.
+     * The cluster was observed for a node's gate.
      *
      * @param view by node; a node that did not answer is missing
-     * @param checkResults what was seen from outside the nodes
+     * @param checkResults the results of the external checks
      */
     record GateObserved(
             String node,
@@ -72,12 +71,10 @@ public sealed interface Event {
             ExternalCheckResults checkResults,
             Instant at)
             implements Event {
-        /** Copies the view. */
         public GateObserved {
             view = Collections.unmodifiableSortedMap(new TreeMap<>(view));
         }
 
-        /** Where only the nodes were looked at. */
         public GateObserved(
                 String node, GatePurpose purpose, int attempt, SortedMap<String, NodeObservation> view, Instant at) {
             this(node, purpose, attempt, view, ExternalCheckResults.none(), at);
@@ -90,12 +87,11 @@ public sealed interface Event {
     }
 
     /**
-     * The service was probed from outside.
+     * New results of the external probe.
      *
-     * @param spans since the last of these events, oldest first
+     * @param spans the probes since the previous such event, oldest first
      */
     record Probed(List<ProbeSpan> spans, Instant at) implements Event {
-        /** Copies the spans. */
         public Probed {
             spans = List.copyOf(spans);
         }
@@ -106,7 +102,7 @@ public sealed interface Event {
         }
     }
 
-    /** The leader has read the calendar anew. */
+    /** The leader has re-evaluated the calendar. */
     record Admitted(CalendarAdmission admission, Instant at) implements Event {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -114,7 +110,7 @@ public sealed interface Event {
         }
     }
 
-    /** Time has passed; deadlines are looked at. */
+    /** Time has passed, so deadlines are checked. */
     record TimePassed(Instant at) implements Event {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -123,7 +119,7 @@ public sealed interface Event {
     }
 
     /**
-     * An operator asked for something.
+     * An operator's command.
      *
      * @param acceptReason why the operator accepts a risk: with {@link Control#RETRY} that the migration counts as done, with
      *     {@link Control#ABORT} that the rollout ends at once; empty for the plain command
@@ -141,12 +137,11 @@ public sealed interface Event {
     }
 
     /**
-     * A person says that manual steps are done or not needed.
+     * An operator confirms that manual steps are done or not needed.
      *
-     * @param steps by id; empty: all the rollout waits for
+     * @param steps the step ids; empty for all that the rollout waits for
      */
     record Confirmed(List<String> steps, String by, Instant at) implements Event {
-        /** Copies the steps. */
         public Confirmed {
             steps = List.copyOf(steps);
         }
@@ -158,7 +153,7 @@ public sealed interface Event {
     }
 
     /**
-     * An admin has the rollout continue with another revision of its recipe.
+     * An admin continues the rollout with another revision of its recipe.
      *
      * @param plan the rollout's plan, adapted to that revision
      * @param sentence what changes, and why
@@ -170,17 +165,17 @@ public sealed interface Event {
         }
     }
 
-    /** What an operator may ask of a rollout. */
+    /** The commands that an operator can give a rollout. */
     enum Control {
         PAUSE,
         RESUME,
         ABORT,
         RETRY,
-        /** Take the turn of the nodes the rollout is held by back, then end it. */
+        /** Rolls back the turns of the stuck nodes, then ends the rollout. */
         ROLLBACK,
-        /** The same, and then take back every node that was upgraded before, the last one first. */
+        /** Like {@link #ROLLBACK}, but also rolls back every node that was upgraded earlier, most recent first. */
         ROLLBACK_ALL,
-        /** Go on without what the rollout is held by. */
+        /** Continues without the step, gate or node that caused the hold. */
         SKIP
     }
 }

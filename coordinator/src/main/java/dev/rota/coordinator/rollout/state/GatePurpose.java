@@ -11,7 +11,7 @@ public enum GatePurpose {
     LEAVE("leave"),
     /** Before a node joins: there is a serving peer to join. */
     JOIN("join"),
-    /** Before a node is back in service: it runs the right version, and all see it. */
+    /** Before a node returns to service: it runs the right version, and all members see it. */
     VERIFY("verify"),
     /** Before a drained node is stopped: the quorum still holds without it. */
     STOP("stop"),
@@ -28,17 +28,16 @@ public enum GatePurpose {
         this.label = label;
     }
 
-    /** The word in the journal and in reports. */
+    /** The name used in the journal and in reports. */
     public String label() {
         return label;
     }
 
-    /** Whether it judges a turn that has ended, instead of guarding a step. */
+    /** Whether it evaluates a finished turn instead of guarding a step. */
     public boolean followsTurn() {
         return this == SMOKE || this == METRICS;
     }
 
-    /** The purpose with that label. */
     public static Optional<GatePurpose> of(String label) {
         return Arrays.stream(values()).filter(p -> p.label.equals(label)).findFirst();
     }

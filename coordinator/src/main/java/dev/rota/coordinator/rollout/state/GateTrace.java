@@ -12,16 +12,14 @@ import java.util.TreeMap;
  *
  * @param flips the number of changes between passing and failing; a high count indicates flapping
  * @param changes the last results that differed from the one before, oldest first, at most {@value #KEPT}
- * @param sickSince since when something other than a blocker or {@code ok_to_stop} keeps it from holding, without a break
+ * @param sickSince since when the gate has failed continuously for a reason other than a blocker or {@code ok_to_stop}
  */
 public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickSince) {
-    /** So many changes are kept. */
     public static final int KEPT = 8;
 
-    /** So many problems of each are kept. */
+    /** The most problems kept per change. */
     private static final int PROBLEMS = 10;
 
-    /** Copies the list. */
     public GateTrace {
         changes = List.copyOf(changes);
     }
@@ -29,26 +27,23 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
     /**
      * A result that differed from the one before.
      *
-     * @param problems what kept it from holding, one line each; none: it held
+     * @param problems why the gate failed, one line each; empty if it passed
      */
     public record Change(Instant at, List<String> problems) {
-        /** Copies the list. */
         public Change {
             problems = List.copyOf(problems);
         }
 
-        /** Whether the gate held. */
         public boolean holds() {
             return problems.isEmpty();
         }
     }
 
-    /** Before the first look. */
     public static GateTrace none() {
         return new GateTrace(0, List.of(), Optional.empty());
     }
 
-    /** With the result of a look. */
+    /** Adds the result of an evaluation. */
     GateTrace and(Instant at, List<GateProblem> problems) {
         List<String> lines =
                 problems.stream().limit(PROBLEMS).map(GateProblem::sentence).toList();
@@ -65,7 +60,7 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
                 flip ? flips + 1 : flips, last.subList(Math.max(0, last.size() - KEPT), last.size()), since);
     }
 
-    /** By name, as reports show it; empty when nothing ever kept it from holding. */
+    /** The trace as named facts for reports; empty if no kept result is a failure. */
     public SortedMap<String, String> facts() {
         SortedMap<String, String> facts = new TreeMap<>();
         if (changes.stream().allMatch(Change::holds)) {

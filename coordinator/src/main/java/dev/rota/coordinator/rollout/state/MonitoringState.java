@@ -7,21 +7,19 @@ import java.util.List;
 /**
  * A rollout's probe log and baseline problems.
  *
- * @param known what was broken when it began
+ * @param known the problems that existed when the rollout started
  */
 public record MonitoringState(ProbeLog probe, List<BaselineProblem> known) {
-    /** Copies the list. */
     public MonitoringState {
         known = List.copyOf(known);
     }
 
-    /** At the beginning of a rollout. */
     static MonitoringState begin(Instant at, List<BaselineProblem> known) {
         boolean down = known.stream().anyMatch(k -> k.code().equals(BaselineProblem.PROBE_FAILS));
         return new MonitoringState(ProbeLog.begin(at, down), known);
     }
 
-    /** Of a rollout that began then, and that nothing was seen of. */
+    /** The state of a rollout without probe results or baseline problems. */
     public static MonitoringState nothing(Instant at) {
         return begin(at, List.of());
     }
@@ -30,7 +28,7 @@ public record MonitoringState(ProbeLog probe, List<BaselineProblem> known) {
         return new MonitoringState(log, known);
     }
 
-    /** Whether that was broken when the rollout began. */
+    /** Whether the node had this problem when the rollout started. */
     public boolean known(String node, HoldCode code) {
         return known.stream().anyMatch(k -> k.node().equals(node) && k.code().equals(code.name()));
     }

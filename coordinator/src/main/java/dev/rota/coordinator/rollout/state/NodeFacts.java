@@ -23,7 +23,6 @@ public record NodeFacts(
         SortedSet<String> verified,
         SortedSet<String> upgraded,
         SortedSet<String> confirmed) {
-    /** Copies the sets. */
     public NodeFacts {
         outOfService = ImmutableSorted.copyOf(outOfService);
         left = ImmutableSorted.copyOf(left);
@@ -34,7 +33,6 @@ public record NodeFacts(
         confirmed = ImmutableSorted.copyOf(confirmed);
     }
 
-    /** At the start of a rollout. */
     static NodeFacts none() {
         SortedSet<String> no = new TreeSet<>();
         return new NodeFacts(no, no, no, no, no, no, no);
@@ -77,13 +75,13 @@ public record NodeFacts(
                 confirmed);
     }
 
-    /** The backup of before counts no more. */
+    /** Invalidates the node's backup. */
     public NodeFacts notBackedUp(String node) {
         return new NodeFacts(
                 outOfService, left, down, ImmutableSorted.without(backedUp, node), verified, upgraded, confirmed);
     }
 
-    /** Passed the health gate with the version it had before. */
+    /** Records that the node passed the health gate with its previous version. */
     public NodeFacts rollbackVerified(String node) {
         return new NodeFacts(
                 outOfService,
@@ -95,7 +93,7 @@ public record NodeFacts(
                 confirmed);
     }
 
-    /** Its turn is taken back: what it has proven so far counts no more. */
+    /** Clears the node's verification when its rollback starts. */
     public NodeFacts rollbackStarted(String node) {
         return new NodeFacts(
                 outOfService,
@@ -112,13 +110,13 @@ public record NodeFacts(
                 outOfService, left, down, backedUp, verified, upgraded, ImmutableSorted.with(confirmed, step));
     }
 
-    /** At the start of the next hop: what was backed up, verified and upgraded was so for the hop before. */
+    /** Clears the backed-up, verified and upgraded sets, which apply to one hop only. */
     public NodeFacts nextHop() {
         SortedSet<String> no = new TreeSet<>();
         return new NodeFacts(outOfService, left, down, no, no, no, confirmed);
     }
 
-    /** What a finished phase changes. */
+    /** Applies the effect of a finished phase. */
     public NodeFacts after(Phase phase, String node, boolean hasBackup) {
         return switch (phase) {
             case BACKUP ->

@@ -12,9 +12,8 @@ import java.util.Optional;
  */
 public sealed interface NodeState {
 
-    /** Has nothing to do in the current batch, or has done it. */
+    /** The node has no work in the current batch, or has finished it. */
     record Waiting() implements NodeState {
-        /** Its lane begins. */
         public Ready begin() {
             return new Ready(0);
         }
@@ -30,32 +29,32 @@ public sealed interface NodeState {
             return Gating.begin(step, phase, purpose, attempt, now);
         }
 
-        /** The step at this index has nothing to do. */
+        /** Skips a step that has nothing to do. */
         public Ready skip() {
             return new Ready(step + 1);
         }
 
-        /** The lane has no more steps, or none of them is to be begun. */
+        /** Ends the lane, because no steps remain or none may start. */
         public Waiting laneDone() {
             return new Waiting();
         }
 
-        /** Its lane begins again: the node is what it was before. */
+        /** Restarts the lane. The node has not been changed yet. */
         public Ready anew() {
             return new Ready(0);
         }
 
-        /** The node's turn is taken back because that of another one is. */
+        /** Starts the node's rollback, because another node is rolling back. */
         public Ready turnBack() {
             return new Ready(0);
         }
     }
 
     /**
-     * An agent carries the step out.
+     * An agent is running the step.
      *
-     * @param executor node whose agent does it
-     * @param peer the serving node that helps: carries the step out, or is joined
+     * @param executor the node whose agent runs it
+     * @param peer the serving node that runs the step or is the target of a join
      * @param deadline when the coordinator stops waiting for an answer
      */
     record Working(
@@ -65,7 +64,7 @@ public sealed interface NodeState {
             return new Ready(step + 1);
         }
 
-        /** The actions of the phase are done, its health gate comes next. */
+        /** Opens the health gate after the phase's actions have finished. */
         public Gating thenGate(GatePurpose purpose, Instant now) {
             return Gating.begin(step, phase, purpose, attempt, now);
         }
@@ -76,13 +75,13 @@ public sealed interface NodeState {
     }
 
     /**
-     * A condition must come to hold, and keep holding.
+     * The node waits for a gate to pass and stay stable.
      *
      * @param since when the gate began
-     * @param passingSince since when it holds without a break; empty while it does not
-     * @param failingSince since when it fails without a break, or when it began; meaningless while it holds
-     * @param evidence why it does not hold, one line each
-     * @param trace how it came to that
+     * @param passingSince since when it has passed continuously; empty while it fails
+     * @param failingSince since when it has failed continuously, or when it opened; meaningless while it passes
+     * @param evidence why it fails, one line each
+     * @param trace the history of its results
      */
     record Gating(
             int step,
@@ -98,12 +97,11 @@ public sealed interface NodeState {
         /** Every parallel lane journals its evidence, and each node of the cluster may add a line. */
         private static final int MAX_EVIDENCE = 50;
 
-        /** Copies the evidence. */
         public Gating {
             evidence = List.copyOf(evidence);
         }
 
-        /** A gate of which only the present is known. */
+        /** Creates a gate with an empty trace. */
         public Gating(
                 int step,
                 Phase phase,
@@ -116,7 +114,7 @@ public sealed interface NodeState {
             this(step, phase, purpose, attempt, since, passingSince, failingSince, evidence, GateTrace.none());
         }
 
-        /** A gate that was not looked at yet. */
+        /** Opens a gate that has not been evaluated yet. */
         static Gating begin(int step, Phase phase, GatePurpose purpose, int attempt, Instant now) {
             return new Gating(step, phase, purpose, attempt, now, Optional.empty(), now, List.of(), GateTrace.none());
         }
@@ -145,12 +143,12 @@ public sealed interface NodeState {
                     step, phase, purpose, attempt, since, Optional.empty(), from, sentences, trace.and(now, why));
         }
 
-        /** The gate guarded the start of this step's actions. */
+        /** Starts the step that the gate guarded. */
         Working work(String executor, Optional<String> peer, int newAttempt, Instant now, Instant deadline) {
             return new Working(step, phase, newAttempt, executor, peer, now, deadline);
         }
 
-        /** The take-out gate has passed, the leave gate comes next. */
+        /** Opens the leave gate after the take-out gate has passed. */
         public Gating thenGate(GatePurpose next, Instant now) {
             return Gating.begin(step, phase, next, attempt, now);
         }
@@ -159,7 +157,7 @@ public sealed interface NodeState {
             return new Ready(step + 1);
         }
 
-        /** The gate begins anew: something keeps the node where it is. */
+        /** Abandons the gate because the node must wait. The gate starts over later. */
         public Ready stay() {
             return new Ready(step);
         }
@@ -170,48 +168,47 @@ public sealed interface NodeState {
     }
 
     /**
-     * The step has failed, and will be tried again by itself.
+     * The step has failed and will be retried automatically.
      *
-     * @param attempt that failed
-     * @param until when it is tried again
-     * @param why one sentence
+     * @param attempt the attempt that failed
+     * @param until when the retry starts
+     * @param why the failure, in one sentence
      */
     record Retrying(int step, Phase phase, int attempt, Instant until, String why) implements NodeState {
-        /** The pause is over. */
         public Ready again() {
             return new Ready(step);
         }
     }
 
-    /** Waits for a person: the step or its gate failed. */
+    /** The step or its gate failed, and the node waits for an operator. */
     record Stuck(int step, Phase phase, int attempt, Optional<GatePurpose> gate) implements NodeState {
-        /** A person asked for another attempt. */
+        /** Starts another attempt at an operator's request. */
         public Ready retry() {
             return new Ready(step);
         }
 
-        /** It will be tried again by itself. */
+        /** Schedules an automatic retry. */
         public Retrying retryAt(Instant until, String why) {
             return new Retrying(step, phase, attempt, until, why);
         }
 
-        /** The node's turn is taken back: the way back begins. */
+        /** Starts the rollback of the node's turn. */
         public Ready turnBack() {
             return new Ready(0);
         }
 
-        /** A person has this step left out. */
+        /** Skips this step at an operator's request. */
         public Ready skip() {
             return new Ready(step + 1);
         }
 
-        /** A person has the rest of the lane left out. */
+        /** Skips the rest of the lane at an operator's request. */
         public Waiting leaveOut() {
             return new Waiting();
         }
     }
 
-    /** Position in the lane; a lane that is done, or has not begun, counts as behind its last step. */
+    /** The position in the lane. A lane that has finished or not started counts as past its last step. */
     default int step() {
         return Integer.MAX_VALUE;
     }
@@ -233,7 +230,7 @@ public sealed interface NodeState {
         }
     }
 
-    /** One answer per state. */
+    /** One method per state. */
     interface Cases<R> {
         R waiting(Waiting s);
 

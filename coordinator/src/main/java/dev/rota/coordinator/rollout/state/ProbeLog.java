@@ -14,12 +14,12 @@ import java.util.TreeMap;
 /**
  * The accumulated external probe results of a rollout.
  *
- * @param watchedUntil when the last probe was sent; before the first one when the rollout began
+ * @param watchedUntil when the last probe was sent; before the first probe, when the rollout started
  * @param down whether the last probe failed
  * @param said the message of the last failed probe
  * @param excused the service was down before the rollout began and no probe has succeeded since
- * @param total of the whole rollout
- * @param batches of each batch that was probed, by its index
+ * @param total the availability over the whole rollout
+ * @param batches the availability during each probed batch, by index
  * @param spent the amount excluded from the budget, because it was excused or an operator resumed
  * @param periods oldest first; without those from before feature level 7
  */
@@ -32,26 +32,24 @@ public record ProbeLog(
         SortedMap<Integer, Availability> batches,
         Spent spent,
         List<ProbePeriod> periods) {
-    /** Copies the collections. */
     public ProbeLog {
         periods = List.copyOf(periods);
         batches = Collections.unmodifiableSortedMap(new TreeMap<>(batches));
     }
 
-    /** Part of what was measured. */
+    /** An amount of downtime and failed probes. */
     public record Spent(Duration down, long failed) {
         static Spent of(Availability a) {
             return new Spent(a.down(), a.failed());
         }
     }
 
-    /** At the beginning of a rollout. */
     static ProbeLog begin(Instant at, boolean excused) {
         return new ProbeLog(
                 at, false, "", excused, Availability.none(), new TreeMap<>(), new Spent(Duration.ZERO, 0), List.of());
     }
 
-    /** With more probes, during that batch. */
+    /** Adds a span of probes that ran during that batch. */
     public ProbeLog and(ProbeSpan span, int batch, Duration hole) {
         Duration since = Duration.between(watchedUntil, span.first());
         Duration gap = since.isNegative() ? Duration.ZERO : since;
@@ -73,7 +71,7 @@ public record ProbeLog(
                 span.ok() ? before : new ProbePeriod(ProbePeriod.Kind.UNAVAILABLE, first, last).appendTo(before));
     }
 
-    /** Nobody probes while a rollout waits for the calendar; that it did is over now. The wait is a period, but no part of the totals. */
+    /** Ends a calendar wait, during which no probes run. The wait is recorded as a period, but is not part of the totals. */
     public ProbeLog resumed(Instant now) {
         if (!now.isAfter(watchedUntil)) {
             return this;
@@ -82,7 +80,7 @@ public record ProbeLog(
         return new ProbeLog(now, down, said, excused, total, batches, spent, all);
     }
 
-    /** What would exceed the budget; empty while nothing does. */
+    /** Describes how the budget is exceeded; empty if it is not. */
     public Optional<String> exceeds(Budget budget) {
         Duration more = total.down().minus(spent.down());
         long failed = total.failed() - spent.failed();
@@ -95,12 +93,12 @@ public record ProbeLog(
                 .map(max -> failed + " probes failed, the budget is " + max);
     }
 
-    /** A person lets the rollout go on: the budget counts from here. */
+    /** Restarts the budget from the current totals when an operator resumes the rollout. */
     public ProbeLog budgetReset() {
         return new ProbeLog(watchedUntil, down, said, excused, total, batches, Spent.of(total), periods);
     }
 
-    /** Of the whole rollout until then, the time since the last probe included. */
+    /** The availability of the whole rollout up to {@code end}, including the time since the last probe. */
     public Availability until(Instant end, ProbePlan plan) {
         Duration gap = Duration.between(watchedUntil, end);
         return gap.isNegative() ? total : total.passed(down, gap, plan.hole());

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** A time in which the service was unavailable, or in which nobody probed it. Only periods of different kinds overlap. */
+/** A period in which the service was unavailable or was not probed. Only periods of different kinds overlap. */
 public record ProbePeriod(Kind kind, Instant from, Instant to) {
     /** The most periods that a rollout keeps. */
     static final int LIMIT = 200;
@@ -18,7 +18,7 @@ public record ProbePeriod(Kind kind, Instant from, Instant to) {
         UNWATCHED
     }
 
-    /** The periods with this one, which starts no earlier than any of them. It extends the one of its kind that it touches. */
+    /** Appends this period, which must start no earlier than the others. It extends a period of the same kind that it touches. */
     List<ProbePeriod> appendTo(List<ProbePeriod> periods) {
         List<ProbePeriod> all = new ArrayList<>(periods);
         all.add(this);

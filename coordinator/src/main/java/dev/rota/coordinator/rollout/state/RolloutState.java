@@ -28,14 +28,14 @@ import java.util.stream.Stream;
  * @param nodes state of every node of the cluster
  * @param attempts how often each phase of each node was started, by {@code node/phase}
  * @param history ended steps and gates, oldest first
- * @param mixedSince since when two versions run side by side
- * @param waited how long persons let it wait, until the wait that has not ended
- * @param added manual steps that came up after it was planned
+ * @param mixedSince since when the cluster has run two versions
+ * @param waited the total time spent waiting for an operator or the calendar, excluding the current wait
+ * @param added manual steps that were added after planning
  * @param rollbacks current and past rollbacks, by node
- * @param skipped what was left out, oldest first
+ * @param skipped the skipped steps and turns, oldest first
  * @param compensations side effects to undo, including those inherited from earlier rollouts
  * @param monitoring external monitoring results
- * @param admission what the calendar lets it do, as the leader read it last
+ * @param admission the leader's latest calendar decision
  * @param closing the reason turns must end after their current step; empty if they continue
  * @param amendments the changes that {@code plan} has had since it was applied, oldest first
  */
@@ -61,7 +61,7 @@ public record RolloutState(
         CalendarAdmission admission,
         String closing,
         List<Amendment> amendments) {
-    /** Phases after which a node is not what it was before its turn. */
+    /** Phases that change a node's state. */
     private static final Set<Phase> EFFECTS = EnumSet.of(
             Phase.DRAIN,
             Phase.LEAVE,
@@ -75,7 +75,6 @@ public record RolloutState(
             Phase.VERIFY,
             Phase.UNDRAIN);
 
-    /** Copies the collections. */
     public RolloutState {
         nodes = ImmutableSorted.copyOf(nodes);
         attempts = ImmutableSorted.copyOf(attempts);
@@ -95,7 +94,7 @@ public record RolloutState(
     /**
      * A rollout before its first event.
      *
-     * @param known what is broken already
+     * @param known the problems that already exist
      */
     public static RolloutState start(String id, Plan plan, String by, Instant at, List<BaselineProblem> known) {
         SortedMap<String, NodeState> nodes = new TreeMap<>();
@@ -134,7 +133,7 @@ public record RolloutState(
         return hop().firstBatch() == 0 ? plan.member(node).version() : hop().from();
     }
 
-    /** The digest of what a node ran from when the current hop began; empty when it is not known. */
+    /** The digest of the artifact that a node ran when the current hop began; empty if unknown. */
     public String artifactBefore(String node) {
         int index = plan.hops().indexOf(hop());
         return index == 0
@@ -142,12 +141,10 @@ public record RolloutState(
                 : plan.hops().get(index - 1).artifact().sha256();
     }
 
-    /** The state of a node of the cluster. */
     public NodeState node(String name) {
         return Objects.requireNonNull(nodes.get(name), () -> "no node " + name);
     }
 
-    /** The current batch, if there is one. */
     public Optional<Plan.Batch> currentBatch() {
         return batch >= 0 && batch < plan.batches().size()
                 ? Optional.of(plan.batches().get(batch))
@@ -161,7 +158,7 @@ public record RolloutState(
                 .toList();
     }
 
-    /** What the node does in the current batch: its lane, or the way back, or nothing if its turn was skipped. */
+    /** The node's steps in the current batch: its lane, its rollback steps, or none if its turn was skipped. */
     public List<Plan.PlannedStep> lane(String node) {
         boolean undoes = currentBatch().filter(Plan.Batch::undoes).isPresent();
         NodeRollback turnback = rollbacks.get(node);
@@ -176,7 +173,7 @@ public record RolloutState(
                         .orElse(List.of());
     }
 
-    /** Whether a person had the node stay as it was. */
+    /** Whether an operator skipped the node's turn. */
     public boolean leftOut(String node) {
         return skipped.stream().anyMatch(s -> s.turn() && s.node().equals(node));
     }
@@ -186,12 +183,12 @@ public record RolloutState(
         return leftOut(node) || !plan.options().selection().includes(node);
     }
 
-    /** Whether every node is still what it was before the rollout. */
+    /** Whether the rollout has changed no node yet. */
     public boolean untouched() {
         return hop().firstBatch() == 0 && nodes.keySet().stream().noneMatch(this::changed);
     }
 
-    /** Whether the node may differ from what it was before its turn in this hop. */
+    /** Whether the node may have been changed in this hop. */
     public boolean changed(String node) {
         return facts.outOfService().contains(node) || EFFECTS.stream().anyMatch(phase -> begun(node, phase));
     }
@@ -206,7 +203,7 @@ public record RolloutState(
         return attempts.getOrDefault(node + "/" + phase.label(), 0);
     }
 
-    /** How often the phase of the node was started before that batch, as far as it was ever done since. */
+    /** The highest attempt of the node's phase that the history records before that batch, or 0. */
     public int attemptsBefore(int firstBatch, String node, Phase phase) {
         return historyOf(node).stream()
                 .filter(r ->
@@ -216,7 +213,7 @@ public record RolloutState(
                 .orElse(0);
     }
 
-    /** Which try an attempt is for people: attempts are numbered through all hops, and the first one of a later hop is no retry. */
+    /** The attempt number shown to operators. Attempts are numbered across all hops, but the first one in a later hop is not a retry. */
     public int tryOf(String node, Phase phase, int attempt) {
         return attempt
                 - plan.hops().stream()
@@ -289,7 +286,7 @@ public record RolloutState(
         return d.state();
     }
 
-    /** Longer waited for a person; a clock that went back adds nothing. */
+    /** Adds waiting time. A negative duration, from a clock that was set back, adds nothing. */
     public RolloutState waited(Duration more) {
         Draft d = new Draft(this);
         d.waited = more.isNegative() ? waited : waited.plus(more);
@@ -314,7 +311,7 @@ public record RolloutState(
         return d.state();
     }
 
-    /** One more manual step, unless there is one with its id. */
+    /** Adds a manual step, unless one with its id exists. */
     public RolloutState adding(ManualStep step) {
         if (added.stream().anyMatch(m -> m.id().equals(step.id()))) {
             return this;
@@ -338,7 +335,7 @@ public record RolloutState(
         return d.state();
     }
 
-    /** With a changed plan, and the record of that change. */
+    /** Replaces the plan and records the amendment. */
     public RolloutState amended(Plan changed, Amendment amendment) {
         Draft d = new Draft(this);
         d.plan = changed;
@@ -347,7 +344,7 @@ public record RolloutState(
         return d.state();
     }
 
-    /** A state with some parts changed; what never changes comes from the state before. */
+    /** A mutable copy from which the next state is built. The fixed fields come from the previous state. */
     private static final class Draft {
         private final RolloutState before;
         private Plan plan;
@@ -417,7 +414,7 @@ public record RolloutState(
         }
     }
 
-    /** Whether the node has that phase still before it in this hop. */
+    /** Whether the node's current lane, or a later batch of this hop, has that phase. */
     public boolean hasAhead(String node, Phase phase) {
         return Stream.concat(
                         lane(node).stream(),
@@ -428,7 +425,7 @@ public record RolloutState(
                 .anyMatch(p -> p.phase() == phase);
     }
 
-    /** Started in this hop: attempts of earlier hops are all in the history. */
+    /** Whether the node's phase was started in this hop. The attempts of earlier hops are all in the history. */
     public boolean begun(String node, Phase phase) {
         return attempts(node, phase) > attemptsBefore(hop().firstBatch(), node, phase);
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The overall status of a rollout. */
 public sealed interface RolloutStatus {
-    /** The word on the command line and in reports. */
+    /** The name used on the command line and in reports. */
     String label();
 
     /** When it ended; empty while it has not. */
@@ -15,12 +15,11 @@ public sealed interface RolloutStatus {
         return Optional.empty();
     }
 
-    /** Nothing more will happen. */
     default boolean ended() {
         return endedAt().isPresent();
     }
 
-    /** Since when a person or the calendar lets it wait; empty while neither does. */
+    /** Since when the rollout has waited for an operator or the calendar; empty if it is not waiting. */
     default Optional<Instant> waitsSince() {
         return Optional.empty();
     }
@@ -35,7 +34,7 @@ public sealed interface RolloutStatus {
         return asked().<RolloutStatus>map(stopping -> stopping).orElseGet(Running::new);
     }
 
-    /** Steps are started as soon as their turn comes. */
+    /** Steps start as soon as they are ready. */
     record Running() implements RolloutStatus {
         @Override
         public String label() {
@@ -43,7 +42,7 @@ public sealed interface RolloutStatus {
         }
     }
 
-    /** An operator asked to pause or abort; the current turn goes on to the next safe point. */
+    /** An operator asked to pause or abort; the current turn continues to the next safe point. */
     record Stopping(boolean abort, String by, Instant at) implements RolloutStatus {
         @Override
         public String label() {
@@ -62,7 +61,7 @@ public sealed interface RolloutStatus {
      * @param by the operator who asked for it, or {@value #BY_PLAN}
      */
     record Paused(String by, Instant at) implements RolloutStatus {
-        /** Who it is when the plan has a pause there. */
+        /** The value of {@code by} for a planned pause. */
         public static final String BY_PLAN = "the plan";
 
         @Override
@@ -77,12 +76,12 @@ public sealed interface RolloutStatus {
     }
 
     /**
-     * Waits for a person.
+     * The rollout waits for an operator.
      *
-     * @param code stable word
+     * @param code a stable code, the name of a {@link HoldCode}
      * @param evidence oldest first
-     * @param asked what an operator had asked for before it was held, and still gets once it goes on
-     * @param faulty the nodes whose state fails a gate; empty if the cause is not one of single nodes
+     * @param asked a pause or abort that an operator requested, which takes effect once the rollout continues
+     * @param faulty the nodes whose state fails a gate; empty if no individual node is at fault
      */
     record Held(
             String code,
@@ -94,13 +93,11 @@ public sealed interface RolloutStatus {
             Optional<Stopping> asked,
             List<String> faulty)
             implements RolloutStatus {
-        /** Copies the evidence. */
         public Held {
             evidence = List.copyOf(evidence);
             faulty = List.copyOf(faulty);
         }
 
-        /** With no node at fault. */
         public Held(
                 String code,
                 String node,
@@ -112,7 +109,6 @@ public sealed interface RolloutStatus {
             this(code, node, phase, sentence, evidence, since, asked, List.of());
         }
 
-        /** Nobody had asked for anything. */
         public Held(HoldCode code, String node, Phase phase, String sentence, List<String> evidence, Instant since) {
             this(code.name(), node, phase, sentence, evidence, since, Optional.empty());
         }
@@ -122,7 +118,7 @@ public sealed interface RolloutStatus {
             return code.equals(other.name());
         }
 
-        /** The same hold, with what had been asked for. */
+        /** Returns the same hold with this pending pause or abort. */
         public Held with(Optional<Stopping> stopping) {
             return new Held(code, node, phase, sentence, evidence, since, stopping, faulty);
         }
@@ -139,17 +135,15 @@ public sealed interface RolloutStatus {
     }
 
     /**
-     * Waits for a person to confirm what only a person can do.
+     * The rollout waits for an operator to confirm manual steps.
      *
      * @param open the manual steps that are not confirmed, by id
      */
     record Unconfirmed(List<String> open, Instant since, Optional<Stopping> asked) implements RolloutStatus {
-        /** Copies the list. */
         public Unconfirmed {
             open = List.copyOf(open);
         }
 
-        /** Nobody had asked for anything. */
         public Unconfirmed(List<String> open, Instant since) {
             this(open, since, Optional.empty());
         }
@@ -166,10 +160,10 @@ public sealed interface RolloutStatus {
     }
 
     /**
-     * At a safe point, until the calendar lets it go on.
+     * The rollout waits at a safe point until the calendar admits it.
      *
-     * @param code stable word
-     * @param next when that will be; empty: not known
+     * @param code a stable code for the reason
+     * @param next when the calendar will admit it, if known
      */
     record WaitingForCalendar(String code, String sentence, Optional<Instant> next, Instant since)
             implements RolloutStatus {
@@ -211,13 +205,13 @@ public sealed interface RolloutStatus {
     }
 
     /**
-     * Ended after the turn of at least one node was taken back to the release before.
+     * Ended after at least one node's turn was rolled back to the previous release.
      *
      * @param by the operator who asked for it, or {@value #BY_POLICY}
-     * @param all the nodes that were upgraded before went back as well, but those for which there is no way
+     * @param all whether the nodes upgraded earlier were also rolled back, where possible
      */
     record RolledBack(String by, Instant at, boolean all) implements RolloutStatus {
-        /** Who it is when nobody asked. */
+        /** The value of {@code by} for an automatic rollback. */
         public static final String BY_POLICY = "policy";
 
         @Override

@@ -6,6 +6,6 @@ import java.time.Instant;
 /**
  * A record of a step or turn that an operator skipped.
  *
- * @param turn all the rest of the node's hop was left out, and the node stays as it was; else only the phase
+ * @param turn true if the rest of the node's hop was skipped and the node stays unchanged; false if only the phase was skipped
  */
 public record Skip(String node, Phase phase, boolean turn, String by, Instant at) {}

@@ -35,15 +35,14 @@ public record StepRecord(
         SortedMap<String, String> facts,
         boolean back,
         boolean undo) {
-    /** The fact of a step that ended without a result. */
+    /** The fact that marks a step that ended without a result. */
     public static final String UNKNOWN = "rota.unknown";
 
-    /** Copies the facts. */
     public StepRecord {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     }
 
-    /** A step that carried its phase out, or a gate. */
+    /** Creates the record of a gate, or of a step that is not a compensation. */
     public StepRecord(
             int batch,
             String node,
@@ -77,7 +76,6 @@ public record StepRecord(
                 false);
     }
 
-    /** A copy with one more fact. */
     public StepRecord withFact(String name, String value) {
         return new StepRecord(
                 batch,
@@ -97,7 +95,7 @@ public record StepRecord(
                 undo);
     }
 
-    /** The same attempt with a result that arrived late. */
+    /** Returns this attempt with a result that arrived late. */
     public StepRecord reported(StepReport r, Instant now) {
         return new StepRecord(
                 batch,
@@ -131,7 +129,7 @@ public record StepRecord(
         return Duration.between(startedAt, finishedAt).toMillis();
     }
 
-    /** Milliseconds inside the product's own commands or waiting for the product, never more than it took. */
+    /** Milliseconds spent in the product's own commands or waiting for the product, at most {@link #tookMs}. */
     public long productMs() {
         return Math.min(tookMs(), commandMs + waitMs);
     }

@@ -4,13 +4,9 @@ import dev.rota.contract.RefusalCode;
 
 /** The result of applying an event to a rollout: a new state or a rejection. */
 public sealed interface Transition {
-    /** The new state; what must be done once it is committed, {@code PendingEffects} says. */
+    /** The new state. {@code PendingEffects} derives the work to do once it is committed. */
     record Accepted(RolloutState state) implements Transition {}
 
-    /**
-     * The event does not fit; nothing changes.
-     *
-     * @param code stable word
-     */
+    /** The event is not valid in this state, which stays unchanged. */
     record Rejected(RefusalCode code, String reason) implements Transition {}
 }

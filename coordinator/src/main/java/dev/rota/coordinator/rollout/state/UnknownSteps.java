@@ -81,7 +81,9 @@ public final class UnknownSteps {
                 .isPresent();
     }
 
-    /** Whether a late result spares another attempt. A verification is repeated with its gate, and so is an unverified backup. */
+    /**
+     * Whether a late result makes another attempt unnecessary. A verification is repeated with its gate, and so is an unverified backup.
+     */
     public static boolean completes(StepRecord late) {
         return late.outcome() == Outcome.DONE
                 && late.phase() != Phase.VERIFY

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 /**
  * The queries of one gate at the end of the current batch.
  *
- * @param nodes the nodes that it judges
+ * @param nodes the nodes that it evaluates
  * @param baseline over the nodes that were not changed yet; once none is left, over the old nodes at the start of the rollout
  */
 public record MetricCheck(MetricGate gate, List<String> nodes, MetricQuery query, Optional<MetricQuery> baseline) {
     private static final MetricResult MISSING = MetricResult.failed("it was not evaluated");
 
-    /** Those that are due. */
+    /** The checks that are due at the end of the current batch. */
     public static List<MetricCheck> of(RolloutState s) {
         MetricPolicy policy = s.plan().oversight().metrics().orElseThrow();
         return TurnGates.checkpoint(s).checks().stream()
@@ -45,7 +45,7 @@ public record MetricCheck(MetricGate gate, List<String> nodes, MetricQuery query
                 : new MetricQuery(policy.expand(gate, unchanged), Optional.empty());
     }
 
-    /** What Prometheus must evaluate. */
+    /** The queries to send to Prometheus. */
     public Stream<MetricQuery> queries() {
         return Stream.concat(Stream.of(query), baseline.stream());
     }

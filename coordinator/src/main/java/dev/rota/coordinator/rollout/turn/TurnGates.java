@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Opens the smoke gate, and then the metric gate, once all lanes of a batch have ended. The last of the judged nodes holds a gate for all
- * of them, so that they have one verdict and are rolled back one at a time. The verdicts are in the history, one record per node.
+ * Opens the smoke gate, and then the metric gate, once all lanes of a batch have ended. The last of the evaluated nodes holds a gate for
+ * all of them, so that they have one verdict and are rolled back one at a time. The verdicts are in the history, one record per node.
  */
 public final class TurnGates {
     /** The fact of a failed gate that names who skipped it. */
@@ -41,7 +41,7 @@ public final class TurnGates {
                 .findFirst();
     }
 
-    /** The nodes whose turn the gate that is due judges. */
+    /** The nodes whose turn the due gate evaluates. */
     public static List<String> judged(RolloutState s) {
         return due(s).map(gate -> judged(s, gate)).orElse(List.of());
     }
