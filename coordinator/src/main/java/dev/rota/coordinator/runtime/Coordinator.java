@@ -149,7 +149,7 @@ public final class Coordinator implements AutoCloseable {
     private final Trigger ticks = new Trigger();
     private final Trigger memberTicks = new Trigger();
 
-    /** {@code fatal} is told when the journal has stopped for good: the process must end. */
+    /** {@code fatal} is called when the journal has stopped permanently. The process must then exit. */
     public Coordinator(
             Journal journal,
             AgentLinks links,
@@ -174,10 +174,7 @@ public final class Coordinator implements AutoCloseable {
                 CoordinatorStateMachine::apply);
     }
 
-    /**
-     * A coordinator whose loop is {@code loop}, which must run one task at a time, and whose entries are applied by
-     * {@code ledger}.
-     */
+    /** {@code loop} must run one task at a time. {@code ledger} applies entries to the state. */
     public Coordinator(
             Journal journal,
             AgentLinks links,
@@ -387,7 +384,6 @@ public final class Coordinator implements AutoCloseable {
                 members::featureLevel);
     }
 
-    /** Builds the planning of self-upgrades. */
     public SelfUpgradePlans newSelfUpgrades() {
         return new SelfUpgradePlans(
                 state, proposer, members, revisions, agentQueries, rota, dispatcher::announce, clock);
@@ -398,7 +394,6 @@ public final class Coordinator implements AutoCloseable {
         return rota;
     }
 
-    /** Builds the commands for scripts. */
     public ScriptControl newScripts(PlanCreation operations) {
         return new ScriptControl(
                 state, config, revisions, proposer, operations, questions, preconditions, admissions, clock);
@@ -487,7 +482,6 @@ public final class Coordinator implements AutoCloseable {
         measured.forEach(component -> component.accept(to));
     }
 
-    /** Writes to the journal. */
     public Proposer proposer() {
         return proposer;
     }
@@ -497,7 +491,6 @@ public final class Coordinator implements AutoCloseable {
         return replica.state();
     }
 
-    /** Reads the replicated state. */
     public StateReader stateReader() {
         return state;
     }
@@ -532,12 +525,10 @@ public final class Coordinator implements AutoCloseable {
         return agentEvents;
     }
 
-    /** The journal. */
     public Journal journal() {
         return journal;
     }
 
-    /** The coordinators. */
     public CoordinatorMembers members() {
         return members;
     }
@@ -572,7 +563,6 @@ public final class Coordinator implements AutoCloseable {
         return announcements;
     }
 
-    /** The clock. */
     public Clock clock() {
         return clock;
     }
@@ -637,7 +627,7 @@ public final class Coordinator implements AutoCloseable {
         return calendar;
     }
 
-    /** Undoes what rollouts left over. */
+    /** Undoes the leftovers of rollouts. */
     public Repairs repairs() {
         return repairs;
     }

@@ -12,22 +12,22 @@ public final class RuntimeTimeouts {
 
     private RuntimeTimeouts() {}
 
-    /** For a node's answer to a look at it. */
+    /** The timeout for a node's response to an observation request. */
     public static Duration observation() {
         return ObservationRounds.ANSWER_TIMEOUT;
     }
 
-    /** For an entry to be committed. */
+    /** The timeout for committing an entry. */
     public static Duration commit() {
         return Proposer.COMMIT_TIMEOUT;
     }
 
-    /** For a majority to confirm that what is read is fresh. */
+    /** The timeout for a majority to confirm a linearizable read. */
     public static Duration read() {
         return ReadBarrier.LIMIT;
     }
 
-    /** Between two looks at the deadlines. */
+    /** The interval between deadline checks. */
     public static Duration tick() {
         return Duration.ofMillis(EventLoops.TICK_MS);
     }

@@ -42,13 +42,13 @@ public final class AccessRecords {
         return proposer.submit(body);
     }
 
-    /** Adds a change to the running transaction, unless the request was carried out before. */
+    /** Adds a change to the running transaction, unless the request is a duplicate. */
     public void put(String requestId, Access changed) throws Refusal {
         var unused = proposer.propose(
                 new Entry.RegistryChanged(requestId, "", state.get().registry().with(changed)));
     }
 
-    /** Whether a request was carried out before. */
+    /** Whether the request has already been applied. */
     public boolean isRepeated(String requestId) {
         return state.get().requests().containsKey(requestId);
     }

@@ -89,7 +89,7 @@ public final class CertificateExpiry {
         });
     }
 
-    /** An operator whose certificate has expired has not used Rota for months, and stops nothing. */
+    /** An expired operator certificate is not in use: its owner has been inactive for months, and its expiry blocks nothing. */
     private boolean isInUse(KnownCertificate c, CoordinatorState s, Instant now) {
         String name = c.principal().name();
         return switch (c.principal().kind()) {

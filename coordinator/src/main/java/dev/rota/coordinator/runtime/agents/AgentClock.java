@@ -11,7 +11,7 @@ public final class AgentClock {
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     private final CompletableFuture<Void> sampled = new CompletableFuture<>();
-    /** The least that the agent's clock was ever seen to be ahead: delays and clock adjustments then never make a result look older. */
+    /** The smallest observed lead of the agent's clock. With the minimum, delays and clock adjustments never make a result look older. */
     private Optional<Duration> offset = Optional.empty();
 
     void sample(Instant sent, Instant received) {

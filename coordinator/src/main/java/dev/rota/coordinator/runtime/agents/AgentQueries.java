@@ -19,10 +19,10 @@ import java.util.function.LongSupplier;
 
 /** Queries agents for their backups, modules and packages. Thread-safe. */
 public final class AgentQueries {
-    /** An agent that has not answered by then, perhaps because it is of a version before, counts as silent. */
+    /** The timeout for listing backups. An agent of an older version may never respond. */
     private static final Duration FOR_BACKUPS = Duration.ofSeconds(5);
 
-    /** Modules are compared by the product's own tools, and what is offered is fetched first. Less than an operator's command waits. */
+    /** Allows for fetching the offered modules and comparing them with the product's tools. Shorter than the command line's timeout. */
     private static final Duration FOR_MODULES = Duration.ofSeconds(25);
     /** Includes refreshing the package lists. The command line waits 50 seconds for a plan. */
     private static final Duration FOR_PACKAGES = Duration.ofSeconds(45);
@@ -31,19 +31,14 @@ public final class AgentQueries {
     private final QueryRound.Table<ModuleList> modules;
     private final LongSupplier term;
 
-    /**
-     * Asks over these links.
-     *
-     * @param timers ends rounds in which an agent does not answer
-     * @param term of the leader that asks
-     */
+    /** {@code timers} ends the rounds in which an agent does not respond. {@code term} supplies the leader's term. */
     public AgentQueries(AgentLinks links, ScheduledExecutorService timers, LongSupplier term) {
         this.backups = new QueryRound.Table<>(links, timers, FOR_BACKUPS);
         this.modules = new QueryRound.Table<>(links, timers, FOR_MODULES);
         this.term = term;
     }
 
-    /** What the agents have saved: the lists of those that answer in time, by node. */
+    /** Lists the backups by node, omitting agents that do not respond in time. */
     public CompletableFuture<SortedMap<String, BackupList>> backups(Collection<String> nodes) {
         return backups.ask(
                 nodes,
@@ -53,10 +48,10 @@ public final class AgentQueries {
     }
 
     /**
-     * Which modules the products have: the lists of those agents that answer in time, by node.
+     * Lists the product's modules by node, omitting agents that do not respond in time.
      *
-     * @param names only these; none: all
-     * @param offered compared with the modules in this archive instead of the installed files
+     * @param names the modules to list; empty for all
+     * @param offered an archive to compare with instead of the installed files
      */
     public CompletableFuture<SortedMap<String, ModuleList>> modules(
             Collection<String> nodes, List<String> names, Optional<Artifact> offered) {
@@ -70,7 +65,7 @@ public final class AgentQueries {
         });
     }
 
-    /** Which packages of the operating systems could be updated, by node; asked in the terms of that recipe. */
+    /** Lists the available operating system updates by node, using the recipe {@code system}. */
     public CompletableFuture<SortedMap<String, ModuleList>> packages(Collection<String> nodes, Recipe system) {
         return modules.ask(
                         nodes,
@@ -83,7 +78,7 @@ public final class AgentQueries {
                                         .setRecipeDigest(system.digest()))
                                 .build())
                 .thenApply(lists -> {
-                    // An agent of a version before has answered with the modules of its product.
+                    // An older agent responds with its product's modules instead.
                     lists.values().removeIf(list -> !list.getRecipe().equals(system.name()));
                     return lists;
                 });
@@ -112,7 +107,7 @@ public final class AgentQueries {
         modules.answered(node, list.getRequestId(), list);
     }
 
-    /** The agent has gone; it will not answer. */
+    /** Stops waiting for an agent that has disconnected. */
     public void gone(String node) {
         backups.gone(node);
         modules.gone(node);

@@ -24,19 +24,19 @@ import org.slf4j.LoggerFactory;
  * confirm it. Thread-safe.
  */
 public final class ClockSkewMonitor {
-    /** How far apart clocks may be unless the configuration says otherwise. */
+    /** The default limit for clock skew. */
     public static final Duration LIMIT = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockSkewMonitor.class);
 
-    /** What was heard before counts for so long: agents show themselves every five minutes at the latest. */
+    /** How long a sample stays valid. Agents report at least every five minutes. */
     private static final Duration FRESH = Duration.ofMinutes(6);
 
-    /** Messages of agents may come late, never early: the best of so many tells their clock. */
+    /** The number of samples kept per agent. Messages can be delayed but never early, so the least delayed sample is used. */
     private static final int BEST_OF = 3;
 
     private static final Duration JUDGED_ANEW = Duration.ofSeconds(1);
-    /** A jump is of interest for so long: whoever wonders about a night looks in the morning. */
+    /** How long a clock jump is reported, so that one during the night is still visible in the morning. */
     private static final Duration JUMP_KEPT = Duration.ofDays(1);
 
     private final String own;
@@ -49,10 +49,10 @@ public final class ClockSkewMonitor {
     private record Party(boolean agent, String name) {}
 
     /**
-     * What was heard last of a clock.
+     * The latest samples of a remote clock.
      *
-     * @param zeros what it showed when no time had passed, at most {@value #BEST_OF} times, the newest last
-     * @param at how much time had passed when it was heard
+     * @param zeros the clock's value at monotonic time zero, from at most {@value #BEST_OF} samples, newest last
+     * @param at the monotonic time of the latest sample
      */
     private record Heard(List<Instant> zeros, Duration at) {
         Instant best() {
@@ -61,36 +61,35 @@ public final class ClockSkewMonitor {
     }
 
     /**
-     * A clock that is off.
+     * A skewed remote clock.
      *
-     * @param agent it is that of a node; else of another coordinator
-     * @param ahead how far it is ahead of the right time, as far as that is known; negative: behind
+     * @param agent true for a node's clock, false for another coordinator's
+     * @param ahead its offset from the estimated correct time; negative if it is behind
      */
     public record Off(boolean agent, String name, Duration ahead) {}
 
     /**
-     * The own clock was set, or its host was stopped for a while.
+     * A jump of the local clock: it was set, or its host was suspended.
      *
-     * @param at what it showed after that
-     * @param by how far it went forward; negative: back
+     * @param at the time after the jump
+     * @param by the size of the jump; negative if backward
      */
     public record Jump(Instant at, Duration by) {}
 
     /**
-     * What is known of all clocks.
+     * The assessment of all clocks.
      *
-     * @param own how far the own clock is ahead of the others; empty: it is not off
-     * @param others those that are off
-     * @param jump the last one of the own clock, for a day
+     * @param own how far the local clock is ahead of the others; empty if it is not skewed
+     * @param others the skewed remote clocks
+     * @param jump the local clock's latest jump, kept for a day
      */
     public record Verdict(Instant at, Optional<Duration> own, List<Off> others, Optional<Jump> jump) {
-        /** Copies the list. */
         public Verdict {
             others = List.copyOf(others);
         }
     }
 
-    /** Watches the clock of a coordinator by its name. */
+    /** {@code own} is this coordinator's name. */
     public ClockSkewMonitor(String own, Clock clock) {
         this.own = own;
         this.clock = clock;
@@ -98,26 +97,22 @@ public final class ClockSkewMonitor {
         this.lastZero = zero(clock.now());
     }
 
-    /** From now on clocks may be so far apart. */
+    /** Sets the maximum tolerated skew. */
     public void limit(Duration most) {
         limit = most;
     }
 
-    /** How far apart clocks may be. */
+    /** The maximum tolerated skew. */
     public Duration limit() {
         return limit;
     }
 
-    /** What a clock that shows {@code now} showed when no time had passed. */
+    /** The value at monotonic time zero of a clock that currently shows {@code now}. */
     private Instant zero(Instant now) {
         return now.minus(clock.passed());
     }
 
-    /**
-     * An agent has said what time it is.
-     *
-     * @param roundTrip how long an answer took it lately; zero: not known
-     */
+    /** Records a sample of an agent's clock. {@code roundTrip} is the agent's recent round-trip time, or zero if unknown. */
     public void agent(String node, Instant its, Duration roundTrip) {
         Instant zero = zero(its.plus(roundTrip.dividedBy(2)));
         heard.compute(new Party(true, node), (party, before) -> {
@@ -127,7 +122,7 @@ public final class ClockSkewMonitor {
         });
     }
 
-    /** Another coordinator has said what time it is, in an answer that took so long. One that took too long says nothing. */
+    /** Records a sample of another coordinator's clock, unless the round trip exceeded the skew limit. */
     public void coordinator(String name, Instant its, Duration roundTrip) {
         if (roundTrip.compareTo(limit) <= 0) {
             Instant zero = zero(its.plus(roundTrip.dividedBy(2)));
@@ -135,12 +130,12 @@ public final class ClockSkewMonitor {
         }
     }
 
-    /** The agent has gone. */
+    /** Discards the samples of an agent that has disconnected. */
     void gone(String node) {
         heard.remove(new Party(true, node));
     }
 
-    /** Why nobody can say from the own clock what time it is; the same words as long as that is so. */
+    /** Why the local clock cannot be trusted, if it is skewed. The text stays the same while the skew lasts. */
     public Optional<String> problem() {
         return verdict().own().map(this::sentence);
     }
@@ -151,7 +146,7 @@ public final class ClockSkewMonitor {
                 + " those of the agents and the other coordinators; correct it, and work resumes automatically";
     }
 
-    /** What is known now, or was a moment ago. */
+    /** The current assessment, which is cached briefly. */
     public synchronized Verdict verdict() {
         Instant now = clock.now();
         Verdict before = last;
@@ -177,7 +172,7 @@ public final class ClockSkewMonitor {
         });
         List<Duration> sorted = fresh.values().stream().sorted().toList();
         Duration middle = middle(sorted);
-        // What is only just too much would come and go, and every rollout would stop and go on with it.
+        // Hysteresis: a skew near the limit would otherwise stop and resume every rollout repeatedly.
         Duration bound = before.own().isPresent() ? limit.multipliedBy(4).dividedBy(5) : limit;
         long agree = sorted.stream()
                 .filter(a -> a.minus(middle).abs().compareTo(limit) <= 0)
@@ -194,7 +189,7 @@ public final class ClockSkewMonitor {
                 now, off ? Optional.of(middle.negated()) : Optional.empty(), others, jump(now, zero, before));
     }
 
-    /** The last jump: one since the last look, or the one known before. */
+    /** The latest jump: one since the last check, or else the previously known one. */
     private Optional<Jump> jump(Instant now, Instant zero, Verdict before) {
         Duration by = Duration.between(lastZero, zero);
         lastZero = zero;
@@ -210,7 +205,7 @@ public final class ClockSkewMonitor {
         return before.jump().filter(j -> Duration.between(j.at(), now).abs().compareTo(JUMP_KEPT) < 0);
     }
 
-    /** Of an even number the one of the two middle ones that is nearer to the own clock. */
+    /** The median. For an even count, it is the middle value that is closer to the local clock. */
     private static Duration middle(List<Duration> sorted) {
         if (sorted.isEmpty()) {
             return Duration.ZERO;

@@ -44,12 +44,12 @@ public final class ClusterObserver {
         return survey(cluster, false);
     }
 
-    /** The same, and optionally with the checks that the recipe lists for the doctor. */
+    /** Surveys the cluster, optionally with the recipe's doctor checks. */
     public CompletableFuture<Report> survey(Inventory.Cluster cluster, boolean withChecks) {
         return survey(cluster, Observe.newBuilder().setChecks(withChecks).build());
     }
 
-    /** The same with further questions. */
+    /** Surveys the cluster with the additional queries in {@code also}. */
     public CompletableFuture<Report> survey(Inventory.Cluster cluster, Observe also) {
         CompletableFuture<Report> result = new CompletableFuture<>();
         Consumer<Optional<String>> survey = failure ->

@@ -21,7 +21,7 @@ public final class ClusterRecipes {
     private final Function<String, LiveNode> nodes;
     private final Predicate<String> quorum;
 
-    /** {@code nodes} gives what each agent reported when it connected; {@code quorum} tells the clusters configured with one. */
+    /** {@code nodes} supplies what each agent reported when it connected. {@code quorum} tests whether a cluster is configured with one. */
     public ClusterRecipes(Supplier<Recipes> recipes, Function<String, LiveNode> nodes, Predicate<String> quorum) {
         this.quorum = quorum;
         this.recipes = recipes;
@@ -58,7 +58,7 @@ public final class ClusterRecipes {
         return lacking(product(cluster), members).map(RecipeStatus::differsOn).orElse(RecipeStatus.REPLACED);
     }
 
-    /** The same for the operating system's recipe. */
+    /** Selects the revision of the operating system's recipe as {@link #product} does. */
     public Recipe system(List<String> nodeNames) {
         return newestShared(Recipes.SYSTEM, nodeNames);
     }

@@ -11,9 +11,9 @@ import java.util.Optional;
  * An agent's connection status and latest report. Not replicated; each leader rebuilds it.
  *
  * @param lastSeen the last message of any kind
- * @param recipeDigest of the recipe the agent would run
+ * @param recipeDigest the digest of the recipe the agent would run
  * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
- * @param staleModules modules whose files were changed while the code of before may still run
+ * @param staleModules modules whose files have changed while the old code may still be running
  * @param history what the agent had run when it last connected; empty if it has not connected to this process
  * @param progress the latest progress message, while it reports a transfer or a wait
  */
@@ -28,7 +28,6 @@ public record LiveNode(
         List<String> staleModules,
         Optional<StepHistory> history,
         Optional<StepProgress> progress) {
-    /** Copies the lists. */
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
         staleModules = List.copyOf(staleModules);

@@ -35,7 +35,7 @@ public final class LiveNodes {
         this(() -> inventory, clock, clocks);
     }
 
-    /** {@code clocks} is told what time the agents say it is. */
+    /** {@code clocks} receives the times that the agents report. */
     public LiveNodes(Supplier<Inventory> inventory, Clock clock, ClockSkewMonitor clocks) {
         this.inventory = inventory;
         this.clock = clock;
@@ -66,7 +66,7 @@ public final class LiveNodes {
         clocks.gone(node);
     }
 
-    /** Why an agent may not connect to a coordinator of that term; empty: it may. */
+    /** Why an agent may not connect to a coordinator in that term; empty if it may. */
     public static Optional<String> termConflict(Hello hello, long term) {
         return hello.getHighestTerm() > term
                 ? Optional.of("the agent has seen term " + hello.getHighestTerm() + ", this coordinator is at term "
@@ -100,7 +100,7 @@ public final class LiveNodes {
         clocks.gone(node);
     }
 
-    /** The agent shows that it is there; one of a version before does not say what time it is. */
+    /** Samples the agent's clock from a heartbeat. Older agents send no time. */
     public void heartbeat(String node, Heartbeat h) {
         if (h.hasAt()) {
             clockOf(node).sample(TimeCodec.instant(h.getAt()), clock.now());
@@ -109,7 +109,7 @@ public final class LiveNodes {
         }
     }
 
-    /** The agent has said something. */
+    /** Updates the time of the agent's last message. */
     public void seen(String node) {
         nodes.computeIfPresent(node, (k, old) -> old.seen(clock.now()));
     }
@@ -128,7 +128,7 @@ public final class LiveNodes {
         return changed;
     }
 
-    /** What the agent has seen of its node. */
+    /** Records an agent's observation of its node. */
     public NodeObservation observed(String node, Observation o) {
         if (o.hasAt()) {
             clockOf(node).sample(TimeCodec.instant(o.getAt()), clock.now());

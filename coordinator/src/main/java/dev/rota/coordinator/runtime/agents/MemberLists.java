@@ -26,7 +26,7 @@ final class MemberLists {
         return Optional.ofNullable(lastOfNode.get(node));
     }
 
-    /** The agent has opened a new stream. */
+    /** Drops the node's list. Called when its agent opens a new stream. */
     synchronized void forget(String node) {
         lastOfNode.remove(node);
     }

@@ -36,7 +36,7 @@ public final class ObservationRounds {
     private final Map<Long, Round> open = new ConcurrentHashMap<>();
     private long lastRequest;
 
-    /** {@code later} has the loop do something, from any thread; {@code revision} gives the recipe digest for a node's cluster. */
+    /** {@code later} posts a task to the loop from any thread. {@code revision} supplies the recipe digest for a node's cluster. */
     public ObservationRounds(
             AgentLinks links, ScheduledExecutorService loop, Executor later, UnaryOperator<String> revision) {
         this.revision = revision;
@@ -57,13 +57,13 @@ public final class ObservationRounds {
             this.timeout = timeout;
         }
 
-        /** Answers whether nobody is waited for any more; may say so twice when two threads ask at once. */
+        /** Stops waiting for a node and returns whether it was the last. Two concurrent calls may both return true. */
         boolean without(String node) {
             return waiting.remove(node) && waiting.isEmpty();
         }
     }
 
-    /** Asks the nodes what is asked before a plan is made: also which of them leads the others, and how they are installed. */
+    /** Surveys the nodes for planning, which includes the master and how each node is installed. */
     void survey(Collection<String> nodes, Observe also, Consumer<SortedMap<String, NodeObservation>> done) {
         start(
                 nodes,
@@ -72,12 +72,12 @@ public final class ObservationRounds {
                 done);
     }
 
-    /** Asks the nodes; {@code done} gets the answers of those that answered in time, on the loop's thread. */
+    /** Observes the nodes. {@code done} runs on the loop with the responses that arrived in time. */
     public void start(Collection<String> nodes, boolean replicas, Consumer<SortedMap<String, NodeObservation>> done) {
         start(nodes, Observe.newBuilder().setReplicas(replicas).setMaster(true), "", done);
     }
 
-    /** The same with further questions. The node {@code stopping}, unless that is empty, is also asked whether it may be stopped. */
+    /** Observes the nodes with the queries in {@code what}. The node {@code stopping}, if not empty, is also asked whether it may stop. */
     public void start(
             Collection<String> nodes,
             Observe.Builder what,
@@ -106,7 +106,7 @@ public final class ObservationRounds {
         }
     }
 
-    /** An observation came in answer to a request; on any thread. */
+    /** Records the response to a request. Thread-safe. */
     public void answered(long requestId, NodeObservation o) {
         Round round = open.get(requestId);
         if (round != null && round.waiting.contains(o.node())) {
@@ -117,7 +117,7 @@ public final class ObservationRounds {
         }
     }
 
-    /** The agent has gone; it will not answer. */
+    /** Stops waiting for an agent that has disconnected. */
     public void gone(String node) {
         open.forEach((id, round) -> {
             if (round.without(node)) {

@@ -65,20 +65,22 @@ final class QueryRound<A> {
         private final AtomicLong lastRequest = new AtomicLong();
         private final Map<Long, QueryRound<A>> open = new ConcurrentHashMap<>();
 
-        /** Rounds that wait this long at most. */
+        /** {@code patience} is the default timeout of a round. */
         Table(AgentLinks links, ScheduledExecutorService timers, Duration patience) {
             this.links = links;
             this.timers = timers;
             this.patience = patience;
         }
 
-        /** The answers that come in time, by node; {@code question} makes the message with its request's id. */
+        /**
+         * Queries the nodes and returns the responses that arrive in time, by node. {@code question} builds the message for a request id.
+         */
         CompletableFuture<SortedMap<String, A>> ask(
                 Collection<String> nodes, LongFunction<CoordinatorMessage> question) {
             return ask(nodes, patience, question);
         }
 
-        /** The same with its own time limit. */
+        /** Queries the nodes with the timeout {@code limit}. */
         CompletableFuture<SortedMap<String, A>> ask(
                 Collection<String> nodes, Duration limit, LongFunction<CoordinatorMessage> question) {
             long id = lastRequest.incrementAndGet();

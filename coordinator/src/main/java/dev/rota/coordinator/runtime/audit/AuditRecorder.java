@@ -46,7 +46,7 @@ public final class AuditRecorder implements Proposer.Interceptor {
     private final Clock clock;
     private final AuditOutbox outbox = new AuditOutbox(this::send);
 
-    /** By attempt. Guarded by this, like the next two. */
+    /** The open requests by attempt. Guarded by this, like the next two fields. */
     private final Map<Long, AuditEvent> open = new LinkedHashMap<>();
 
     /** The open attempts that may be in the journal. */
@@ -96,8 +96,8 @@ public final class AuditRecorder implements Proposer.Interceptor {
             open.put(event.attempt(), event);
             early = event.origin().privileged() && !budget.exhausted(event);
         }
-        // Some changes, such as a step-down, propose no entry, but their checks wait for this one. If it fails, they go
-        // on.
+        // Some changes, such as a step-down, propose no entry, but their checks wait for this one. If it fails, they
+        // proceed.
         if (early && members.leads()) {
             var unused = proposer.submit(() -> proposeOpen(e -> e.attempt() == event.attempt()));
         }

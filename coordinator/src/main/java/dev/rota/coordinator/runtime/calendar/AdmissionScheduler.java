@@ -56,9 +56,9 @@ public final class AdmissionScheduler {
     }
 
     /**
-     * What the calendar says to a plan.
+     * The calendar's admission of a plan at one time.
      *
-     * @param changes when it says something else by the passing of time alone; empty: never
+     * @param changes when the admission changes if the calendar does not; empty if never
      */
     private record Reading(Calendar calendar, Instant at, CalendarAdmission admission, Optional<Instant> changes) {
         static Reading of(Calendar calendar, Plan plan, Instant now) {
@@ -80,13 +80,13 @@ public final class AdmissionScheduler {
 
     private record Alarm(Instant at, ScheduledFuture<?> timer) {}
 
-    /** What a plan may do now, if it was applied. */
+    /** The admission that a plan would get if it were applied now. */
     public CalendarAdmission of(Plan plan) {
         Instant now = clock.now();
         return judged(new Timetable(state.get().calendar()).admission(plan, now), Optional.empty());
     }
 
-    /** Reads it for all rollouts in progress; does nothing while this member does not lead. */
+    /** Reevaluates the admissions of all active rollouts. Does nothing on a follower. */
     public void read() {
         Optional<CoordinatorState> tip = proposer.tip();
         if (tip.isEmpty()) {
@@ -120,9 +120,9 @@ public final class AdmissionScheduler {
     }
 
     /**
-     * A clock that is off cannot say what is open.
+     * Closes an admission that depends on the time if the local clock is skewed.
      *
-     * @param next the next opening as it was known: should it pass unused meanwhile, that can be told
+     * @param next the last known next opening, kept so that a missed opening can be reported
      */
     private CalendarAdmission judged(CalendarAdmission read, Optional<Instant> next) {
         boolean asksTheClock =
@@ -141,7 +141,7 @@ public final class AdmissionScheduler {
         }
     }
 
-    /** Until there is something to wake up for: nothing is read between the ticks. */
+    /** Cancels the timer, so that only ticks trigger an evaluation. */
     public void sleep() {
         alarm.ifPresent(a -> a.timer().cancel(false));
         alarm = Optional.empty();

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class CalendarChanges {
     private static final Logger LOG = LoggerFactory.getLogger(CalendarChanges.class);
 
-    /** What requests that are about everything are remembered for. */
+    /** The subject recorded for requests that pause or resume all rollouts. */
     private static final String ALL = "all";
 
     private final StateReader state;
@@ -38,9 +38,9 @@ public final class CalendarChanges {
     }
 
     /**
-     * Adds a window that opens at all.
+     * Adds a window, unless it can never open.
      *
-     * @param replace it may take the place of the one with its name, as long as rollouts that are bound to that one can go on
+     * @param replace whether to replace a window of the same name, provided that the rollouts bound to it can continue
      */
     public CompletableFuture<Window> add(String requestId, Window window, boolean replace) {
         return proposer.submit(() -> {
@@ -87,9 +87,9 @@ public final class CalendarChanges {
     }
 
     /**
-     * Removes a window; answers what it was, or nothing where that was done before.
+     * Removes a window and returns it; empty for a repeated request.
      *
-     * @param force plans that have not been applied may lose it
+     * @param force whether to remove it even if unapplied plans need it
      */
     public CompletableFuture<Optional<Window>> removeWindow(String requestId, String name, boolean force, String by) {
         return proposer.submit(() -> {
@@ -111,9 +111,9 @@ public final class CalendarChanges {
     }
 
     /**
-     * Adds a freeze; one without a name gets one.
+     * Adds a freeze, generating a name if it has none.
      *
-     * @param replace it may take the place of the one with its name
+     * @param replace whether to replace a freeze of the same name
      */
     public CompletableFuture<Freeze> add(String requestId, Freeze freeze, boolean replace) {
         return proposer.submit(() -> {
@@ -149,7 +149,7 @@ public final class CalendarChanges {
         return "freeze-" + n;
     }
 
-    /** Removes a freeze; answers what it was, or nothing where that was done before. */
+    /** Removes a freeze and returns it; empty for a repeated request. */
     public CompletableFuture<Optional<Freeze>> removeFreeze(String requestId, String name, String by) {
         return proposer.submit(() -> {
             Freeze before = calendar().freezes().get(name);
@@ -168,7 +168,7 @@ public final class CalendarChanges {
         });
     }
 
-    /** Has everything stop at its next safe point; again with another reason: that one counts from then on. */
+    /** Pauses all rollouts at their next safe point. A further call replaces the reason. */
     public CompletableFuture<Calendar> holdAll(String requestId, String reason, String by) {
         return proposer.submit(() -> {
             if (!repeated(requestId, ALL)) {
@@ -180,7 +180,7 @@ public final class CalendarChanges {
         });
     }
 
-    /** Lets everything go on. */
+    /** Ends the global pause. */
     public CompletableFuture<Calendar> releaseAll(String requestId, String by) {
         return proposer.submit(() -> {
             if (!repeated(requestId, ALL)) {
@@ -207,7 +207,7 @@ public final class CalendarChanges {
                                 : "known " + what + "s: " + names));
     }
 
-    /** Whether the request was carried out before. Its id must not have been used for something else. */
+    /** Whether the request has already been applied. Refuses a request id that was used for another subject. */
     private boolean repeated(String requestId, String subject) throws Refusal {
         Optional<String> before = Optional.ofNullable(state.get().requests().get(requestId));
         if (before.filter(s -> !s.equals(subject)).isPresent()) {

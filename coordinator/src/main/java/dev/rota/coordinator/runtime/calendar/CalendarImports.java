@@ -43,7 +43,7 @@ public final class CalendarImports {
         this.executor = executor;
     }
 
-    /** Makes windows of its events. */
+    /** Imports the file's events as windows. */
     public CompletableFuture<ImportDiff<Window>> windows(String requestId, ImportSource source, boolean dryRun) {
         return take(requestId, source, dryRun, WindowImport::of, this::notInUse, change -> {
             Window w = change.what();
@@ -53,7 +53,7 @@ public final class CalendarImports {
         });
     }
 
-    /** Makes freezes of its events. */
+    /** Imports the file's events as freezes. */
     public CompletableFuture<ImportDiff<Freeze>> freezes(String requestId, ImportSource source, boolean dryRun) {
         return take(requestId, source, dryRun, FreezeImport::of, changes -> {}, change -> {
             Freeze f = change.what();
@@ -63,7 +63,7 @@ public final class CalendarImports {
         });
     }
 
-    /** What is in progress keeps the windows it needs. */
+    /** Refuses changes that would deprive an active rollout or script run of its window. */
     private void notInUse(List<Change<Window>> changes) throws Refusal {
         CoordinatorState s = state.get();
         SortedMap<String, Window> after = new TreeMap<>(s.calendar().windows());
@@ -119,7 +119,7 @@ public final class CalendarImports {
         List<Entry> entries = new ArrayList<>();
         for (Change<T> change : difference.changes()) {
             if (change.kind() != Kind.UNCHANGED) {
-                // What goes makes room for what comes.
+                // Removals come first, to make room for additions.
                 entries.add(change.kind() == Kind.REMOVED ? 0 : entries.size(), entry.apply(change));
             }
         }

@@ -44,27 +44,27 @@ public final class Forecasts {
         this.clock = clock;
     }
 
-    /** Of a whole plan, if it was applied now. */
+    /** The forecast for a whole plan if it were applied now. */
     public Forecast of(Plan plan) {
         return of(plan, 0, clock.now());
     }
 
     /**
-     * Of what is left of a rollout, without what it has begun: that goes on to its safe point whatever the calendar says. Nothing for one
-     * that has ended, and for one that is bound to no window and does not wait for the calendar.
+     * The forecast for the rest of a rollout, excluding the segment in progress, which runs to its safe point regardless of the calendar.
+     * It is empty if the rollout has ended, or if it has no window and is not waiting for the calendar.
      */
     public Forecast of(RolloutState r) {
         Rest rest = rest(r, clock.now());
         return asked(r) ? of(r.plan(), rest.batch(), rest.from()) : NOTHING;
     }
 
-    /** The same if the calendar was another one. */
+    /** The forecast for the rest of a rollout under another calendar. */
     public Forecast of(RolloutState r, Calendar other) {
         Rest rest = rest(r, clock.now());
         return asked(r) ? worked(other, r.plan(), rest.batch(), rest.from()) : NOTHING;
     }
 
-    /** All of a plan that is bound to a window can be done in the openings that come. */
+    /** Refuses a window-bound plan that does not fit into the upcoming openings. */
     public void fits(Plan plan) throws Refusal {
         Optional<WindowBinding> binding = plan.options().binding();
         String alarm = binding.isEmpty() ? "" : of(plan).alarm();
@@ -86,7 +86,7 @@ public final class Forecasts {
 
     private record Rest(int batch, Instant from) {}
 
-    /** What it is in the middle of takes as long as it may: when that began is not known here. */
+    /** Where and when the rest of a rollout starts. A segment in progress counts in full, because its start time is unknown here. */
     private static Rest rest(RolloutState r, Instant now) {
         boolean stands = r.status() instanceof RolloutStatus.WaitingForCalendar
                 || r.status() instanceof RolloutStatus.Paused
@@ -121,7 +121,7 @@ public final class Forecasts {
                 : new Timetable(calendar.with(Optional.empty())).forecast(plan, fromBatch, from);
     }
 
-    /** The longest of the turns that are left from a batch on, with its way back: what has to fit before a window closes. */
+    /** The time that must remain before a window closes: the longest turn from {@code fromBatch} on, including its rollback. */
     public static Duration needs(Plan plan, int fromBatch) {
         return PlanSegment.of(plan).stream()
                 .filter(s -> s.touches() && s.end() > fromBatch)

@@ -34,7 +34,7 @@ public final class WindowBindings {
         this.revisions = revisions;
     }
 
-    /** There is a window of that name; what it is about is looked at when there is a plan. */
+    /** Checks that the named window exists. Its scope is checked once there is a plan. */
     public static void known(Calendar calendar, Optional<WindowBinding> binding) throws Refusal {
         if (binding.isEmpty()) {
             return;
@@ -49,7 +49,7 @@ public final class WindowBindings {
         }
     }
 
-    /** The window a plan is bound to is there, is about it, and opens at all. */
+    /** Checks that the plan's window exists, covers the plan and can open. */
     public static void usable(Calendar calendar, Plan plan) throws Refusal {
         Optional<WindowBinding> binding = plan.options().binding();
         known(calendar, binding);
@@ -103,7 +103,7 @@ public final class WindowBindings {
         return "the " + noun + (names.size() == 1 ? " " : "s ") + String.join(", ", names);
     }
 
-    /** The plan with what its phases may well take, if it is bound to a window. */
+    /** Adds the time allowance of each phase to a window-bound plan. */
     public Plan bound(Plan plan, Inventory.Cluster cluster) throws Refusal {
         Optional<WindowBinding> asked = plan.options().binding();
         if (asked.isEmpty()) {
@@ -120,7 +120,7 @@ public final class WindowBindings {
                 .with(new WindowBinding(asked.get().window(), asked.get().atClose(), atMost)));
     }
 
-    /** Whoever does not want to wait is told when it would begin. What may run before a window opens does not count as a beginning. */
+    /** Refuses a plan that would have to wait, and reports when it would start. Work allowed before a window opens is not a start. */
     public static void atOnce(Plan plan, CalendarAdmission admission, Instant now) throws Refusal {
         Duration ahead = Duration.ZERO;
         for (PlanSegment s : PlanSegment.of(plan)) {

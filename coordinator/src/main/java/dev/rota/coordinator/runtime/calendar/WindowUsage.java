@@ -21,28 +21,28 @@ final class WindowUsage {
     private final String name;
     private final SortedMap<String, Window> after;
 
-    /** {@code name} is the window, {@code after} are all there would be then. */
+    /** {@code name} is the changed window. {@code after} holds all windows after the change. */
     WindowUsage(CoordinatorState state, String name, SortedMap<String, Window> after) {
         this.state = state;
         this.name = name;
         this.after = after;
     }
 
-    /** It alone is removed. */
+    /** The usage for the removal of a single window. */
     static WindowUsage removed(CoordinatorState state, String name) {
         SortedMap<String, Window> after = new TreeMap<>(state.calendar().windows());
         after.remove(name);
         return new WindowUsage(state, name, after);
     }
 
-    /** It alone is added, maybe in the place of the one with its name. */
+    /** The usage for a single new window, which replaces any of the same name. */
     static WindowUsage added(CoordinatorState state, Window window) {
         SortedMap<String, Window> after = new TreeMap<>(state.calendar().windows());
         after.put(window.name(), window);
         return new WindowUsage(state, window.name(), after);
     }
 
-    /** No rollout in progress needs it, and no run of a script. */
+    /** Refuses the change if an active rollout or script run needs the window. */
     void notInUse() throws Refusal {
         Optional<RolloutState> rollout = state.inOrder().stream()
                 .filter(r -> !r.status().ended() && loses(r.plan()))
@@ -63,7 +63,7 @@ final class WindowUsage {
         }
     }
 
-    /** No plan needs it that can still be applied. */
+    /** Refuses the change if a plan that can still be applied needs the window. */
     void notPlanned() throws Refusal {
         List<String> plans = state.plans().values().stream()
                 .filter(p -> loses(p) && ahead(p))
@@ -90,7 +90,7 @@ final class WindowUsage {
                 .isPresent();
     }
 
-    /** No rollout has begun in its cluster since it was made. */
+    /** Whether no rollout has started in the plan's cluster since the plan was created. */
     private boolean ahead(Plan plan) {
         return state.inOrder().stream()
                 .filter(r -> r.plan().cluster().equals(plan.cluster()))

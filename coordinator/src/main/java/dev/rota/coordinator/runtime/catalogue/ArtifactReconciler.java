@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * calls {@link #reconcile} periodically; the other methods are thread-safe.
  */
 public final class ArtifactReconciler {
-    /** Bytes that nothing refers to stay this long: they may be on their way into the catalogue. */
+    /** How long unreferenced artifacts are kept, because they may be about to enter the catalogue. */
     static final Duration GRACE = Duration.ofHours(1);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -70,13 +70,13 @@ public final class ArtifactReconciler {
         return ReferencedArtifacts.by(state.get()).containsKey(sha256);
     }
 
-    /** Another coordinator has had these bytes fetched; they are kept for a while although nothing refers to them yet. */
+    /** Starts the grace period of artifacts that were fetched at another coordinator's request and are not referenced yet. */
     public void held(Collection<StoredArtifact> artifacts) {
         Instant now = clock.now();
         artifacts.forEach(a -> unwantedSince.put(a.sha256(), now));
     }
 
-    /** Fetches what the state has come to refer to, lets go of what it does not any more. */
+    /** Fetches newly referenced artifacts and releases those that are no longer referenced. */
     public void reconcile() {
         CoordinatorState current = state.get();
         Instant now = clock.now();
@@ -117,7 +117,7 @@ public final class ArtifactReconciler {
         });
     }
 
-    /** Fetches those of them that the store does not have; answers what could not be had. Blocks. */
+    /** Fetches the artifacts that the store lacks, and returns those that could not be fetched. Blocks. */
     public List<StoredArtifact> obtain(Collection<StoredArtifact> artifacts) {
         List<StoredArtifact> missing = new ArrayList<>();
         for (StoredArtifact artifact : artifacts) {
@@ -143,7 +143,7 @@ public final class ArtifactReconciler {
         return false;
     }
 
-    /** The leader first: it has received them. */
+    /** The coordinators to fetch from. The leader is first, because it receives the uploads. */
     private List<String> sources() {
 
         String leader = members.leaderName();

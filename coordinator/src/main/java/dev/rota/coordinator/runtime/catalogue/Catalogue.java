@@ -49,7 +49,7 @@ public final class Catalogue {
 
     private final NoteCache cache;
     private final Supplier<Recipes> recipes;
-    /** Archives of modules by digest, and when they came. */
+    /** The upload times of module archives, by digest. */
     private final Map<String, Instant> offered = new ConcurrentHashMap<>();
 
     private final StateReader state;
@@ -78,9 +78,9 @@ public final class Catalogue {
     }
 
     /**
-     * What became of a removed release.
+     * The result of removing a release.
      *
-     * @param bytesRemoved whether the artifact is gone; false when something else refers to it
+     * @param bytesRemoved whether the artifact was deleted; false if something else refers to it
      */
     public record Removed(String sha256, boolean bytesRemoved) {}
 
@@ -107,14 +107,14 @@ public final class Catalogue {
         });
     }
 
-    /** Lets go of bytes that were stored and are not wanted after all, unless something refers to them. */
+    /** Deletes a stored artifact unless something refers to it. */
     public void forget(String sha256) {
         loop.execute(() -> dropUnused(List.of(sha256)));
     }
 
     /**
-     * Keeps an archive of modules that is stored already until a plan refers to it, for an hour at least. What was sent before and not
-     * used goes when the next one comes.
+     * Keeps an already stored module archive for at least an hour, so that a plan can refer to it. Expired, unused archives are deleted
+     * when the next one is offered.
      */
     public CompletableFuture<StoredArtifact> offer(StoredArtifact modules) {
         return spread(List.of(modules))
@@ -136,12 +136,10 @@ public final class Catalogue {
         dropUnused(old);
     }
 
-    /** What is stored under a digest. */
     public Optional<StoredArtifact> bytes(String sha256) {
         return store.find(sha256);
     }
 
-    /** Withdraws a release. */
     public CompletableFuture<Release> withdraw(
             String requestId, String product, Version version, String reason, String by) {
         return proposer.submit(() -> {
@@ -166,9 +164,9 @@ public final class Catalogue {
     }
 
     /**
-     * Records notes of a product whose bytes are stored already; one with the path of an earlier note takes its place.
+     * Records notes whose files are already stored. A note replaces an earlier one with the same path.
      *
-     * @param prune whether the product's other notes go
+     * @param prune whether to remove the product's other notes
      */
     public CompletableFuture<Imported> importNotes(
             String requestId, String product, List<NoteRef> notes, boolean prune) {
@@ -183,14 +181,14 @@ public final class Catalogue {
             try {
                 return recordNotes(requestId, product, notes, prune);
             } catch (Refusal e) {
-                // Not after a failed commit, which may still come.
+                // No cleanup after a failed commit, because the entry may still be committed later.
                 proposer.onCommit(() -> dropUnused(digests(notes)));
                 throw e;
             }
         });
     }
 
-    /** What was not brought to a majority is not kept. */
+    /** Replicates artifacts to a majority, and discards them if that fails. */
     private CompletableFuture<Void> spread(List<StoredArtifact> bytes) {
         return spread.toMajority(bytes).whenComplete((done, failure) -> {
             if (failure != null) {
@@ -237,7 +235,7 @@ public final class Catalogue {
                 sent.size() - changed.size());
     }
 
-    /** Removes stored bytes that nothing refers to: what is left of an upload that was given up. */
+    /** Deletes those of the artifacts that nothing refers to, such as the remains of an abandoned upload. */
     public CompletableFuture<Boolean> forget(Collection<String> digests) {
         List<String> all = List.copyOf(digests);
         return proposer.submit(() -> {
@@ -246,7 +244,6 @@ public final class Catalogue {
         });
     }
 
-    /** The release of a product. */
     public Release release(String product, Version version) throws Refusal {
         return release(state.get(), product, version);
     }
@@ -288,7 +285,7 @@ public final class Catalogue {
                 path -> recipe.map(r -> r.notes().includes(path)).orElse(true));
     }
 
-    /** One note of a product, if it was read. */
+    /** One note of a product; empty if it was not parsed. */
     public Optional<SourceText> note(String product, String path) {
         return notes(product)
                 .analyse(
@@ -299,12 +296,12 @@ public final class Catalogue {
                                 .findFirst());
     }
 
-    /** Whether the bytes of a note are in the store as they were. */
+    /** Whether a note's file is stored and undamaged. */
     public boolean holds(NoteRef note) {
         return StoredNotes.intact(store, note);
     }
 
-    /** What the notes of a product are about; read once as long as they stay the same and can all be read. */
+    /** The index of a product's notes. It is cached while the notes are unchanged and all readable. */
     public NoteIndex index(String product) {
         List<NoteRef> refs = state.get().notes(product);
         NoteSource notes = notes(product);

@@ -20,7 +20,6 @@ public final class MajorityReplication implements ArtifactReplication {
     private final CoordinatorMembers members;
     private final ArtifactPeers peers;
 
-    /** Creates it for the coordinators as {@code members} knows them. */
     public MajorityReplication(CoordinatorMembers members, ArtifactPeers peers) {
         this.members = members;
         this.peers = peers;
@@ -47,7 +46,7 @@ public final class MajorityReplication implements ArtifactReplication {
         return count.result;
     }
 
-    /** Who has answered so far. */
+    /** Counts the responses to one replication. */
     private static final class Count {
         private final CompletableFuture<Void> result = new CompletableFuture<>();
         private final List<String> missing = new ArrayList<>();

@@ -12,13 +12,12 @@ import java.util.Optional;
 /**
  * An index of a product's notes and the hops they cover.
  *
- * @param refs the notes
- * @param hops they name, ordered by the release they lead to; at most {@link #MAX_HOPS}
- * @param hopCount how many they name
+ * @param hops the hops that the notes name, ordered by target release; at most {@link #MAX_HOPS}
+ * @param hopCount the number of hops that the notes name
  * @param problems notes and parts of notes that were not read, and why
  */
 public record NoteIndex(List<NoteRef> refs, List<FoundHop> hops, int hopCount, List<String> problems) {
-    /** Hops that are kept; a real product has a few hundred. */
+    /** The maximum number of hops in the index. A real product has a few hundred. */
     public static final int MAX_HOPS = 20_000;
 
     static NoteIndex of(List<NoteRef> refs, ParsedNotes parsed, Optional<String> ignored) {
@@ -38,7 +37,7 @@ public record NoteIndex(List<NoteRef> refs, List<FoundHop> hops, int hopCount, L
         return hops.stream().filter(hop -> hop.to().contains(release)).toList();
     }
 
-    /** The notes that speak of a hop to a release. */
+    /** The notes that mention a hop to a release. */
     public List<NoteRef> notesTo(Version release) {
         List<String> files = to(release).stream().map(FoundHop::file).distinct().toList();
         return refs.stream().filter(ref -> files.contains(ref.path())).toList();

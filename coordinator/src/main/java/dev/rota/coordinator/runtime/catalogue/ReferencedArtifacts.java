@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class ReferencedArtifacts {
     private ReferencedArtifacts() {}
 
-    /** By digest. */
+    /** The referenced artifacts, by digest. */
     public static SortedMap<String, StoredArtifact> by(CoordinatorState s) {
         SortedMap<String, StoredArtifact> all = new TreeMap<>();
         s.releases().values().forEach(r -> add(all, r.artifact()));

@@ -17,7 +17,7 @@ final class StoredNotes {
 
     private StoredNotes() {}
 
-    /** Whether a note can be read as it was. */
+    /** Whether a note is stored, undamaged and readable. */
     static boolean intact(ArtifactStore store, NoteRef ref) {
         return store.find(ref.sha256()).isPresent() && read(store, ref) instanceof SourceText;
     }
@@ -42,7 +42,7 @@ final class StoredNotes {
     private static byte[] bytes(ArtifactStore.Content content, int size) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(size);
         while (buffer.hasRemaining() && content.read(buffer, buffer.position()) > 0) {
-            // until all is there, or the file ends early and its digest tells
+            // Read until the buffer is full. A truncated file fails the digest check.
         }
         return buffer.array();
     }

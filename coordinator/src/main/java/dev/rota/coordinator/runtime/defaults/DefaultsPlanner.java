@@ -13,7 +13,7 @@ public final class DefaultsPlanner {
     private final PlanCreation plans;
     private final PlanDefaults defaults;
 
-    /** {@code defaults} are those that the request may do without. */
+    /** {@code defaults} are the defaults that may be dropped from the request. */
     public DefaultsPlanner(PlanCreation plans, PlanDefaults defaults) {
         this.plans = plans;
         this.defaults = defaults;

@@ -36,7 +36,7 @@ final class AgentJobs {
             .map(Phase::label)
             .collect(Collectors.toUnmodifiableSet());
 
-    /** An agent sends the results that it has kept as soon as it is welcomed. */
+    /** The time allowed for an agent's retained results, which it sends as soon as it is welcomed. */
     private static final Duration RESULTS_ARRIVE = Duration.ofSeconds(5);
 
     private final Map<String, Connection> connections = new ConcurrentHashMap<>();
@@ -112,7 +112,7 @@ final class AgentJobs {
         connection(node).ifPresent(c -> c.unanswered().remove(step));
     }
 
-    /** Another leader may send steps from now on. */
+    /** Forgets the offered steps, because another leader may send steps from now on. */
     void forgetRollouts() {
         offered.clear();
     }
@@ -168,7 +168,7 @@ final class AgentJobs {
     /**
      * A step of an ended rollout that may still be changing shared data.
      *
-     * @param certain false while its result may be on its way
+     * @param certain false while its result may be in transit
      */
     record Straggler(String agent, StepId step, boolean certain) {}
 

@@ -74,12 +74,12 @@ import org.slf4j.LoggerFactory;
  * reconnects, and polls gates. Confined to the event loop.
  */
 public final class Dispatcher {
-    /** First pause between two looks at a gate that does not hold; doubles up to the gate's own interval. */
+    /** The first delay between polls of a failing gate. It doubles up to the gate's own interval. */
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
 
     /**
-     * How long a new leader waits for the agents to find it before it takes an agent's absence for an answer: a gate that held under
-     * the last leader goes on holding, and its clock does not start again for want of an answer nobody was asked for.
+     * How long a new leader waits for agents to reconnect before it counts one as absent. A gate that passed under the previous leader
+     * therefore does not restart its timer merely because an agent could not be queried yet.
      */
     static final Duration SETTLING = Duration.ofSeconds(10);
 
@@ -116,12 +116,12 @@ public final class Dispatcher {
     private Instant leaderSince = Instant.MIN;
 
     /**
-     * Creates it.
+     * Creates the dispatcher.
      *
      * @param state the committed state
-     * @param propose has an event of a rollout committed if it changes the rollout
-     * @param goOn has all rollouts reconciled: agents may be ordered to do something that were not before
-     * @param systemDigest gives the digest of the system recipe to use on a node, for plans that do not name one
+     * @param propose proposes an event if it changes the rollout
+     * @param goOn reconciles all rollouts; called when more agents may receive commands
+     * @param systemDigest supplies the digest of the system recipe to use on a node, for plans that do not name one
      * @param rotaGates observes for the gates of a self-upgrade
      */
     public Dispatcher(
@@ -166,7 +166,7 @@ public final class Dispatcher {
 
     private record Sent(StepKey key, String executor) {}
 
-    /** A gate that is looked at again and again; {@code pause} is the next pause. */
+    /** A gate that is being polled. {@code pause} is the delay before the next poll. */
     private static final class Gate {
         private Duration pause = FIRST_PAUSE;
         private ScheduledFuture<?> next;
@@ -177,8 +177,8 @@ public final class Dispatcher {
     }
 
     /**
-     * This member leads. Commands carry this term until it is told of another one: a leader that was deposed without noticing
-     * must not lend its commands the term of its successor, although its journal may know that already.
+     * Starts dispatching as the leader. Commands carry this term until the next call, even if the journal knows a later one: a leader that
+     * was deposed without noticing must not send commands with its successor's term.
      */
     public void lead(long newTerm) {
         term = newTerm;
@@ -190,10 +190,10 @@ public final class Dispatcher {
     }
 
     /**
-     * Does what the rollout asks for and has not been done. Does nothing while this member does not lead.
+     * Performs the rollout's pending effects. Does nothing on a follower.
      *
-     * @param committed steps are begun only as this asks for them
-     * @param speculative as the rollout will be when all that is in progress is committed; what it no longer asks for is not begun either
+     * @param committed the committed rollout; only the steps that it requests are started
+     * @param speculative the rollout after all pending entries; steps that it no longer requests are not started
      */
     public void reconcile(RolloutState committed, RolloutState speculative) {
         if (term == 0) {
@@ -269,7 +269,7 @@ public final class Dispatcher {
                 StepReport.Outcome.REFUSED, StepCode.BUSY.name(), message, "", "", 0, 0, 0, new TreeMap<>());
     }
 
-    /** Whether the rollout's deadlines may be applied. A step may have ended in time while there was no leader to tell. */
+    /** Whether the rollout's deadlines may be applied. A step may have ended in time while there was no leader to report to. */
     public boolean deadlinesApply(RolloutState rollout, Instant now) {
         return !hearing(now)
                 || rollout.nodes().values().stream()
@@ -298,8 +298,8 @@ public final class Dispatcher {
     }
 
     /**
-     * Looks at the gates of a rollout as it will be when all that is in progress is committed: looking changes nothing, and what is seen
-     * is proposed behind what is in progress.
+     * Polls the gates of a rollout's speculative state. This is safe because observing changes nothing, and the observations are proposed
+     * after the pending entries.
      */
     public void watch(RolloutState speculative) {
         if (term != 0) {
@@ -322,23 +322,23 @@ public final class Dispatcher {
         }
     }
 
-    /** Takes note of the steps that a connecting agent has. Thread-safe. */
+    /** Records the steps that a connecting agent has. Thread-safe. */
     public void greeted(String node, Hello hello) {
         jobs.greeted(node, hello, clock.now());
     }
 
-    /** The agent has sent the result of a step. */
+    /** Records that the agent has sent a step's result. */
     public void answered(String node, StepId step) {
         jobs.answered(node, step);
     }
 
-    /** The agent has (re)connected: what was sent to it may be lost. */
+    /** Forgets the steps sent to an agent that has connected or reconnected, because they may have been lost. */
     public void connected(String node) {
         leadershipBarrier.connected(node);
         sent.removeIf(s -> s.executor().equals(node));
     }
 
-    /** This member no longer leads: nothing is done any more. */
+    /** Stops dispatching after the loss of leadership. */
     public void stop() {
         term = 0;
         prober.stop();
@@ -352,7 +352,7 @@ public final class Dispatcher {
         holds.clear();
     }
 
-    /** Lets the agents fetch what the first hop of a plan will need; what does not arrive is fetched by the rollout. */
+    /** Asks the agents to prefetch the artifact of a plan's first hop. The rollout fetches whatever is still missing. */
     public void announce(Plan plan) {
         PlannedHop hop = plan.hops().get(0);
         if (hop.usesLocalRelease()) {
@@ -524,7 +524,7 @@ public final class Dispatcher {
         }
     }
 
-    /** The blockers have answered; what was seen of the nodes a moment ago still counts if it is recent now. */
+    /** Evaluates a take-out gate once the blockers have responded. Cached observations are reused if they are still recent. */
     private void takeOut(
             RolloutState rollout, Effect.ObserveGate look, List<String> nodes, List<BlockerResult> answers) {
         boolean connected = nodes.stream().allMatch(links::connected);

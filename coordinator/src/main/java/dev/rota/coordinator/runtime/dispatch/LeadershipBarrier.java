@@ -18,26 +18,21 @@ public final class LeadershipBarrier {
     private long connections;
     private boolean asking;
 
-    /**
-     * Creates it.
-     *
-     * @param barrier of the journal
-     * @param post has the loop do something
-     */
+    /** {@code barrier} is the journal's read barrier. {@code post} runs a task on the loop. */
     public LeadershipBarrier(Supplier<CompletionStage<Void>> barrier, Consumer<Runnable> post) {
         this.barrier = barrier;
         this.post = post;
     }
 
-    /** The agent has (re)connected. */
+    /** Requires a new confirmation for an agent that has connected or reconnected. */
     void connected(String node) {
         unsure.put(node, ++connections);
     }
 
     /**
-     * Whether the agent may be ordered to do something. Otherwise that is found out now.
+     * Whether commands may be sent to the agent. If not, starts confirming the leadership. The next call retries a failed confirmation.
      *
-     * @param then is done once more agents may be; where nobody confirms that this member leads, that is asked again by the next call
+     * @param then runs once the confirmation has cleared more agents
      */
     boolean given(String node, Runnable then) {
         if (unsure.containsKey(node) && !asking) {

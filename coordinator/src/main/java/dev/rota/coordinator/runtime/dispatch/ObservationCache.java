@@ -19,10 +19,10 @@ import java.util.TreeMap;
  * could have invalidated them. Confined to the event loop.
  */
 final class ObservationCache {
-    /** A view that was asked for longer ago says nothing about now. */
+    /** The maximum age of reusable observations, measured from their request. */
     static final Duration LONGEST = Duration.ofSeconds(1);
 
-    /** Phases that leave what a take-out gate looks at as it is. */
+    /** Phases that change nothing that a take-out gate observes. */
     private static final Set<Phase> HARMLESS =
             EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.BACKUP, Phase.UNDRAIN, Phase.CLEANUP);
 
@@ -30,7 +30,7 @@ final class ObservationCache {
 
     private record View(Instant asked, boolean replicas, SortedMap<String, NodeObservation> nodes) {}
 
-    /** The nodes of the look's rollout were asked then, and have said this. */
+    /** Caches the observations of a health gate, which were requested at {@code asked}. */
     void seen(Effect.ObserveGate look, Instant asked, SortedMap<String, NodeObservation> nodes) {
         last.values().removeIf(v -> v.asked.plus(LONGEST).isBefore(asked));
         if (look.purpose() == GatePurpose.VERIFY) {
@@ -38,14 +38,14 @@ final class ObservationCache {
         }
     }
 
-    /** A step of that phase is being ordered in the rollout. */
+    /** Invalidates the rollout's observations when a step is dispatched, unless its phase is harmless. */
     void done(String rolloutId, Phase phase) {
         if (!HARMLESS.contains(phase)) {
             last.remove(rolloutId);
         }
     }
 
-    /** What the gate can take for its first look, if there is anything. A gate that has failed on it looks for itself. */
+    /** Takes the cached observations for a gate's first poll, if any are usable. A gate that fails on them observes the nodes itself. */
     Optional<SortedMap<String, NodeObservation>> forGate(Effect.ObserveGate look, Instant now) {
         if (look.purpose() != GatePurpose.TAKE_OUT) {
             return Optional.empty();

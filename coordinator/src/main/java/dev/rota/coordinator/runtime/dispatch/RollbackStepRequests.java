@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Adds the backups to restore and retain to step requests. */
 final class RollbackStepRequests {
-    /** Phases that look at the backup: whether it is as it was before anything is stopped, and when it is put back. */
+    /** Phases that need the backup: the check verifies it before anything is stopped, and the restore reads it. */
     private static final Set<Phase> WITH_BACKUP = EnumSet.of(Phase.CHECK, Phase.RESTORE);
 
     private RollbackStepRequests() {}
@@ -34,7 +34,7 @@ final class RollbackStepRequests {
         rollout.hop().rollbackOf().ifPresent(source -> complete(order, rollout, source, step, data));
     }
 
-    /** In a rollback plan the ordinary steps go back, and those that undo a failed turn go forward. */
+    /** In a rollback plan, ordinary steps run in the rollback direction, and steps that undo a failed turn run forward. */
     private static void complete(
             RunStep.Builder order,
             RolloutState rollout,

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SilentAgentMonitor {
     static final Duration TOLD_AFTER = Duration.ofMinutes(5);
-    /** While packages of the operating system are installed: a host that starts anew takes its time. */
+    /** The notification delay while operating system packages are installed, which allows for a reboot. */
     static final Duration TOLD_AFTER_PATCH = Duration.ofMinutes(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(SilentAgentMonitor.class);
@@ -52,12 +52,12 @@ public final class SilentAgentMonitor {
         this.clock = clock;
     }
 
-    /** What people are told of a rollout: whom it waits for, and with what. */
+    /** The messages about a rollout's silent agents and the steps that wait for them. */
     public List<String> of(String rollout) {
         return late.getOrDefault(rollout, List.of());
     }
 
-    /** To be called again and again while this member leads, by the loop's thread. */
+    /** Checks for silent agents. Call it periodically on the loop while this member leads. */
     public void check() {
         Instant now = clock.now();
         Set<String> silent = new TreeSet<>();
@@ -92,7 +92,7 @@ public final class SilentAgentMonitor {
         late = found;
     }
 
-    /** Until this member leads again: to whom it does not listen, nobody is silent. On the loop's thread. */
+    /** Resets the monitor on a follower, where agents do not report and so cannot count as silent. Call it on the loop. */
     public void sleep() {
         since.clear();
         late = Map.of();

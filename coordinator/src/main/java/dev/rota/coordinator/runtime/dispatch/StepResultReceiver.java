@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /** Stores the step output that agents report and commits their step results. */
 public final class StepResultReceiver {
     /**
-     * An agent refused the order of a former leader. That says nothing about the step: the same step may be in progress by order of
-     * this leader, and its own result is still to come.
+     * The code with which an agent rejects a former leader's command. It is not the step's result: this leader may have started the same
+     * step, whose result is still to come.
      */
     private static final String STALE_TERM = StepCode.STALE_TERM.name();
 
@@ -71,18 +71,17 @@ public final class StepResultReceiver {
         this.post = post;
     }
 
-    /** Changes rollouts. */
     public interface Changes {
-        /** Has an event of a rollout committed; {@code then} follows once it is. */
+        /** Proposes an event of a rollout, and runs {@code then} once it is committed. */
         boolean change(String rolloutId, Event event, Runnable then);
     }
 
-    /** Reports each committed result from now on; by any thread. */
+    /** Reports each committed result from now on. Thread-safe. */
     public void measure(Measurements to) {
         measurements = to;
     }
 
-    /** Keeps what a step that is in progress prints; by any thread. */
+    /** Stores the output of a running step. Thread-safe. */
     public void progress(String node, StepProgress p) {
         StepKey key = StepCodec.key(p.getId());
         boolean expected = !p.getOutput().isEmpty()
@@ -99,7 +98,7 @@ public final class StepResultReceiver {
         }
     }
 
-    /** Commits an agent's result, or finds that it no longer matters; either way the agent may forget it. On the loop's thread. */
+    /** Commits an agent's result, or discards it if it is obsolete. In both cases the agent may forget it. Call it on the loop. */
     public void report(String node, StepResult r) {
         if (!replica.leader() || r.getCode().equals(STALE_TERM)) {
             return;

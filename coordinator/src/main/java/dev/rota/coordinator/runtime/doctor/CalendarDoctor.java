@@ -25,10 +25,10 @@ import java.util.Set;
 
 /** Diagnoses calendar problems and clock skew. */
 public final class CalendarDoctor {
-    /** Somebody who stops everything for longer has probably forgotten it. */
+    /** A global pause that lasts longer has probably been forgotten. */
     private static final Duration FORGOTTEN = Duration.ofDays(1);
 
-    /** Why a rollout may wait without an end of its own. */
+    /** The codes of waits that only an operator can end. */
     private static final Set<String> FOR_A_PERSON = Set.of(CalendarAdmission.STALE_PLAN, CalendarAdmission.NO_WINDOW);
 
     private final StateReader state;
@@ -46,7 +46,7 @@ public final class CalendarDoctor {
         this.clocks = clocks;
     }
 
-    /** What is about no cluster in particular. */
+    /** The findings that concern no particular cluster. */
     public List<Finding> general() {
         Calendar calendar = state.get().calendar();
         Instant now = clock.now();
@@ -119,7 +119,7 @@ public final class CalendarDoctor {
                         "rota windows remove " + w.name()));
     }
 
-    /** What is about a cluster and its nodes. */
+    /** The findings for a cluster and its nodes. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>();
         Optional<RolloutState> active = state.get().active(cluster.name());
@@ -142,7 +142,7 @@ public final class CalendarDoctor {
         return List.copyOf(all);
     }
 
-    /** A rollout that waits for the calendar, and will not go on until a person does something. */
+    /** Reports a rollout that waits for the calendar and cannot continue without an operator. */
     private static Optional<Finding> stuck(RolloutState r) {
         return r.status() instanceof RolloutStatus.WaitingForCalendar b && FOR_A_PERSON.contains(b.code())
                 ? Optional.of(finding(

@@ -73,14 +73,14 @@ public final class Doctor {
     }
 
     /**
-     * Something to look at.
+     * A problem that needs an operator's attention.
      *
-     * @param id names it for a repair; empty when Rota cannot repair it
-     * @param node empty when it is about no node
-     * @param code stable word
-     * @param rollout where it comes from; empty: from none
-     * @param repairable a repair would undo it now
-     * @param advice the command, or why Rota does not do it
+     * @param id identifies it for a repair; empty if Rota cannot repair it
+     * @param node empty if it concerns no node
+     * @param code a stable identifier for the kind of problem
+     * @param rollout the rollout that caused it; empty if none did
+     * @param repairable whether a repair would undo it now
+     * @param advice the command to run, or why Rota does not repair it
      */
     public record Finding(
             String id,
@@ -93,7 +93,7 @@ public final class Doctor {
             boolean repairable,
             String advice) {}
 
-    /** What is wrong with a cluster. */
+    /** The findings for a cluster. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>(
                 leftOver(cluster.name(), state.get().clusterFacts().leftOver(cluster.name())));
@@ -200,7 +200,7 @@ public final class Doctor {
                                 "remove the cause, then run: rota rollouts finalize " + upgrade.id())));
     }
 
-    /** The problems of the nodes that a repair in progress does not bring back. */
+    /** The problems of the nodes that a running repair does not return to service. */
     public List<Finding> beyond(RolloutState repair) {
         Plan plan = repair.plan();
         Set<String> repaired = plan.batches().stream()
@@ -230,7 +230,7 @@ public final class Doctor {
         return all;
     }
 
-    /** A rollout that goes on only when somebody does something. What the calendar has to do with it is found with that. */
+    /** Reports a rollout that cannot continue without an operator. {@link CalendarDoctor} reports waits for the calendar. */
     private Optional<Finding> waits(RolloutState r) {
         WaitExplanation why = RestoreCheck.explain(r, Calendar.empty(), agents::node, clock.now());
         List<String> silent = silentAgents.of(r.id());
@@ -252,7 +252,9 @@ public final class Doctor {
                 "rota why " + r.id() + " shows the details and the possible answers"));
     }
 
-    /** Modules of which nodes run different versions, and those whose files a reload has changed and nobody has proven to run since. */
+    /**
+     * Reports modules whose versions differ between nodes, and modules whose files a reload changed without proof that the new code runs.
+     */
     private List<Finding> modules(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>();
         ModuleMonitor.Findings found = moduleWatch.of(cluster);
@@ -300,7 +302,7 @@ public final class Doctor {
                                 && !g.evidence().isEmpty());
     }
 
-    /** A node that is not well, of which nothing else is known. */
+    /** Reports an unhealthy or disconnected node that has no other finding. */
     private Optional<Finding> down(String cluster, String node) {
         LiveNode live = agents.node(node);
         String code = live.connected() ? HoldCode.NODE_UNHEALTHY.name() : HoldCode.AGENT_SILENT.name();
@@ -361,7 +363,7 @@ public final class Doctor {
                         "see 'rota why " + node + "' and the agent's log"));
     }
 
-    /** What is wrong with the coordinators' configuration files. */
+    /** The findings for the coordinators' configuration files. */
     public List<Finding> configuration() {
         return configuration.findings();
     }
@@ -374,7 +376,7 @@ public final class Doctor {
                 .flatMap(this::waits);
     }
 
-    /** What was left over in clusters that are not there any more. */
+    /** The leftovers in clusters that no longer exist. */
     public List<Finding> gone() {
         return state.get().clusterFacts().leftOver().entrySet().stream()
                 .filter(e -> config.inventory().cluster(e.getKey()).isEmpty())
@@ -382,7 +384,7 @@ public final class Doctor {
                 .toList();
     }
 
-    /** What is to be said about each of these. */
+    /** The findings for a cluster's pending compensations. */
     public List<Finding> leftOver(String name, List<Compensation> open) {
         Optional<Inventory.Cluster> found = config.inventory().cluster(name);
         if (open.isEmpty() || found.isEmpty()) {
@@ -414,7 +416,7 @@ public final class Doctor {
                 + " --by-hand TEXT'";
     }
 
-    /** What is left over, with what keeps it from being undone. */
+    /** The finding for one compensation. {@code why} is the reason that prevents its repair, if any. */
     public static Finding finding(String cluster, Compensation c, Optional<String> why) {
         String code = switch (c.phase()) {
             case DRAIN -> DiagnosticCode.DRAINED.name();

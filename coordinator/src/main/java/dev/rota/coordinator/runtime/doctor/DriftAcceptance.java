@@ -56,10 +56,10 @@ public final class DriftAcceptance {
     }
 
     /**
-     * Records what the nodes run now. Asked again it records again what is there then.
+     * Records what the nodes run now. A repeated request observes and records them again.
      *
      * @param subject a node, or a cluster for all its nodes
-     * @param restored the operator has restored their data
+     * @param restored whether the operator has restored their data
      */
     public CompletableFuture<Inventory.Cluster> accept(String subject, String reason, boolean restored, String by) {
         return proposer.prepare(Optional::empty, () -> {

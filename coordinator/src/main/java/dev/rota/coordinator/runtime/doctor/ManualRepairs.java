@@ -27,11 +27,7 @@ public final class ManualRepairs {
         this.proposer = proposer;
     }
 
-    /**
-     * Takes them off the record; answers what is still on it. The cluster and its nodes need not be there any more.
-     *
-     * @param ids of compensations
-     */
+    /** Removes the compensations with these ids and returns the remaining ones. The cluster and its nodes need not exist any more. */
     public CompletableFuture<List<Compensation>> undone(
             String requestId, String cluster, List<String> ids, String reason, String by) {
         return proposer.submit(() -> {

@@ -69,18 +69,17 @@ public final class Repairs {
         this.clock = clock;
     }
 
-    /** What is undone by which rollout, and what is not, and why. */
+    /** The repair rollout, if one was started, and the compensations that it omits, with the reasons. */
     public record Outcome(Optional<RolloutState> rollout, List<RepairPlanner.Kept> kept) {
-        /** Copies the list. */
         public Outcome {
             kept = List.copyOf(kept);
         }
     }
 
     /**
-     * Undoes what may be undone.
+     * Starts a repair of the compensations that can be undone.
      *
-     * @param ids of compensations; empty: all of the cluster
+     * @param ids the ids of the compensations; empty for all of the cluster
      */
     public CompletableFuture<Outcome> repair(String requestId, String clusterName, List<String> ids, String by) {
         Supplier<Optional<Outcome>> earlier =
@@ -117,7 +116,7 @@ public final class Repairs {
         return new Outcome(Optional.of(rollouts.start(requestId, plan, known, by)), result.kept());
     }
 
-    /** What would be undone and what not, from what is known of the nodes. */
+    /** Plans a repair from the given observations. */
     RepairPlanner.Result plan(
             Inventory.Cluster cluster, List<Compensation> chosen, Map<String, NodeObservation> view, String by) {
         Optional<Plan> cause = chosen.stream()
@@ -140,7 +139,7 @@ public final class Repairs {
                 failedRollbacks(cluster, chosen)));
     }
 
-    /** By node, if the last rollout that started it was a rollback that failed there, or a restore broke off before its start. */
+    /** Advice for each node whose last start was in a rollback that failed there, or whose restore was interrupted before the start. */
     private Map<String, String> failedRollbacks(Inventory.Cluster cluster, List<Compensation> chosen) {
         Map<String, String> advice = new HashMap<>();
         Optional<String> unfinished = state.get().inOrder().stream()
@@ -170,7 +169,7 @@ public final class Repairs {
         return config.recipes().find(cluster.recipe()).map(known -> revisions.product(cluster));
     }
 
-    /** All compensations of a node go together: it is not put back while it is outside the cluster. */
+    /** Selects all compensations of a node together, because a node must not return to service while it is outside the cluster. */
     private List<Compensation> chosen(Inventory.Cluster cluster, List<String> ids) throws Refusal {
         CoordinatorState s = state.get();
         List<Compensation> all = s.clusterFacts().leftOver(cluster.name());

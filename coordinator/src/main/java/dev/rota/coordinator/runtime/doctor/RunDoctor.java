@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class RunDoctor {
     private RunDoctor() {}
 
-    /** What there is to say about them, oldest first. */
+    /** The findings for the unfinished runs, oldest first. */
     public static List<Finding> findings(List<Run> unfinished) {
         return unfinished.stream().flatMap(r -> finding(r).stream()).toList();
     }

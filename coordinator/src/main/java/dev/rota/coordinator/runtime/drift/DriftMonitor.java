@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * and end of drift. Confined to the leader's event loop.
  */
 public final class DriftMonitor {
-    /** At most one entry in this time, whatever changes. */
+    /** The minimum interval between entries. */
     static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final ClusterConfig config;
@@ -42,10 +42,10 @@ public final class DriftMonitor {
         this.live = live;
     }
 
-    /** A difference that was seen once; the second look decides. */
+    /** Drift that was observed once. A second observation must confirm it. */
     private record Sighting(List<String> drift, Instant at) {}
 
-    /** What is to be recorded now, if anything. */
+    /** The entry to propose now, if any. */
     public Optional<Entry> detect(CoordinatorState s, Instant now) {
         if (now.isBefore(next)) {
             return Optional.empty();
@@ -67,7 +67,7 @@ public final class DriftMonitor {
         return Optional.of(new Entry.NodesRecorded(s.inventory(), changed));
     }
 
-    /** A cluster is recorded once all its nodes serve and see each other, and nothing of it is left half done. */
+    /** Records a cluster for the first time once all its nodes serve and see each other, and it has no leftovers. */
     private void first(CoordinatorState s, Inventory.Cluster c, Instant now, SortedMap<String, RecordedNode> changed) {
         List<String> unknown = c.nodeNames().stream()
                 .filter(n -> !s.clusterFacts().recorded().containsKey(n))
@@ -145,7 +145,7 @@ public final class DriftMonitor {
         return all;
     }
 
-    /** What the nodes whose product does not run, or whose agent is silent, are called in the cluster. */
+    /** The member names of the nodes whose product is not running or whose agent is disconnected. */
     private static Set<String> down(Inventory.Cluster cluster, Function<String, LiveNode> live) {
         return cluster.nodeNames().stream()
                 .map(live)
@@ -155,7 +155,7 @@ public final class DriftMonitor {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Why no plan can be made of a cluster as it was just seen, or carried out. */
+    /** Why drift prevents creating or applying a plan for the observed cluster; empty if it does not. */
     public static Optional<String> refusal(
             CoordinatorState s,
             Inventory.Cluster cluster,

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class ModuleMonitor {
-    /** Between two questions to the agents of a cluster whose nodes differ. */
+    /** The polling interval for a cluster whose nodes differ. */
     static final Duration PAUSE = Duration.ofMinutes(1);
 
     private final Supplier<Inventory> inventory;
@@ -56,17 +56,17 @@ public final class ModuleMonitor {
         this.clock = clock;
     }
 
-    /** What the agents of a cluster have said, by node. */
+    /** The modules that a cluster's agents reported, by node. */
     private record Said(Instant at, SortedMap<String, ObservedModules> lists) {}
 
     /**
-     * Modules of a node whose files may be newer than the code that runs, or older.
+     * A node's modules whose files may differ from the running code.
      *
-     * @param why it is not known what runs; empty: the agent says itself that the files were changed and nothing is proven
-     * @param reload id of the rollout that can be completed or taken back; empty: not known
+     * @param why the reason that the running code is unknown; empty if the agent itself reports changed files without proof of a reload
+     * @param reload the id of the rollout that can be completed or rolled back; empty if unknown
      */
     public record Stale(List<String> modules, String why, String reload) {
-        /** For an operator. */
+        /** The message for the operator. */
         public String sentence(String node) {
             return why.isEmpty()
                     ? "the files of " + String.join(", ", modules) + " on " + node
@@ -77,14 +77,14 @@ public final class ModuleMonitor {
     }
 
     /**
-     * What is not as it should be.
+     * The module inconsistencies of a cluster.
      *
-     * @param apart modules of which nodes run different versions since a reload; none while a rollout is in progress
-     * @param stale by node: what it may not run as its files hold it
+     * @param apart modules whose versions differ between nodes since a reload; empty during a rollout
+     * @param stale the modules whose running code may differ from their files, by node
      */
     public record Findings(List<Apart> apart, SortedMap<String, Stale> stale) {}
 
-    /** Asks the agents of clusters whose nodes differ, if it is time to. */
+    /** Queries the agents of clusters whose nodes differ, once the polling interval has passed. */
     public void poll() {
         Instant now = clock.now();
         if (now.isBefore(next)) {
@@ -105,9 +105,9 @@ public final class ModuleMonitor {
     }
 
     /**
-     * What the agents of a cluster say now, by node; it counts from then on.
+     * Queries a cluster's agents for their modules, and caches the responses by node.
      *
-     * @param names of modules; none: all
+     * @param names the modules to query; empty for all
      */
     public CompletableFuture<SortedMap<String, ObservedModules>> ask(Inventory.Cluster c, List<String> names) {
         Instant now = clock.now();
@@ -118,7 +118,6 @@ public final class ModuleMonitor {
         });
     }
 
-    /** What there is to say about the modules of a cluster now. */
     public Findings of(Inventory.Cluster c) {
         CoordinatorState now = state.get();
         ReloadHistory left = ReloadHistory.of(now, c.name());
@@ -155,7 +154,7 @@ public final class ModuleMonitor {
         return all;
     }
 
-    /** An agent that has looked since knows better than the rollout. */
+    /** A later observation by the agent takes precedence over the rollout's record. */
     private static Optional<Stale> stale(LiveNode agent, Optional<Unproven> left, boolean inProgress) {
         boolean knows = left.isEmpty()
                 || (agent.connected()

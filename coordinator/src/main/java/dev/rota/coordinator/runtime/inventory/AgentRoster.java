@@ -65,7 +65,7 @@ public final class AgentRoster {
                 + " stop it, or admit it again with 'rota nodes add " + cluster.name() + " " + node + "'";
     }
 
-    /** Follows a commit; called on the journal's thread. */
+    /** Applies committed inventory changes. Called on the journal's thread. */
     public void committed() {
         InventoryChanges now = config.changes();
         if (!now.equals(committed)) {

@@ -403,7 +403,9 @@ public final class NodeChanges {
         }
     }
 
-    /** A drain or a left cluster outlasts the machine, so these stay on record until they are dealt with. */
+    /**
+     * Warns of a node's leftovers. They stay recorded until resolved, because a drain or a departure from the cluster outlasts the machine.
+     */
     private Optional<String> leftovers(Cluster cluster, String node) {
         return state.get().clusterFacts().leftOver(cluster.name()).stream()
                 .filter(left -> left.node().equals(node))

@@ -44,7 +44,7 @@ public final class ClusterConfig {
 
     private record Merged(Inventory configured, InventoryChanges changes, Inventory effective) {}
 
-    /** {@code changes} gives those that the calling thread sees. */
+    /** {@code changes} supplies the inventory changes that are visible to the calling thread. */
     public ClusterConfig(Settings settings, Supplier<InventoryChanges> changes) {
         this.settings = settings;
         this.changes = changes;
@@ -82,7 +82,6 @@ public final class ClusterConfig {
         return settings.releases();
     }
 
-    /** All recipes. */
     public Recipes recipes() {
         return settings.recipes();
     }
@@ -115,7 +114,7 @@ public final class ClusterConfig {
                         + ", which this coordinator lacks; copy it into its recipes directory and reload it");
     }
 
-    /** What is configured for watching a cluster from outside. */
+    /** The external checks configured for a cluster. */
     public ClusterChecks checks(String cluster) {
         return settings.outside().of(cluster);
     }
@@ -138,7 +137,7 @@ public final class ClusterConfig {
         return checks(cluster).approval();
     }
 
-    /** What scripts may have run, by name. */
+    /** The commands that scripts may run, by name. */
     public Map<String, NamedCommand> commands() {
         return settings.outside().commands();
     }

@@ -11,12 +11,11 @@ import java.util.TreeMap;
  * @param configured {@code host:port} by name; empty when this coordinator is alone
  */
 public record CoordinatorAddresses(String own, SortedMap<String, String> configured) {
-    /** Copies the addresses. */
     public CoordinatorAddresses {
         configured = Collections.unmodifiableSortedMap(new TreeMap<>(configured));
     }
 
-    /** Of a coordinator that is alone. */
+    /** The addresses of a standalone coordinator. */
     public static CoordinatorAddresses alone(String name) {
         return new CoordinatorAddresses(name, new TreeMap<>());
     }

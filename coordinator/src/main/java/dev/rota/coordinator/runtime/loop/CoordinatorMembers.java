@@ -65,13 +65,13 @@ public final class CoordinatorMembers implements Leadership {
         return addresses.configured().size() <= 1;
     }
 
-    /** Where agents and operators reach a coordinator: as it has declared, else as this one's configuration says; empty when unknown. */
+    /** A coordinator's address for agents and operators: the declared one, else the locally configured one; empty if unknown. */
     public String address(String name) {
         String declared = state.get().coordinators().get(name);
         return declared == null ? addresses.configured().getOrDefault(name, "") : declared;
     }
 
-    /** All of them, see {@link Journal#members()}. */
+    /** All coordinators; see {@link Journal#members()}. */
     public List<Journal.Member> all() {
         return journal.members();
     }
@@ -113,7 +113,7 @@ public final class CoordinatorMembers implements Leadership {
         return problems;
     }
 
-    /** A coordinator has said which clusters its configuration has. */
+    /** Records the inventory digest that a coordinator reports for its configuration. */
     public void inventory(String name, String digest) {
         inventories.put(name, digest);
     }
@@ -208,7 +208,7 @@ public final class CoordinatorMembers implements Leadership {
         return journal;
     }
 
-    /** What is to be committed so that all know this coordinator's address; empty when they do. */
+    /** The entry that declares this coordinator's address; empty if no declaration is needed. */
     public Optional<Entry> undeclared() {
         String own = addresses.own();
         return Optional.ofNullable(addresses.configured().get(own))
@@ -216,7 +216,7 @@ public final class CoordinatorMembers implements Leadership {
                 .map(address -> new Entry.CoordinatorDeclared("", own, address));
     }
 
-    /** The refusal of what only the leader does; it says where the leader is. */
+    /** The refusal of a request that only the leader serves. It includes the leader's address. */
     public Refusal notLeader() {
         return notLeader(journal.leaderName());
     }
@@ -226,7 +226,7 @@ public final class CoordinatorMembers implements Leadership {
     }
 
     private Refusal notLeader(String leader) {
-        // A leader that was only just deposed may still name itself; whoever asks must not be sent in a circle.
+        // A leader that was just deposed may still name itself, which would redirect the client in a loop.
         if (leader.isEmpty() || leader.equals(addresses.own())) {
             return Refusal.notLeader("there is no leader at the moment; try again", "");
         }

@@ -15,12 +15,12 @@ public final class EventLoops {
 
     private EventLoops() {}
 
-    /** The engine's. */
+    /** Creates the engine's event loop. */
     public static ScheduledExecutorService engine() {
         return named("rota-engine");
     }
 
-    /** One that ends with the process, and forgets timers that are cancelled. */
+    /** Creates an event loop on a daemon thread. Cancelled timers are removed from its queue. */
     public static ScheduledExecutorService named(String name) {
         ScheduledThreadPoolExecutor one = new ScheduledThreadPoolExecutor(1, r -> {
             Thread t = new Thread(r, name);
@@ -31,7 +31,7 @@ public final class EventLoops {
         return one;
     }
 
-    /** Has a loop do something; nothing after it was shut down. */
+    /** Posts a task to a loop, or drops it if the loop is shut down. */
     public static void execute(ScheduledExecutorService loop, Runnable task) {
         try {
             loop.execute(guarded(loop, task));
@@ -40,7 +40,7 @@ public final class EventLoops {
         }
     }
 
-    /** The same task of a loop, whose failure is in the log: a thread pool would keep it to itself. */
+    /** Wraps a task to log its failures, which the executor would swallow. */
     public static Runnable guarded(ScheduledExecutorService loop, Runnable task) {
         return () -> {
             try {

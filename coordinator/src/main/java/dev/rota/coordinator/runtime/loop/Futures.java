@@ -8,7 +8,6 @@ public final class Futures {
 
     /** A computation that may be refused. */
     public interface Refusable<T> {
-        /** Computes the result. */
         T get() throws Refusal;
     }
 

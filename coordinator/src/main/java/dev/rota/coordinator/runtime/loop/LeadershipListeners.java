@@ -11,7 +11,7 @@ public final class LeadershipListeners {
 
     public LeadershipListeners() {}
 
-    /** Calls {@code lost} each time this coordinator is not or no longer the leader, until the answer is closed. It must not block. */
+    /** Calls {@code lost} whenever this coordinator loses or lacks leadership, until the returned handle is closed. It must not block. */
     public AutoCloseable onLoss(Runnable lost) {
         long id = last.incrementAndGet();
         listeners.put(id, lost);

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * everything else belongs to the loop.
  */
 public final class Proposer {
-    /** Longest wait for a reply; after it the outcome is unknown and the caller asks again. */
+    /** The timeout for a reply. After it, the outcome is unknown and the caller must retry. */
     public static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(15);
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();

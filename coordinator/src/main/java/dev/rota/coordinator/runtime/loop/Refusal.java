@@ -21,7 +21,6 @@ public final class Refusal extends Exception {
         DENIED
     }
 
-    /** Creates the refusal with its stable code and sentence. */
     public Refusal(Kind kind, RefusalCode code, String sentence) {
         this(kind, code.name(), sentence, "");
     }
@@ -38,7 +37,7 @@ public final class Refusal extends Exception {
         this.leader = leader;
     }
 
-    /** No plan can be made. */
+    /** Converts the planner's refusal. */
     public static Refusal of(PlanResult.Refused no) {
         Kind kind = RefusalCode.UNKNOWN_MODULE.matches(no.code()) || RefusalCode.NO_RELEASE.matches(no.code())
                 ? Kind.NOT_FOUND
@@ -46,22 +45,21 @@ public final class Refusal extends Exception {
         return new Refusal(kind, no.code(), no.sentence(), "");
     }
 
-    /** Only the leader can do it; {@code leader} is where it is, {@code host:port}, empty when that is not known. */
+    /** Refuses a request that only the leader serves. {@code leader} is its {@code host:port}, or empty if unknown. */
     static Refusal notLeader(String sentence, String leader) {
         return new Refusal(Kind.UNAVAILABLE, RefusalCode.NOT_LEADER.name(), sentence, leader);
     }
 
-    /** Its kind. */
     public Kind kind() {
         return kind;
     }
 
-    /** Stable word for scripts; empty if the kind says it all. */
+    /** A stable code for scripts; empty if the kind is specific enough. */
     public String code() {
         return code;
     }
 
-    /** Where to ask instead, as {@code host:port}; empty when that would not help or is not known. */
+    /** The {@code host:port} to redirect to; empty if it is unknown or a redirect would not help. */
     public String leader() {
         return leader;
     }

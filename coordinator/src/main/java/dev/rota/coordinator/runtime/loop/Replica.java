@@ -50,7 +50,7 @@ public final class Replica implements Journal.Listener {
     private volatile Measurements measurements = Measurements.NONE;
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
 
-    /** {@code ledger} is what makes entries of the journal states; {@code changes} hears of them. */
+    /** {@code ledger} applies an entry to a state. {@code changes} receives the committed entries. */
     public Replica(
             Journal journal,
             Consumer<Boolean> leadershipChanged,
@@ -101,7 +101,7 @@ public final class Replica implements Journal.Listener {
         return journal.term();
     }
 
-    /** The term in which this member leads, as far as it was told; 0 when it does not. */
+    /** The term in which this member leads, as last reported by the journal; 0 on a follower. */
     public long leadsTerm() {
         return leadsTerm;
     }
@@ -114,7 +114,7 @@ public final class Replica implements Journal.Listener {
         return journal.committedIndex();
     }
 
-    // Proposing: by one thread at a time.
+    // Only one thread at a time may propose.
 
     /** The state once all pending records are committed. Empty while that is unknown: ask again after {@link #quiet()}. */
     public Optional<CoordinatorState> tip() {
@@ -230,7 +230,7 @@ public final class Replica implements Journal.Listener {
         observers.forEach(Runnable::run);
     }
 
-    /** Reports the commits of this member's proposals from now on; by any thread. */
+    /** Reports the commits of this member's proposals from now on. Thread-safe. */
     public void measure(Measurements to) {
         measurements = to;
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class RolloutLookup {
     private RolloutLookup() {}
 
-    /** The rollout of that id, that beginning of an id, or of that cluster (the active or else the newest). */
+    /** Finds a rollout by id, id prefix or cluster name. A cluster resolves to its active rollout, or else its newest. */
     public static RolloutState find(CoordinatorState s, String ref) throws Refusal {
         Optional<RolloutState> exact = s.rollout(ref);
         if (exact.isPresent()) {

@@ -25,15 +25,15 @@ public final class RolloutProposer {
         this.flush = flush;
     }
 
-    /** Has an event committed if it changes anything; whether it was looked at. */
+    /** Proposes an event if it changes the rollout, and returns whether it was evaluated. */
     public boolean propose(String rolloutId, Event event) {
         return propose(rolloutId, event, () -> {});
     }
 
     /**
-     * Has an event of a rollout committed if it changes anything; {@code then} follows once it is, and what it asks for is begun.
+     * Proposes an event if it changes the rollout. After the commit, {@code then} runs and the rollout's effects start.
      *
-     * @return whether it was looked at, and not put off because the state is not known yet or the admission guard dropped it
+     * @return whether the event was evaluated; false if the state is not known yet or the admission guard dropped the event
      */
     public boolean propose(String rolloutId, Event event, Runnable then) {
         Optional<CoordinatorState> tip = proposer.tip();
@@ -79,7 +79,7 @@ public final class RolloutProposer {
                 .isPresent();
     }
 
-    /** The rollout once all that is in progress is committed. */
+    /** The rollout after all pending entries. */
     public Optional<RolloutState> speculativeState(String rolloutId) {
         return proposer.tip().flatMap(t -> t.rollout(rolloutId));
     }

@@ -22,17 +22,16 @@ public final class StateReader {
         this.source = source;
     }
 
-    /** The whole state. */
     public CoordinatorState get() {
         return source.get();
     }
 
-    /** The rollout of that id, that beginning of an id, or of that cluster (the active or else the newest). */
+    /** Finds a rollout by id, id prefix or cluster name. A cluster resolves to its active rollout, or else its newest. */
     public RolloutState rollout(String ref) throws Refusal {
         return RolloutLookup.find(get(), ref);
     }
 
-    /** The plan of that id or unambiguous beginning of at least 6 characters. */
+    /** Finds a plan by its id or a unique prefix of at least 6 characters. */
     public Plan plan(String ref) throws Refusal {
         SortedMap<String, Plan> plans = new TreeMap<>(get().plans());
         plans.keySet().removeIf(id -> !id.startsWith(ref));

@@ -12,7 +12,7 @@ public final class Watchers implements AutoCloseable {
 
     public Watchers() {}
 
-    /** Calls {@code watcher} with a rollout's id after every change, until the answer is closed. It must not block. */
+    /** Calls {@code watcher} with a rollout's id after every change, until the returned handle is closed. It must not block. */
     public AutoCloseable watch(Consumer<String> watcher) {
         long id = last.incrementAndGet();
         watchers.put(id, watcher);

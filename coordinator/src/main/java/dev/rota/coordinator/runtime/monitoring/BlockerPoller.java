@@ -34,7 +34,7 @@ public final class BlockerPoller {
 
     private record Last(BlockerResult answer, Instant at) {}
 
-    /** Asks those of the rollout's plan and of the configuration; the answers come together, in the order of the names. */
+    /** Polls the blockers of the rollout's plan and of the configuration. {@code done} receives all results, ordered by name. */
     public void ask(RolloutState s, Consumer<List<BlockerResult>> done) {
         String cluster = s.plan().cluster();
         Map<String, ClusterChecks.Blocker> own = new LinkedHashMap<>();

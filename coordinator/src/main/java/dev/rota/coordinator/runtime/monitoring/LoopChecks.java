@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /** Runs external checks and delivers each result once on the event loop, discarding late ones. */
 public final class LoopChecks {
-    /** What an adapter that keeps its promise never needs. */
+    /** Added to a check's timeout, in case the adapter fails to enforce it. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final ExternalChecks outside;
@@ -49,7 +49,7 @@ public final class LoopChecks {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException closed) {
-            // nobody waits for the answer any more
+            // The loop is shut down, so the result is no longer needed.
             return;
         }
     }

@@ -33,7 +33,7 @@ public final class Prober {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final int MAX_SPANS = 64;
 
-    /** An answer that comes so long after its time-out tells of a coordinator that stood still, and nothing of the service. */
+    /** A result this long after its timeout indicates that the coordinator was paused, and says nothing about the service. */
     private static final Duration LATE = Duration.ofSeconds(3);
 
     private static final String NOT_MINE = "the leader is configured with a different probe, or with none";
@@ -49,11 +49,11 @@ public final class Prober {
     private volatile Measurements measurements = Measurements.NONE;
 
     /**
-     * Creates it.
+     * Creates the prober.
      *
-     * @param clusters what is configured for a cluster
-     * @param propose has an event of a rollout committed; false when it cannot be now
-     * @param urgent whether the event would hold the rollout
+     * @param clusters supplies a cluster's configured checks
+     * @param propose proposes an event of a rollout; returns false if that is not possible now
+     * @param urgent tests whether the event would hold the rollout
      */
     public Prober(
             LoopChecks checks,
@@ -104,7 +104,7 @@ public final class Prober {
             sight = new ProbeResult(answered, ok, said, failed);
         }
 
-        /** The service went down, or came back, or was seen for the first time, or nothing was committed for long. */
+        /** Whether to commit: the service's status is new or has changed, the buffer is full, or the last commit is too old. */
         boolean due(Instant now) {
             Duration since = Duration.between(committed, now);
             return spans.size() >= MAX_SPANS
@@ -113,23 +113,23 @@ public final class Prober {
         }
     }
 
-    /** Reports each probe from now on; by any thread. */
+    /** Reports each probe from now on. Thread-safe. */
     public void measure(Measurements to) {
         measurements = to;
     }
 
-    /** This member leads: rollouts that are in progress are probed from now on. */
+    /** Enables the probing of active rollouts when this member becomes the leader. */
     public void lead() {
         leads = true;
     }
 
-    /** This member does not lead any more. */
+    /** Stops all probing after the loss of leadership. */
     public void stop() {
         leads = false;
         List.copyOf(watches.keySet()).forEach(this::end);
     }
 
-    /** Begins or ends to probe for a rollout. */
+    /** Starts or stops probing for a rollout. */
     public void reconcile(RolloutState s) {
         Optional<ClusterChecks.Probe> probe = s.plan()
                 .oversight()
@@ -146,7 +146,7 @@ public final class Prober {
         }
     }
 
-    /** What the probe of a rollout saw last; one that is not probed although its plan says so fails. */
+    /** The latest probe result of a rollout. It is a failure if the plan has a probe that is not running. */
     public Optional<ProbeResult> latestResult(RolloutState s) {
         Watch w = watches.get(s.id());
         return w == null
@@ -154,7 +154,7 @@ public final class Prober {
                 : Optional.ofNullable(w.sight);
     }
 
-    /** Has what was seen of a rollout committed now; whether there was anything. */
+    /** Proposes a rollout's buffered probe results now, and returns whether any were proposed. */
     public boolean flush(String rolloutId) {
         Watch w = watches.get(rolloutId);
         if (w == null || w.spans.isEmpty()) {

@@ -22,7 +22,7 @@ public final class BacklogReplicator {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
     private static final Logger LOG = LoggerFactory.getLogger(BacklogReplicator.class);
 
-    /** What each coordinator knows. */
+    /** The backlog that each coordinator is known to have. */
     private final Map<String, NotificationBacklog> known = new ConcurrentHashMap<>();
 
     private final Map<String, Instant> notBefore = new ConcurrentHashMap<>();
@@ -32,7 +32,6 @@ public final class BacklogReplicator {
     private final Clock clock;
     private final NotificationPeers peers;
 
-    /** Creates it. */
     public BacklogReplicator(Notifier notifications, CoordinatorMembers members, Clock clock, NotificationPeers peers) {
         this.notifications = notifications;
         this.members = members;
@@ -40,7 +39,7 @@ public final class BacklogReplicator {
         this.peers = peers;
     }
 
-    /** Tells the others what they do not know yet; does not wait for their answers. */
+    /** Sends the backlog to the coordinators that lack it, without waiting for their responses. */
     public void replicate() {
         Optional<NotificationBacklog> backlog = notifications.backlog();
 

@@ -31,11 +31,11 @@ import org.slf4j.LoggerFactory;
  * the notification thread.
  */
 final class NotificationSender {
-    /** Notices that wait; the oldest go when there are more. */
+    /** The queue's capacity. On overflow, the oldest notification is dropped. */
     static final int MAX_WAITING = 500;
-    /** Attempts for one notice. With the pauses between them they take at least three and a half hours. */
+    /** The attempts per notification. With backoff, they take at least three and a half hours. */
     static final int MAX_ATTEMPTS = 50;
-    /** What is older is no news any more. */
+    /** Older notifications are abandoned. */
     static final Duration MAX_AGE = Duration.ofHours(24);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -54,16 +54,16 @@ final class NotificationSender {
     private boolean leads;
     /** An attempt is in progress. */
     private boolean busy;
-    /** After a failure: what was tried already has to wait. */
+    /** Whether retries are backing off after a failure. First attempts are not delayed. */
     private boolean resting;
 
     private Future<?> rest = CompletableFuture.completedFuture(null);
-    /** The target wants to be left alone: everything has to wait. */
+    /** Whether the target has requested a delay, which applies to all notifications. */
     private boolean unwanted;
 
-    /** In a row. */
+    /** The number of consecutive failures. */
     private int failures;
-    /** Notices that were given up since it took one. */
+    /** The number of notifications abandoned since the last successful delivery. */
     private int lost;
 
     private Optional<Instant> failingSince = Optional.empty();
@@ -79,7 +79,7 @@ final class NotificationSender {
         }
     }
 
-    /** {@code log} takes every attempt; {@code changed} is called when something else is waiting than before, or the target fares otherwise. */
+    /** {@code log} receives every attempt. {@code changed} runs when the queue or the target's health changes. */
     NotificationSender(
             NotificationTarget target,
             NotificationTransport messenger,
@@ -109,7 +109,7 @@ final class NotificationSender {
         }
     }
 
-    /** The target is no longer configured. */
+    /** Stops the sender of a target that is no longer configured. */
     void retire() {
         leads = false;
         waiting.clear();
@@ -123,7 +123,7 @@ final class NotificationSender {
         return new TargetHealth(target, waiting.size(), lost, failingSince, said, tookLast);
     }
 
-    /** Has the target told, unless it does not want to know. */
+    /** Queues a notification if the target subscribes to it. */
     void offer(Notification n) {
         if (target.wants(n)) {
             waiting.put(n.id(), new Pending(n));
@@ -136,14 +136,14 @@ final class NotificationSender {
         }
     }
 
-    /** Of all notices up to one, these are left to tell and no others. */
+    /** Replaces the queued notifications up to and including {@code upTo} with {@code left}. */
     void replace(NotificationId upTo, Collection<Notification> left) {
         waiting.headMap(upTo, true).clear();
         left.forEach(n -> waiting.put(n.id(), new Pending(n)));
         changed.run();
     }
 
-    /** From now on this coordinator leads, or does not. */
+    /** Sets whether this coordinator is the leader. */
     void leads(boolean now) {
         leads = now;
         next();
@@ -214,7 +214,7 @@ final class NotificationSender {
         }
     }
 
-    /** Longer after every failure in a row. */
+    /** Backs off exponentially with the number of consecutive failures. */
     private void rest() {
         Duration doubled = FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, 20));
         rest.cancel(false);

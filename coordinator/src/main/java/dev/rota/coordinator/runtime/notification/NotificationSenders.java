@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * crash, recent notifications may be sent again with the same id.
  */
 final class NotificationSenders implements AutoCloseable {
-    /** How much later than it changes the backlog is kept. */
+    /** The delay between a change of the backlog and its persistence. */
     static final Duration KEPT_AFTER = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(NotificationSenders.class);
@@ -45,7 +45,7 @@ final class NotificationSenders implements AutoCloseable {
 
     private NotificationId upTo;
     private Instant latest;
-    /** Without a backlog, what the journal has from before this start is not told. */
+    /** Whether notifications are queued. Without a stored backlog, those from the replay of the journal are skipped. */
     private boolean telling;
 
     private boolean leads;
@@ -96,7 +96,7 @@ final class NotificationSenders implements AutoCloseable {
         });
     }
 
-    /** What the journal had from before this start has been told to {@link #enqueue}. */
+    /** Signals that all notifications from the replay of the journal have been passed to {@link #enqueue}. */
     void replayed() {
         EventLoops.execute(loop, () -> {
             telling = true;
@@ -105,7 +105,7 @@ final class NotificationSenders implements AutoCloseable {
         });
     }
 
-    /** Tells whom it concerns; what was there before is passed over. */
+    /** Queues notifications for the targets that subscribe to them, skipping those seen before. */
     void enqueue(List<Notification> notices) {
         EventLoops.execute(
                 loop,
@@ -118,12 +118,12 @@ final class NotificationSenders implements AutoCloseable {
                 }));
     }
 
-    /** A low id with a time later than any so far is of a journal that was begun anew. */
+    /** A low id with a later time than any seen so far comes from a recreated journal. */
     private boolean fresh(Notification n) {
         return n.id().compareTo(upTo) > 0 || n.at().isAfter(latest);
     }
 
-    /** From now on this coordinator leads, or does not. */
+    /** Sets whether this coordinator is the leader. */
     void leads(boolean now) {
         EventLoops.execute(loop, () -> {
             leads = now;
@@ -131,7 +131,7 @@ final class NotificationSenders implements AutoCloseable {
         });
     }
 
-    /** The leader knows what is still to be told. */
+    /** Adopts the leader's backlog on a follower. */
     void shared(NotificationBacklog by) {
         EventLoops.execute(loop, () -> {
             if (!leads) {
@@ -154,7 +154,7 @@ final class NotificationSenders implements AutoCloseable {
         }
     }
 
-    /** Tells one target something at once, and once. */
+    /** Sends a notification to one target immediately, without retries. */
     void send(NotificationTarget target, Notification n, CompletableFuture<Delivery> answer) {
         EventLoops.execute(
                 loop,
@@ -166,17 +166,17 @@ final class NotificationSenders implements AutoCloseable {
                 }));
     }
 
-    /** What is still to be told. May be asked by any thread. */
+    /** The undelivered notifications. Thread-safe. */
     NotificationBacklog backlog() {
         return backlog;
     }
 
-    /** How the targets fare, in the order of the configuration. May be asked by any thread. */
+    /** The health of the targets, in configuration order. Thread-safe. */
     List<TargetHealth> health() {
         return health;
     }
 
-    /** What became of the newest notices. May be asked by any thread. */
+    /** The results of the latest deliveries. Thread-safe. */
     List<Delivery> deliveries() {
         return store.deliveries();
     }
@@ -201,7 +201,7 @@ final class NotificationSenders implements AutoCloseable {
         store.keep(backlog);
     }
 
-    /** Stops, and keeps what is left to tell. */
+    /** Stops the senders and persists the backlog. */
     @Override
     public void close() {
         loop.shutdownNow();

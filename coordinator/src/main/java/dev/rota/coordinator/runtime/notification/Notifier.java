@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
-    /** Empty: nobody is to be told. */
+    /** Empty if no targets were configured. */
     private volatile Optional<NotificationSenders> senders = Optional.empty();
 
     private final Clock clock;
@@ -37,7 +37,7 @@ public final class Notifier implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Has these told from now on. To be called before the coordinator starts. */
+    /** Starts delivering to these targets. Call it before the coordinator starts. */
     public void deliver(List<NotificationTarget> targets, NotificationTransport messenger, NotificationStore store) {
         if (!targets.isEmpty()) {
             deliver(targets, messenger, store, EventLoops.named("rota-notifications"));
@@ -52,7 +52,7 @@ public final class Notifier implements AutoCloseable {
         senders = Optional.of(new NotificationSenders(targets, messenger, store, clock, loop));
     }
 
-    /** Replaces the targets of a running coordinator. The transport and the store count only for the first ones. */
+    /** Replaces the targets of a running coordinator. The transport and the store are used only if there have been no targets before. */
     public synchronized void reconfigure(
             List<NotificationTarget> targets, NotificationTransport messenger, NotificationStore store) {
         if (senders.isPresent()) {
@@ -64,7 +64,7 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** Hears of an entry, as {@code CommitListener} says. */
+    /** Derives the notifications of a committed entry, under the contract of {@code CommitListener}. */
     public void applied(long index, Entry entry, CoordinatorState before, CoordinatorState after) {
         if (senders.isEmpty()) {
             return;
@@ -79,23 +79,23 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** The journal has handed over what there was before this start. */
+    /** Signals that the replay of the journal is complete. */
     public void replayed() {
         senders.ifPresent(NotificationSenders::replayed);
     }
 
-    /** From now on this coordinator leads, or does not. */
+    /** Sets whether this coordinator is the leader. */
     public synchronized void leads(boolean now) {
         leads = now;
         senders.ifPresent(c -> c.leads(now));
     }
 
-    /** What is still to be told, as far as this coordinator knows; empty when nobody is to be told anything. */
+    /** The undelivered notifications known to this coordinator; empty if no targets were configured. */
     Optional<NotificationBacklog> backlog() {
         return senders.map(NotificationSenders::backlog);
     }
 
-    /** The leader has said what is still to be told. */
+    /** Adopts the backlog that the leader has sent. */
     public void shared(NotificationBacklog backlog) {
         senders.ifPresent(c -> c.shared(backlog));
     }
@@ -108,7 +108,7 @@ public final class Notifier implements AutoCloseable {
         return result;
     }
 
-    /** How the one fares who has that name in the configuration. */
+    /** The health of the configured target with that name. */
     public TargetHealth target(String name) throws Refusal {
         List<String> names = targets().stream().map(t -> t.target().name()).toList();
         return targets().stream()
@@ -123,12 +123,12 @@ public final class Notifier implements AutoCloseable {
                                         : "; known targets: " + String.join(", ", names))));
     }
 
-    /** How those fare who are told, in the order of the configuration. */
+    /** The health of the targets, in configuration order. */
     public List<TargetHealth> targets() {
         return senders.map(NotificationSenders::health).orElse(List.of());
     }
 
-    /** What became of the newest notices this coordinator has told, the newest last. */
+    /** The results of this coordinator's latest deliveries, newest last. */
     public List<Delivery> deliveries() {
         return senders.map(NotificationSenders::deliveries).orElse(List.of());
     }

@@ -9,10 +9,10 @@ import java.util.Optional;
  * The delivery status of a notification target on this coordinator.
  *
  * @param waiting the number of undelivered notifications
- * @param lost notices that were given up since it took one
- * @param failingSince since when it takes none although there are some; empty: it takes them
+ * @param lost the number of notifications abandoned since the last successful delivery
+ * @param failingSince since when deliveries have been failing; empty if they are not
  * @param said the result of the last attempt
- * @param tookLast when it took one
+ * @param tookLast the time of the last successful delivery
  */
 public record TargetHealth(
         NotificationTarget target,
@@ -21,10 +21,10 @@ public record TargetHealth(
         Optional<Instant> failingSince,
         String said,
         Optional<Instant> tookLast) {
-    /** A target that takes nothing for that long is not just busy. */
+    /** A target that fails for this long is not merely busy. */
     static final Duration LONG = Duration.ofMinutes(5);
 
-    /** Whether a person should look at it. */
+    /** Whether the target needs an operator's attention. */
     public boolean bad(Instant now) {
         return lost > 0
                 || failingSince.filter(since -> !since.plus(LONG).isAfter(now)).isPresent();

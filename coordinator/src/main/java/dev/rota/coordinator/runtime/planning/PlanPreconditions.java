@@ -46,7 +46,7 @@ public final class PlanPreconditions {
                 .orElseThrow(() -> stale(plan, "cluster " + plan.cluster() + " no longer exists"));
     }
 
-    /** No rollout has come of the plan, and none is in progress in its cluster. */
+    /** Checks that the plan has not been applied and that its cluster has no active rollout. */
     void notApplied(Plan plan) throws Refusal {
         for (RolloutState r : state.get().rollouts().values()) {
             if (r.plan().id().equals(plan.id())) {
@@ -63,7 +63,7 @@ public final class PlanPreconditions {
         notBusy(plan.cluster());
     }
 
-    /** The nodes are what was recorded. */
+    /** Checks that the nodes match their recorded state. */
     void noDrift(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
         Optional<String> why = DriftMonitor.refusal(state.get(), cluster, view, agents::node, config.recipes());
         if (why.isPresent()) {
@@ -71,7 +71,7 @@ public final class PlanPreconditions {
         }
     }
 
-    /** Nothing that earlier rollouts left over is in the way. */
+    /** Checks that no leftovers of earlier rollouts block the plan. */
     void nothingLeftOver(Plan plan) throws Refusal {
         Optional<String> why = PendingCompensations.refusal(state.get(), plan);
         if (why.isPresent()) {
@@ -79,7 +79,7 @@ public final class PlanPreconditions {
         }
     }
 
-    /** While a rollout changes a cluster, nothing can be planned on what it looks like. */
+    /** Refuses a cluster with an active rollout, because its observed state is no basis for a plan. */
     public void notBusy(String cluster) throws Refusal {
         Optional<RolloutState> active = state.get().active(cluster);
         if (active.isPresent()) {
@@ -100,7 +100,7 @@ public final class PlanPreconditions {
                 "plan " + plan.id().substring(0, 12) + " is stale: " + what + "; make a new plan");
     }
 
-    /** The coordinator and the agents have the recipe with that digest. */
+    /** Checks that the coordinator and the agents have the recipe with that digest. */
     public void recipesMatch(Inventory.Cluster cluster, String digest) throws Refusal {
         Optional<Recipe> revision = config.recipes().find(cluster.recipe(), digest);
         if (revision.isEmpty()) {
@@ -129,7 +129,6 @@ public final class PlanPreconditions {
                 .orElse(RecipeStatus.AVAILABLE);
     }
 
-    /** The release may be planned for. */
     public static void notWithdrawn(Release release) throws Refusal {
         if (release.withdrawn().isPresent()) {
             Release.Withdrawal w = release.withdrawn().get();

@@ -11,18 +11,17 @@ import java.util.List;
  * @param answers the commands to run next
  */
 public record PlanRequirement(Kind kind, State state, String code, String sentence, List<Answer> answers) {
-    /** Copies the answers. */
     public PlanRequirement {
         answers = List.copyOf(answers);
     }
 
     /** What a requirement is about, in the order of evaluation. */
     public enum Kind {
-        /** No other rollout, and no leftover of one, is in the way. */
+        /** No other rollout or leftover blocks the plan. */
         CLUSTER,
-        /** The releases, notes, recipe and configuration are as they were planned with. */
+        /** The releases, notes, recipe and configuration are unchanged since planning. */
         INPUTS,
-        /** The nodes are as they were planned with. */
+        /** The nodes are unchanged since planning. */
         NODES,
         /** The plan fits into its window. */
         WINDOW,

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Evaluates the list of a plan's requirements. Remembers nothing. Thread-safe. */
+/** Evaluates a plan's requirements. Stateless and thread-safe. */
 public final class PlanRequirements {
     private final StateReader state;
     private final ClusterConfig config;
@@ -66,17 +66,18 @@ public final class PlanRequirements {
     }
 
     /**
-     * The list, for the latest reports of the connected agents.
+     * Evaluates the requirements against the latest reports of the connected agents.
      *
-     * @param rollout of the plan, once it is applied. It occupies the cluster, so what only other rollouts can change is left out.
-     * @param survey without one, the nodes' facts and modules are not compared
+     * @param rollout the plan's rollout, once it is applied. It occupies the cluster, so what only other rollouts can change is not
+     *     checked.
+     * @param survey if empty, the nodes' facts and modules are not compared
      */
     List<PlanRequirement> of(
             Plan plan, Optional<RolloutState> rollout, Optional<PlanSurvey> survey, CalendarAdmission calendar) {
         return new Evaluation(plan, rollout, survey).all(calendar);
     }
 
-    /** The nodes whose agents must answer. Once a rollout passes over a node, its gates decide whether the node may be down. */
+    /** The nodes whose agents must answer. Once a rollout skips a node, its gates decide whether the node may be down. */
     static List<String> awaited(Plan plan, Optional<RolloutState> rollout) {
         Stream<String> nodes = plan.upgradesRota()
                 ? plan.turns().order().stream().map(Turns.Place::node)

@@ -61,7 +61,7 @@ final class PlanStaleness {
                 .findFirst();
     }
 
-    /** A release on the plan's way that was withdrawn after planning, with the reason. */
+    /** A release on the plan's version path that was withdrawn after planning, with the reason. */
     private Optional<String> withdrawal(Plan plan) {
         return state.get().releasesOf(plan.product()).stream()
                 .filter(r -> r.version().compareTo(plan.from()) * r.version().compareTo(plan.to()) <= 0)
@@ -121,7 +121,7 @@ final class PlanStaleness {
                         .map(later -> "it rolls back rollout " + rollout + ", but rollout " + later + " has run since");
     }
 
-    /** What is configured otherwise than when the plan was made: the nodes, and what watches them from outside. */
+    /** Describes a change of the configuration since planning: of the nodes or of the external checks. */
     Optional<String> configured(Plan plan) {
         Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         if (cluster.isEmpty()) {
@@ -163,7 +163,7 @@ final class PlanStaleness {
                         : Optional.of("the metric gates of cluster " + plan.cluster() + " changed since planning"));
     }
 
-    /** A node in the view that is not what the plan was made for. {@code awaited} are the members that count. */
+    /** Describes an observed node that differs from the plan. Only the members in {@code awaited} are compared. */
     Optional<String> nodes(Plan plan, List<String> awaited, Map<String, NodeObservation> view, boolean applied) {
         Map<String, String> statuses = PlanBasis.statuses(plan, view);
         return awaited.stream()
@@ -183,7 +183,7 @@ final class PlanStaleness {
                         .flatMap(recipe -> AvailabilityPlanner.absentMayServe(plan, recipe, view)));
     }
 
-    /** The same for a survey, which also has the nodes' facts and modules, and names the master. */
+    /** Describes a difference between the plan and a survey, which also has the nodes' facts and modules and names the master. */
     Optional<String> surveyed(Plan plan, List<String> awaited, PlanSurvey survey, boolean applied) {
         Map<String, String> modules = new TreeMap<>(survey.modules());
         modules.keySet()
@@ -215,7 +215,7 @@ final class PlanStaleness {
                 : Optional.of("node " + m.node() + " was member " + m.member() + " and is now " + o.member());
     }
 
-    /** A release that hops of the plan lead to, and that is not in the catalogue as it was. */
+    /** Describes a target release of a hop whose catalogue entry has changed or is missing. */
     Optional<String> releases(Plan plan) {
         return plan.operation().keepsReleaseAndData()
                 ? Optional.empty()

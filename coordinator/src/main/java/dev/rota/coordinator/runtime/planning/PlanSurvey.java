@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What the agents answered when they were asked about a plan's cluster.
+ * The agents' responses to a survey of a plan's cluster.
  *
- * @param modules of a reload, as the plan's basis has them
+ * @param modules the modules of a reload, in the format of the plan's basis
  */
 record PlanSurvey(ClusterObserver.Report report, SortedMap<String, String> modules) {
     /** Names a process for which an installation of the rollout would have to wait. */

@@ -34,7 +34,7 @@ public final class PlanSurveys {
     /** A survey outlasts a long preparation only while each agent's latest report is no older than this. */
     private static final Duration MAX_REPORT_AGE = Duration.ofMinutes(2);
 
-    /** By cluster. */
+    /** The latest survey, by cluster. */
     private final Map<String, Taken> taken = new ConcurrentHashMap<>();
 
     private final Set<String> running = ConcurrentHashMap.newKeySet();
@@ -114,7 +114,7 @@ public final class PlanSurveys {
         });
     }
 
-    /** Starts {@link #renew} unless it runs. Returns false if an agent is away, so that it would be of no use. */
+    /** Starts {@link #renew} unless it is running. Returns false if an agent is disconnected, which would make the survey useless. */
     boolean request(RolloutState r) {
         List<String> awaited = PlanRequirements.awaited(r.plan(), Optional.of(r));
         if (!awaited.stream().allMatch(node -> agents.node(node).connected())) {

@@ -162,7 +162,7 @@ public final class PolicyConditions {
                 .allMatch(node -> recorded(node)
                         .filter(r -> r.version().equals(to) && !clock.now().isBefore(r.at().plus(trial.time())))
                         .isPresent());
-        // A restart renews the records, and the cluster may have gone on to a newer release.
+        // A restart renews the records, and the cluster may have moved to a newer release.
         boolean ran = history(first)
                 .longestRun(to, Optional.of(clock.now()).filter(now -> ahead == 0))
                 .filter(run -> run.compareTo(trial.time()) >= 0)

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Starts and controls rollouts. A request id that was granted before gets its rollout again. Thread-safe. */
+/** Starts and controls rollouts. A repeated request id returns its original rollout. Thread-safe. */
 public final class RolloutCommands {
     private static final Set<Event.Control> RESUMING =
             Set.of(Event.Control.RESUME, Event.Control.RETRY, Event.Control.SKIP);
@@ -70,12 +70,12 @@ public final class RolloutCommands {
         this.clock = clock;
     }
 
-    /** Carries a plan out, if nothing it was made from has changed; it waits for the calendar where it must. */
+    /** Applies a plan unless it is stale. The rollout waits for the calendar if necessary. */
     public CompletableFuture<RolloutState> apply(String requestId, String planRef, String by) {
         return apply(requestId, planRef, by, true);
     }
 
-    /** The same; refused where it would wait for the calendar, unless it {@code mayWait}. */
+    /** Applies a plan. Unless {@code mayWait} is set, refuses one that would have to wait for the calendar. */
     public CompletableFuture<RolloutState> apply(String requestId, String planRef, String by, boolean mayWait) {
         return proposer.prepare(() -> repeated(requestId), () -> {
             Plan plan = state.plan(planRef);
@@ -124,13 +124,13 @@ public final class RolloutCommands {
         return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, reason, now));
     }
 
-    /** Records that the failed migration was repaired by hand, and continues after it. */
+    /** Records that the failed migration was repaired manually, and continues after it. */
     public CompletableFuture<RolloutState> acceptMigration(
             String requestId, String rolloutRef, String reason, String by) {
         return control(requestId, rolloutRef, Event.Control.RETRY, reason, by);
     }
 
-    /** Confirms manual steps; none: all the rollout waits for. */
+    /** Confirms manual steps. An empty list confirms all that the rollout waits for. */
     public CompletableFuture<RolloutState> confirm(String requestId, String rolloutRef, List<String> steps, String by) {
         return change(requestId, rolloutRef, now -> new Event.Confirmed(steps, by, now));
     }

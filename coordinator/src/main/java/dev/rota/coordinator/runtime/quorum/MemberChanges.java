@@ -37,7 +37,7 @@ public final class MemberChanges {
         this.journal = journal;
     }
 
-    /** Lets a coordinator that is connected vote; nothing happens when it does. */
+    /** Makes a connected coordinator a voter. Does nothing if it already is one. */
     public CompletableFuture<Boolean> add(String name) {
         return proposer.prepare(Optional::empty, () -> {
             Optional<Refusal> incompatible = members.incompatibility(name);
@@ -56,7 +56,7 @@ public final class MemberChanges {
         });
     }
 
-    /** Takes a coordinator's vote away, if the others can do without. */
+    /** Removes a voter, provided that a majority remains. */
     public CompletableFuture<Boolean> remove(String requestId, String name) {
         return proposer.prepare(
                 () -> Optional.ofNullable(state.get().requests().get(requestId)).map(subject -> true), () -> {
@@ -77,7 +77,7 @@ public final class MemberChanges {
                 });
     }
 
-    /** Gives the leadership of that term away. Answers whether the term was not over already. */
+    /** Steps down as the leader of that term. Completes with false if the term had already ended. */
     public CompletableFuture<Boolean> stepDown(long term) {
         return proposer.prepare(() -> journal.term() == term ? Optional.empty() : Optional.of(false), () -> {
             List<Member> others = voters().stream()

@@ -24,14 +24,17 @@ public final class PeerMonitor {
     private final ClockSkewMonitor clocks;
     private final Map<String, Boolean> told = new ConcurrentHashMap<>();
 
-    /** Creates it for the coordinators as {@code members} knows them; their time is reported to {@code clocks}. */
+    /** {@code clocks} receives the times that the other coordinators report. */
     public PeerMonitor(CoordinatorMembers members, ArtifactPeers peers, ClockSkewMonitor clocks) {
         this.members = members;
         this.peers = peers;
         this.clocks = clocks;
     }
 
-    /** Asks the others while a feature level is still to be raised, or one of them is not known to support it, or while files are not settled. */
+    /**
+     * Polls while the feature level can still be raised, a member is not known to support it, or the configurations differ or have reload
+     * problems.
+     */
     public void pollFeatureLevels() {
         if (members.featureLevel() < FeatureLevel.SUPPORTED
                 || members.all().stream()
@@ -43,7 +46,7 @@ public final class PeerMonitor {
         }
     }
 
-    /** Asks all others; does not wait for their answers. */
+    /** Polls all other coordinators without waiting for their responses. */
     public void poll() {
         tell(members.own());
         for (Member other : members.all()) {

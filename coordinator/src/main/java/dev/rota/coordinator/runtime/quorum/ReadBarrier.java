@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class ReadBarrier {
     private static final Logger LOG = LoggerFactory.getLogger(ReadBarrier.class);
 
-    /** Whoever has waited this long is told so; the round itself may still end. */
+    /** The timeout for a caller. The round itself may still complete later. */
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final Journal journal;
@@ -33,11 +33,10 @@ public final class ReadBarrier {
     }
 
     /**
-     * Completes once the state may be read; fails with a {@link Refusal} when this member does not lead, or no majority confirms that it
-     * does.
+     * Completes once the state may be read. Fails with a {@link Refusal} if this member does not lead or no majority confirms that it does.
      *
-     * <p>A round that the journal refuses outright, say because its disk is full, is no doubt about who leads: what a leader shows is all
-     * that is left to an operator then, so it is shown.
+     * <p>If the journal rejects a round outright, for example because its disk is full, the leadership is not in doubt. The read is then
+     * allowed, because the leader's state is the operator's only remaining information.
      */
     public CompletableFuture<Void> fresh() {
         if (!members.leads()) {

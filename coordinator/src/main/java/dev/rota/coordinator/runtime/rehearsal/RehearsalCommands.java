@@ -28,9 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Starts, cancels and overrides rehearsals. A request id that was granted before gets its rehearsal again. Thread-safe. */
+/** Starts, cancels and overrides rehearsals. A repeated request id returns its original rehearsal. Thread-safe. */
 public final class RehearsalCommands {
-    /** Beyond the time-outs of the stages: for the agent's cleanup, and for a failover. */
+    /** Added to the timeouts of the stages, for the agent's cleanup and for a failover. */
     private static final Duration GRACE = Duration.ofMinutes(15);
 
     /** All statements go into one message to the agent. */
@@ -65,7 +65,7 @@ public final class RehearsalCommands {
     }
 
     /**
-     * Starts the rehearsal of a plan, or returns the running one if that tries the same.
+     * Starts the rehearsal of a plan, or returns the running one if that tests the same.
      *
      * @param node empty to let the coordinator choose
      */

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * can no longer give a verdict. Confined to the event loop, except for {@link #progress(Rehearsal)}.
  */
 public final class RehearsalDispatcher {
-    /** How long an agent that was away is still told of an interruption. Its own time limit covers the rest. */
+    /** How long an interruption is still sent to an agent that was disconnected. After that, the agent's own time limit applies. */
     private static final Duration CANCEL_FOR = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(RehearsalDispatcher.class);
@@ -63,7 +63,7 @@ public final class RehearsalDispatcher {
         unsent.add(id);
     }
 
-    /** What was sent to the agent may be lost. */
+    /** Resends to an agent that has connected, because earlier messages may have been lost. */
     public void connected(String node) {
         sent.removeIf(s -> s.node().equals(node));
         dispatch();
@@ -136,7 +136,7 @@ public final class RehearsalDispatcher {
                 : "the agent of " + r.node() + " is not connected";
     }
 
-    /** Records a result. A failure beside a rollout may have been caused by it, and is no verdict. */
+    /** Records a result. A failure during a rollout is no verdict, because the rollout may have caused it. */
     public void result(String node, RehearsalResult result) {
         running(node, result.getId())
                 .ifPresent(found -> end(found, r -> {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** Builds the request for an agent, and cuts its answers to the size that the journal keeps. */
 final class RehearsalMessages {
-    /** Of all hops together. */
+    /** The limit for all hops together. */
     private static final int MAX_CHANGES = 200;
 
     private static final int MAX_LEFT_OUT = 20;

@@ -55,7 +55,7 @@ public final class PolicyRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyRunner.class);
     private static final Duration EVERY = Duration.ofSeconds(3);
 
-    /** After a step that has contacted the agents or a source in vain. A check ends the wait. */
+    /** The delay after a step that failed to reach the agents or a source. A check ends it early. */
     private static final Duration RETRY = Duration.ofMinutes(5);
 
     /** How long a new leader waits for agents before it reports them as missing. */
@@ -83,7 +83,7 @@ public final class PolicyRunner {
     private final Executor loop;
     private final Clock clock;
 
-    /** It lasts only while the last check and the settings stay the same. */
+    /** A delay that applies only while the last check and the settings stay the same. */
     private record Pause(Optional<Instant> checkedAt, ReleaseSettings settings, Instant until) {}
 
     public PolicyRunner(

@@ -37,7 +37,7 @@ public final class ReleaseFinder {
         this.workers = workers;
     }
 
-    /** Work with the sources. */
+    /** A blocking operation on the release sources. */
     interface Task<T> {
         T run(ReleaseSources sources) throws IOException, Refusal;
     }

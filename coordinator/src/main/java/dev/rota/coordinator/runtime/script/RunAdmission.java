@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 public final class RunAdmission {
     private RunAdmission() {}
 
-    /** What the calendar lets it do now. */
+    /** What the calendar currently allows the script's run to do. */
     public static CalendarAdmission admission(Calendar calendar, Script script, Instant now) {
         if (calendar.globalPause().isPresent()) {
             return CalendarAdmission.closed(
@@ -76,7 +76,7 @@ public final class RunAdmission {
                 : "window " + script.window() + " no longer exists; recreate it with 'rota windows add'";
     }
 
-    /** The next opening that is not over then. */
+    /** The earliest opening that has not ended at {@code from}. */
     private static Optional<Opening> next(List<Window> windows, Instant from) {
         return windows.stream()
                 .map(w -> Openings.after(w, from))
@@ -85,7 +85,7 @@ public final class RunAdmission {
                 .min(Comparator.comparing(Opening::from));
     }
 
-    /** Whether a plan of the first operation could be in the scope; without one, only a scope that leaves nothing out counts. */
+    /** Whether the scope could cover a plan of the script's first operation. A script without operations matches only {@code Scope.ALL}. */
     private static boolean about(Scope scope, Script script) {
         Optional<Task.Operation> first = script.firstOperation();
         return first.isEmpty()

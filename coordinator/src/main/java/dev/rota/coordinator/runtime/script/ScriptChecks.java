@@ -25,14 +25,14 @@ public final class ScriptChecks {
         this.checks = checks;
     }
 
-    /** Why it cannot be asked; empty: it can. */
+    /** Why the check cannot be run; empty if it can. */
     Optional<String> problem(CheckTarget q) {
         return q instanceof CheckTarget.Command c && !config.commands().containsKey(c.name())
                 ? Optional.of(unknown(c))
                 : Optional.empty();
     }
 
-    /** Asks once; answers on the loop's thread, with what was asked where the answer is not good. */
+    /** Runs the check once. {@code answer} runs on the loop, and a failed result names the check. */
     void ask(CheckTarget q, Consumer<CheckResult> answer) {
         if (q instanceof CheckTarget.Http h) {
             ask(http(h), FOR_HTTP, "GET " + h.url(), answer);

@@ -83,14 +83,14 @@ public final class ScriptControl {
     }
 
     /**
-     * Something that keeps a script from being run.
+     * A problem that prevents a script from running.
      *
-     * @param step counted from 1; 0: the script as a whole
-     * @param key what it is about, as a script has it; empty: all of the step
-     * @param refused the script is as it should be, and what it asks for would be refused as things are
+     * @param step the step number, from 1; 0 for the script as a whole
+     * @param key the script key that it concerns; empty for the whole step
+     * @param refused whether the script is valid but would be refused in the current state
      */
     public record Problem(int step, String key, String code, String sentence, boolean refused) {
-        /** What a refusal says about a part of a step. */
+        /** Converts a refusal that concerns one key of a step. */
         public static Problem of(int step, String key, Refusal no) {
             return new Problem(
                     step,
@@ -102,15 +102,15 @@ public final class ScriptControl {
     }
 
     /**
-     * What was found out about steps.
+     * The result of checking steps.
      *
-     * @param problems by step
-     * @param plans what would be planned now, by step
-     * @param remarks on steps for which nothing can be planned yet
+     * @param problems the problems, ordered by step
+     * @param plans the plans that would be made now, by step
+     * @param remarks notes on the steps that cannot be planned yet
      */
     public record Checkup(List<Problem> problems, SortedMap<Integer, Plan> plans, SortedMap<Integer, String> remarks) {}
 
-    /** Checks steps, by number, as far as that is possible before the first of them is done. Nothing is asked outside. */
+    /** Validates steps, given by number, as far as is possible before the first one runs. Runs no external checks. */
     public CompletableFuture<Checkup> check(SortedMap<Integer, Script.Step> steps, String by) {
         Checkup found = new Checkup(new ArrayList<>(), new TreeMap<>(), new TreeMap<>());
         SortedMap<Integer, CompletableFuture<Plan>> planned = new TreeMap<>();
@@ -154,7 +154,7 @@ public final class ScriptControl {
         return plan;
     }
 
-    /** The window a script is bound to is there. What it is about is looked at with the plans. */
+    /** Checks that the script's window exists. Its scope is checked with the plans. */
     public void knownWindow(Script script) throws Refusal {
         String window = script.window();
         if (!window.isEmpty()) {
@@ -165,7 +165,7 @@ public final class ScriptControl {
         }
     }
 
-    /** As far as is known now, the calendar lets the step begin at once, counted from 1, and the first operation that comes. */
+    /** Refuses unless the calendar currently lets step {@code from}, counted from 1, and the next operation start immediately. */
     public void atOnce(Script script, int from, Checkup found) throws Refusal {
         if (script.waitsAt(from - 1)) {
             CalendarAdmission admission = RunAdmission.admission(state.get().calendar(), script, now());
@@ -193,7 +193,7 @@ public final class ScriptControl {
                         .add(new Problem(step, key + ".command", RefusalCode.NO_COMMAND.name(), why, false)));
     }
 
-    /** Whether names and versions are known; {@code first}: nothing is done to any cluster before it. */
+    /** Whether the operation's names and versions are known. {@code first} means that no earlier step changes a cluster. */
     private boolean possible(int step, Task.Operation o, boolean first, Checkup found) {
         String key = "cluster";
         try {
@@ -237,9 +237,9 @@ public final class ScriptControl {
     }
 
     /**
-     * The run a script would go on with, which has stopped, or which is in progress already; empty: another one would begin.
+     * The stopped or active run that the script would continue; empty if a new run would start.
      *
-     * @throws Refusal the run of its name that has not ended is in the way
+     * @throws Refusal if an unfinished run with the same name conflicts with the script
      */
     public Optional<Run> before(Script script) throws Refusal {
         if (config.inventory().cluster(script.name()).isPresent()) {
@@ -267,7 +267,7 @@ public final class ScriptControl {
                         + " or stops, or abort it with 'rota run abort " + script.name() + "'");
     }
 
-    /** Begins a run, or lets the one that has stopped go on. One that is in progress is left alone. */
+    /** Starts a run or resumes the stopped one. An active run is not changed. */
     public CompletableFuture<Run> run(String requestId, Script script, String by) {
         return proposer.submit(() -> {
             Optional<Run> repeated = repeated(requestId, script);
@@ -290,7 +290,7 @@ public final class ScriptControl {
         });
     }
 
-    /** Says that a person has done what the run waits for. */
+    /** Confirms that an operator has performed the manual step that the run waits for. */
     public CompletableFuture<Run> confirm(String requestId, String ref, String by) {
         return control(requestId, ref, by, "confirmed", new RunEvent.Confirmed(by, now()));
     }
@@ -317,7 +317,7 @@ public final class ScriptControl {
         return run(proposer.propose(new Entry.RunChanged(requestId, run.id(), run.revision(), event)));
     }
 
-    /** What was done already: by a request with that id, or for what the script is to be run for. */
+    /** The existing run for this request id, or else an ended run with the script's name and {@code once} key. */
     public Optional<Run> repeated(String requestId, Script script) {
         return repeated(requestId).or(() -> state.get().runs().done(script));
     }
@@ -327,7 +327,7 @@ public final class ScriptControl {
                 .flatMap(id -> state.get().runs().find(id));
     }
 
-    /** The run with that id, or of the script with that name: the one that has not ended, or else the newest. */
+    /** Finds a run by id or script name. A name resolves to its unfinished run, or else its newest. */
     public Run run(String ref) throws Refusal {
         return state.get()
                 .runs()

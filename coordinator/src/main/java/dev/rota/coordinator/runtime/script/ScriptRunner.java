@@ -46,9 +46,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ScriptRunner {
 
-    /** How long a plan is tried again that could not be made for a reason that passes, such as agents that still connect. */
+    /** How long planning is retried after a transient failure, such as agents that are still connecting. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
-    /** Between two tries of the same thing. */
+    /** The delay between retries. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final Set<String> PASSING =
@@ -58,17 +58,17 @@ public final class ScriptRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptRunner.class);
 
-    // All that follows: on the loop's thread.
-    /** Runs of which something is being done. */
+    // The following fields are confined to the event loop.
+    /** The runs with an operation in flight. */
     private final Set<String> busy = new HashSet<>();
-    /** What did not work out and is tried again, by run. */
+    /** The pending retries, by run. */
     private final Map<String, Rest> resting = new HashMap<>();
 
     /**
-     * What is tried again.
+     * A pending retry.
      *
-     * @param revision of the run; with another one it is something else
-     * @param first when it did not work out for the first time
+     * @param revision the run's revision; the retry does not apply to another one
+     * @param first the time of the first failure
      */
     private record Rest(long revision, Instant first, Instant until) {}
 
@@ -132,7 +132,7 @@ public final class ScriptRunner {
                         state.get().runs().find(id).filter(r -> !r.ended()).isEmpty());
     }
 
-    /** While everything is held, no run begins anything. What it has begun is held by itself, or ends. */
+    /** Whether the global pause keeps the run from starting a step. A step in progress is paused separately, or finishes. */
     private boolean heldWithAll(Run run) {
         return state.get().calendar().globalPause().isPresent() && run.begins();
     }
@@ -187,7 +187,7 @@ public final class ScriptRunner {
                 }));
     }
 
-    /** What came of it once it is known. */
+    /** Supplies the event for a check that has passed. */
     private interface Good {
         RunEvent event();
     }
@@ -237,7 +237,7 @@ public final class ScriptRunner {
         }
     }
 
-    /** The rollout that this attempt of the step has led to. */
+    /** The rollout that this attempt of the step has started. */
     private Optional<String> begun(Run run) {
         return Optional.ofNullable(state.get().requests().get(id(run)));
     }
@@ -293,7 +293,7 @@ public final class ScriptRunner {
         }
     }
 
-    /** All is as the step wants it. */
+    /** Whether the refusal means that the step's desired state is already reached. */
     static boolean nothingToDo(Refusal no) {
         return NOTHING_TO_DO.contains(no.code());
     }
@@ -361,7 +361,7 @@ public final class ScriptRunner {
         return new RunEvent.TaskEnded(outcome, code, said, now());
     }
 
-    /** What is not committed is seen again with the next look. */
+    /** Proposes a run event. If the commit fails, the next evaluation derives the event again. */
     private void happened(Run run, RunEvent event) {
         Entry entry = new Entry.RunChanged("", run.id(), run.revision(), event);
         busy.add(run.id());
