@@ -34,19 +34,19 @@ public interface AgentEvents {
     /** The agent's connection has ended. */
     void disconnected(String node);
 
-    /** The agent shows that it is there. */
+    /** The agent has sent a heartbeat. */
     void heartbeat(String node, Heartbeat heartbeat);
 
-    /** The agent has looked at its node. */
+    /** The agent has observed its node. */
     void observation(String node, Observation observation);
 
-    /** A running step has something to show. */
+    /** A running step has reported progress. */
     void progress(String node, StepProgress progress);
 
     /** A step has ended; the agent repeats this until it is acknowledged. */
     void result(String node, StepResult result);
 
-    /** The agent has listed what it has saved. */
+    /** The agent has listed its backups. */
     void backups(String node, BackupList list);
 
     /** The agent has listed the modules of its product. */

@@ -10,28 +10,28 @@ import java.util.concurrent.CompletableFuture;
 /** Exchanges artifacts and status with other coordinators, outside the journal. Thread-safe. */
 public interface ArtifactPeers {
     /**
-     * Asks a coordinator to have these bytes; what it misses it fetches from this one.
+     * Asks a coordinator to store these artifacts. It fetches the missing ones from this coordinator.
      *
-     * @return completes once it has all of them, durably; fails with an {@link IOException} that says why it has not; always in bounded
-     *     time
+     * @return completes once it has stored all of them durably, or fails with an {@link IOException} that gives the reason; always in
+     *     bounded time
      */
     CompletableFuture<Void> hold(String coordinator, Collection<StoredArtifact> artifacts);
 
     /**
-     * Fetches bytes from a coordinator into the own store, verified. From each coordinator one at a time; blocks until it is done.
+     * Fetches an artifact from a coordinator into the local store and verifies it. Blocks; one fetch per coordinator runs at a time.
      *
-     * @throws IOException when it does not have them, cannot be reached, or the own disk is too full
+     * @throws IOException if the coordinator lacks the artifact or is unreachable, or the local disk is too full
      */
     void fetch(String coordinator, StoredArtifact artifact) throws IOException;
 
     /**
-     * What may differ from one coordinator to the other.
+     * The properties that may differ between coordinators.
      *
-     * @param inventorySha256 of the clusters in its configuration
-     * @param at its clock when it answered; empty where it does not say that
+     * @param inventorySha256 the digest of the clusters in its configuration
+     * @param at its time when it responded; empty if it reports none
      * @param featureLevel the highest it supports; 0 from a version without feature levels
      * @param reloadProblem why its last reload is not fully in force; empty if it is
-     * @param version of the program that runs
+     * @param version the version of the running program
      * @param consoleUrl the origin of its web console; empty if it serves none
      */
     record Description(
@@ -42,6 +42,6 @@ public interface ArtifactPeers {
             String version,
             String consoleUrl) {}
 
-    /** Has a coordinator describe itself; fails with an {@link IOException}. */
+    /** Requests a coordinator's description. Fails with an {@link IOException}. */
     CompletableFuture<Description> describe(String coordinator);
 }

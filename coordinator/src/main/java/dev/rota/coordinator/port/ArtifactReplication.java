@@ -7,13 +7,14 @@ import java.util.concurrent.CompletableFuture;
 /** Replicates stored bytes to other coordinators before any entry that refers to them is acknowledged. */
 @FunctionalInterface
 public interface ArtifactReplication {
-    /** For a coordinator that is alone: what it has is enough. */
+    /** For a standalone coordinator, which needs no replication. */
     ArtifactReplication ALONE = artifacts -> CompletableFuture.completedFuture(null);
 
     /**
-     * Brings them to a majority of the coordinators that vote, this one included, and goes on to the others.
+     * Replicates artifacts to a majority of the voters, including this coordinator, and then continues with the others.
      *
-     * @return completes once a majority has them all, durably; fails when that cannot be had in time, naming who is missing and why
+     * @return completes once a majority has stored all of them durably; fails if that does not happen in time, naming the missing
+     *     coordinators and the reasons
      */
     CompletableFuture<Void> toMajority(Collection<StoredArtifact> artifacts);
 }

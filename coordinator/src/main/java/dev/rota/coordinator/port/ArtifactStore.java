@@ -25,10 +25,9 @@ public interface ArtifactStore {
      */
     Content open(String sha256) throws IOException;
 
-    /** Removes an artifact; whoever has it open may read on. Nothing happens when there is none with that digest. */
+    /** Removes an artifact if it exists. Readers that have it open can continue. */
     void remove(String sha256) throws IOException;
 
-    /** A stored artifact. */
     record StoredArtifact(String sha256, long sizeBytes) {}
 
     /** One upload; used by one thread at a time. */
@@ -41,8 +40,7 @@ public interface ArtifactStore {
         void write(ByteBuffer bytes) throws IOException;
 
         /**
-         * Verifies size and digest, makes the bytes durable and gives them their name. When the artifact is stored already, that
-         * one stays.
+         * Verifies the size and digest, and stores the bytes durably under the digest. An already stored artifact is kept.
          *
          * @throws SizeMismatchException when there are fewer bytes than announced
          * @throws DigestMismatchException when the bytes are not the expected ones; they are discarded
@@ -56,7 +54,6 @@ public interface ArtifactStore {
 
     /** An open artifact; may be read by several threads. */
     interface Content extends AutoCloseable {
-        /** The artifact's size in bytes. */
         long sizeBytes();
 
         /**

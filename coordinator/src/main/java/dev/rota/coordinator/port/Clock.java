@@ -6,12 +6,11 @@ import java.time.Instant;
 /** The time of day; stamped on proposals by the leader, never read by the core. */
 @FunctionalInterface
 public interface Clock {
-    /** Now. */
     Instant now();
 
     /**
-     * How much time has passed since some moment, whatever is done to the time of day: only differences mean something. A clock that
-     * nobody can set goes by the time of day.
+     * Monotonic time since an arbitrary origin, so only differences are meaningful. The default uses the time of day, which suits a clock
+     * that cannot be set.
      */
     default Duration passed() {
         return Duration.between(Instant.EPOCH, now());

@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class DigestMismatchException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the refusal from both digests in hex. */
+    /** Both digests are in hex. */
     public DigestMismatchException(String expected, String actual) {
         super("expected SHA-256 " + expected + ", found " + actual + "; nothing was stored");
     }

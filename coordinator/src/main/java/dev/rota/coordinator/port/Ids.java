@@ -3,6 +3,6 @@ package dev.rota.coordinator.port;
 /** Makes identifiers; called before an entry is proposed, never by the core. */
 @FunctionalInterface
 public interface Ids {
-    /** A new identifier, different from all others ever made. */
+    /** A new, globally unique identifier. */
     String next();
 }

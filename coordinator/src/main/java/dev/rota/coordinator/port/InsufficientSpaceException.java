@@ -6,7 +6,6 @@ import java.io.IOException;
 public final class InsufficientSpaceException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the refusal. */
     public InsufficientSpaceException(String message) {
         super(message);
     }

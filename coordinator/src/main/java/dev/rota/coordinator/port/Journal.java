@@ -13,12 +13,12 @@ import java.util.concurrent.CompletionStage;
  */
 public interface Journal extends AutoCloseable {
     /**
-     * Joins, hands everything committed so far to the listener, then goes on with what is committed later.
+     * Joins the cluster, replays all committed entries to the listener, and then delivers new ones as they are committed.
      *
-     * <p>Blocks until the replay is done and the role of this member is known; the wait is bounded.
+     * <p>Blocks for a bounded time until the replay is done and this member's role is known.
      *
-     * @throws JournalException when the journal cannot be opened, is in use by another process, is damaged, or the role is not
-     *     known in time; the journal is closed then
+     * @throws JournalException when the journal cannot be opened, is in use by another process, is damaged, or the role is not known in
+     *     time; the journal is closed then
      */
     void start(Listener listener) throws JournalException;
 
@@ -50,25 +50,25 @@ public interface Journal extends AutoCloseable {
     long committedIndex();
 
     /**
-     * Makes sure that reading the state now misses nothing that was committed before this call, by whichever leader.
+     * Ensures that a read of the state includes everything that any leader committed before this call.
      *
-     * @return completes once that is so; fails with {@link NotLeaderException} when this member does not lead, and with
-     *     {@link JournalException} when no majority confirms in time that it still does
+     * @return completes once the state is current; fails with {@link NotLeaderException} when this member does not lead, and with {@link
+     *     JournalException} when no majority confirms in time that it still does
      */
     CompletionStage<Void> barrier();
 
-    /** All members by name, as they are committed, then those that only listen. */
+    /** The committed voters, ordered by name, followed by the learners. */
     List<Member> members();
 
     /**
-     * Lets a member that listens vote from now on; nothing happens when it does already.
+     * Promotes a learner to a voter. Does nothing if it already is one.
      *
      * @return completes once that is committed; fails as {@link #append} does, and when the member is not connected
      */
     CompletionStage<Void> addMember(String name);
 
     /**
-     * Takes a member's vote away; nothing happens when it has none. A leader that removes itself steps down.
+     * Removes a voter. Does nothing if the member is not a voter. A leader that removes itself steps down.
      *
      * @return completes once that is committed; fails as {@link #append} does, and when it is the last member
      */
@@ -89,11 +89,10 @@ public interface Journal extends AutoCloseable {
      */
     record Member(String name, Role role, boolean connected, OptionalLong behind) {}
 
-    /** What a member does. */
     enum Role {
         LEADER("leader"),
         FOLLOWER("follower"),
-        /** Receives everything and does not vote. */
+        /** Replicates the journal but does not vote. */
         LEARNER("learner");
 
         private final String label;
@@ -108,11 +107,11 @@ public interface Journal extends AutoCloseable {
         }
     }
 
-    /** Stops without leaving anything behind that a later start would miss. Outstanding appends fail. Idempotent. */
+    /** Stops the journal without losing anything that a later start needs. Outstanding appends fail. Idempotent. */
     @Override
     void close();
 
-    /** Receives what the journal has to tell. Never called by two threads at once; must not block for long. */
+    /** Receives the journal's events. Never called by two threads at once; must not block for long. */
     interface Listener {
         /** An entry is committed. Called in the order of the indices, during the replay as well. */
         void committed(long index, byte[] entry);
@@ -126,7 +125,7 @@ public interface Journal extends AutoCloseable {
         /** This member has become the leader of {@code term}, or is not (or no longer) the leader. */
         void leadership(boolean leader, long term);
 
-        /** The journal has stopped for good; nothing is committed any more. Called at most once. */
+        /** The journal has stopped permanently and commits nothing more. Called at most once. */
         void halted(Throwable cause);
     }
 }

@@ -6,7 +6,7 @@ package dev.rota.coordinator.port;
 public final class JournalFullException extends JournalException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the refusal; the message has the numbers and says what to do. */
+    /** The message must give the figures and the remedy. */
     public JournalFullException(String message) {
         super(message);
     }

@@ -2,7 +2,7 @@ package dev.rota.coordinator.port;
 
 /** This coordinator's possibly stale view of the current leader. Thread-safe. */
 public interface Leadership {
-    /** Whether this coordinator leads: only then it serves agents and changes anything. */
+    /** Whether this coordinator leads. Only the leader serves agents and makes changes. */
     boolean leads();
 
     /** Name of the leader; empty while there is none. */

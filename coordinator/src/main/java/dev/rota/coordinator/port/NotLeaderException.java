@@ -6,7 +6,7 @@ public final class NotLeaderException extends JournalException {
 
     private final String leader;
 
-    /** Creates the refusal; {@code leader} is the current leader's name, empty when there is none. */
+    /** {@code leader} is the current leader's name, or empty if there is none. */
     public NotLeaderException(String leader) {
         super(
                 leader.isEmpty()

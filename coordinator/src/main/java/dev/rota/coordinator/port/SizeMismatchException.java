@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class SizeMismatchException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the refusal; {@code received} may be what had come when the upload was stopped. */
+    /** {@code receivedBytes} may be the count at the time that the upload was stopped. */
     public SizeMismatchException(long announcedBytes, long receivedBytes) {
         super("expected " + announcedBytes + " bytes, found " + receivedBytes + "; nothing was stored");
     }

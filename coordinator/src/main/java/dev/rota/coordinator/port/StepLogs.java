@@ -6,10 +6,10 @@ import java.util.List;
 
 /** Stores step output for {@code rota logs}. Losing output does not affect the state. */
 public interface StepLogs {
-    /** Adds text to a step's log; beyond its bound the log says that there was more. Never fails. */
+    /** Appends text to a step's log. Beyond its size limit, the log only notes the truncation. Never fails. */
     void append(StepKey key, Instant at, String text);
 
-    /** All that was kept of a rollout, in the order it came. */
+    /** All stored output of a rollout, in order of arrival. */
     List<Chunk> read(String rolloutId);
 
     /** One piece of output. */

@@ -65,7 +65,6 @@ public final class CalendarService {
         return new CalendarRequests(config.inventory(), by, clock.now());
     }
 
-    /** Adds or replaces a window. */
     public CompletableFuture<dev.rota.wire.operator.v1.Window> addWindow(Identity caller, AddWindowRequest q) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
@@ -102,7 +101,6 @@ public final class CalendarService {
         });
     }
 
-    /** Removes a freeze. */
     public CompletableFuture<Freeze> removeFreeze(Identity caller, RemoveFromCalendarRequest q) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());

@@ -98,7 +98,7 @@ public final class DoctorService {
         return gate.read(caller, q::getCluster).thenCompose(this::examine);
     }
 
-    /** The same without asking the nodes, for pages that refresh themselves. */
+    /** Lists the problems without querying the nodes, for pages that refresh automatically. */
     public CompletableFuture<Diagnosis> knownProblems(Identity caller, DiagnoseRequest q) {
         return gate.read(caller, () -> diagnose(q.getCluster()));
     }

@@ -89,7 +89,7 @@ public final class ModuleService {
         });
     }
 
-    /** Modules of which nodes run different versions, as the agents say now, and as it is known of those that were not asked. */
+    /** The modules whose versions differ between nodes, from the fresh responses and the last known state of the nodes not queried. */
     private SortedMap<String, ModuleDigests> apart(Inventory.Cluster cluster, SortedMap<String, ObservedModules> seen) {
         SortedMap<String, SortedMap<String, String>> runs = new TreeMap<>();
         moduleWatch

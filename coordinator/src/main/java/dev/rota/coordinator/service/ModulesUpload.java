@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives a module archive as a header followed by bytes, and stores and verifies it before responding. */
 final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModules> {
-    /** Modules are small; whoever has more has a release. */
+    /** Modules are small. Anything larger belongs in a release. */
     static final long MAX_BYTES = 64L << 20;
 
     private ArtifactStore.@Nullable Upload upload;

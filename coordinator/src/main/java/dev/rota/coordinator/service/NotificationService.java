@@ -98,7 +98,7 @@ public final class NotificationService {
                 .build();
     }
 
-    /** Those who should have been told something and were not. */
+    /** Reports the targets whose notifications were lost or keep failing. */
     List<Problem> problems() {
         return notifications.targets().stream()
                 .filter(s -> s.bad(clock.now()))

@@ -77,7 +77,7 @@ public final class PlanService {
         this.heartbeat = heartbeat;
     }
 
-    /** Makes the plan that is asked for; whoever may only look may have it made without having it kept. */
+    /** Creates the requested plan. A viewer may request a dry run, which is not stored. */
     public CompletableFuture<dev.rota.wire.operator.v1.Plan> create(Identity caller, CreatePlanRequest asked) {
         if (asked.hasSelfUpgrade()) {
             return gate.call(caller, Role.ADMIN, by -> {
@@ -113,7 +113,7 @@ public final class PlanService {
         return gate.read(caller, () -> view(state.plan(q.getPlanId()), false));
     }
 
-    /** Whoever puts a backup of a node back need not say of which cluster that is. */
+    /** Fills in the cluster of a restore request from its node. */
     private CreatePlanRequest withCluster(CreatePlanRequest q) throws Refusal {
         if (q.getRestoreNode().isEmpty()) {
             return q;
@@ -125,7 +125,7 @@ public final class PlanService {
         return q.toBuilder().setCluster(cluster.name()).build();
     }
 
-    /** With the limits that hold for it, and when it would be carried out. */
+    /** The plan's view, with its limits and its forecast. */
     public dev.rota.wire.operator.v1.Plan view(Plan plan, boolean dryRun) {
         Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         Optional<Recipe> recipe = revisions.of(plan);

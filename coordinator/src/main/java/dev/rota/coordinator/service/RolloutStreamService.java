@@ -64,7 +64,7 @@ public final class RolloutStreamService {
         this.clock = clock;
     }
 
-    /** What a watcher has seen: that a rollout stands still, or does not fit any more, is news although nothing has changed. */
+    /** The state last sent to a watcher. A stall or a forecast alarm is an update even if the rollout has not changed. */
     private record Seen(RolloutState state, boolean stalled, String alarm, Map<String, TransferProgress> transfers) {}
 
     /** Follows a rollout until it ends. */

@@ -58,7 +58,7 @@ public final class ScriptService {
             return now.ended();
         }
 
-        /** Also its rollout's, whichever that is by now. */
+        /** Any change counts, because it may concern the run's current rollout. */
         @Override
         public boolean touchedBy(String id, String changed) {
             return true;
@@ -183,7 +183,7 @@ public final class ScriptService {
                         executor);
     }
 
-    /** That a run in progress waits for the calendar, for those who would rather not. */
+    /** Reports that an active run waits for the calendar, for callers that do not want to wait. */
     private Optional<Problem> waits(Run run) {
         return Optional.of(views.run(run))
                 .filter(dev.rota.wire.operator.v1.Run::hasBarred)
@@ -273,7 +273,7 @@ public final class ScriptService {
                 to);
     }
 
-    /** What a watcher has seen. */
+    /** The state last sent to a watcher. */
     private record Seen(Run run, Optional<RolloutState> rollout, Map<String, TransferProgress> transfers) {}
 
     /** Confirms a manual step or aborts a run. */

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Reads the step logs of another coordinator. */
 public interface StepLogPeers {
-    /** The result of {@link StepLogFiles#beyond} there. */
+    /** Calls {@link StepLogFiles#beyond} on that coordinator. */
     CompletableFuture<List<StepLogFiles.Piece>> fetch(
             String coordinator, Collection<String> rollouts, Map<String, Long> sizes);
 }

@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 
 /** The definition of an external HTTP, TCP, command or PromQL check. */
 public sealed interface Check {
-    /** What is asked, in one line; two checks that ask the same have the same line. */
+    /** A one-line description. Equivalent checks have the same description. */
     String what();
 
     /**
-     * An HTTP address is fetched; redirections are not followed.
+     * An HTTP request. Redirects are not followed.
      *
-     * @param expect must be found in the answer
-     * @param reject must not be found in it
-     * @param status those that are accepted
+     * @param expect a pattern that the response must contain
+     * @param reject a pattern that the response must not contain
+     * @param status the accepted status codes
      */
     record Http(
             URI url,
@@ -33,18 +33,16 @@ public sealed interface Check {
             implements Check {
         private static final int MAX_ADDRESS = 2000;
 
-        /** Copies the collections. */
         public Http {
             status = List.copyOf(status);
             headers = Collections.unmodifiableMap(new TreeMap<>(headers));
         }
 
-        /** A check without headers of its own. */
         public Http(URI url, Optional<Pattern> expect, Optional<Pattern> reject, List<Status> status) {
             this(url, expect, reject, status, Map.of());
         }
 
-        /** What is wrong with an address, in one sentence; empty: nothing. */
+        /** Why an address is invalid, in one sentence; empty if it is valid. */
         public static Optional<String> problem(String address) {
             try {
                 URI url = new URI(address);
@@ -62,7 +60,6 @@ public sealed interface Check {
             }
         }
 
-        /** Whether that status is accepted. */
         public boolean accepts(int answered) {
             return status.stream().anyMatch(s -> s.from() <= answered && answered <= s.to());
         }
@@ -83,14 +80,13 @@ public sealed interface Check {
         }
     }
 
-    /** Status codes from one to another, both included. */
+    /** An inclusive range of status codes. */
     record Status(int from, int to) {
-        /** All that mean success. */
         public static final List<Status> SUCCESS = List.of(new Status(200, 299));
 
         private static final Pattern FORM = Pattern.compile("(?<from>[1-5]\\d\\d)(?:\\.\\.(?<to>[1-5]\\d\\d))?");
 
-        /** Reads {@code 200} and {@code 200..299}; nothing if the text is neither. */
+        /** Parses {@code 200} or {@code 200..299}; empty for any other form. */
         public static Optional<Status> of(String text) {
             Matcher m = FORM.matcher(text);
             if (!m.matches()) {
@@ -101,7 +97,7 @@ public sealed interface Check {
             return from > to ? Optional.empty() : Optional.of(new Status(from, to));
         }
 
-        /** That the text is none, and what would be. */
+        /** The error message for an invalid status. */
         public static String none(String text) {
             return "'" + text
                     + "' is not a valid HTTP status: expected a code such as 200, or a range such as 200..299";
@@ -113,7 +109,7 @@ public sealed interface Check {
         }
     }
 
-    /** A PromQL query is evaluated; it is well when Prometheus returns a result, even an empty one. */
+    /** A PromQL query. It passes if Prometheus returns a result, even an empty one. */
     record Query(String prometheus, Map<String, String> headers, MetricQuery query) implements Check {
         @Override
         public String what() {
@@ -121,7 +117,7 @@ public sealed interface Check {
         }
     }
 
-    /** A connection to a port is made. */
+    /** A TCP connection to a port. */
     record Tcp(String host, int port) implements Check {
         @Override
         public String what() {
@@ -129,9 +125,8 @@ public sealed interface Check {
         }
     }
 
-    /** A command is run on the coordinator's host; it is well when its exit status is 0. */
+    /** A command on the coordinator's host. It passes if its exit status is 0. */
     record Run(List<String> command) implements Check {
-        /** Copies the words. */
         public Run {
             command = List.copyOf(command);
         }

@@ -5,22 +5,21 @@ import java.util.Map;
 /**
  * The result of an external check.
  *
- * @param ok all was as it should be
+ * @param ok whether the check passed
  * @param said the failure or command output, as one line of at most {@value #MAX_SAID} characters
  * @param series the result of a {@link Check.Query}: values by their labels
  */
 public record CheckResult(boolean ok, String said, Map<String, Double> series) {
-    /** Longer answers are cut. */
+    /** Longer messages are truncated. */
     public static final int MAX_SAID = 300;
 
-    /** Makes one line of it. */
+    /** Reduces the message to one bounded line. */
     public CheckResult {
         said = said.strip().replaceAll("\\p{Cntrl}+", " ");
         said = said.length() > MAX_SAID ? said.substring(0, MAX_SAID) + "..." : said;
         series = Map.copyOf(series);
     }
 
-    /** Without series. */
     public CheckResult(boolean ok, String said) {
         this(ok, said, Map.of());
     }

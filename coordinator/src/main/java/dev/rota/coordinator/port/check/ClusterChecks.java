@@ -13,8 +13,8 @@ import java.util.Optional;
 /**
  * The external probe, blockers, quorum rule and default plan options configured for a cluster.
  *
- * @param probe of the service; empty: it is not probed
- * @param blockers each with a name of its own
+ * @param probe the service's probe, if any
+ * @param blockers the blockers, with unique names
  * @param quorum a majority of the members must stay up, whatever the recipe says
  * @param approval a second operator must approve a plan before it is applied
  * @param review when a plan needs a verdict on its release notes
@@ -30,12 +30,10 @@ public record ClusterChecks(
         ReviewRule review,
         Optional<Metrics> metrics,
         boolean rehearsal) {
-    /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);
     }
 
-    /** Without metric gates. */
     public ClusterChecks(
             Optional<Probe> probe,
             List<Blocker> blockers,
@@ -46,51 +44,44 @@ public record ClusterChecks(
         this(probe, blockers, quorum, defaults, approval, review, Optional.empty(), false);
     }
 
-    /** Without the need for a review. */
     public ClusterChecks(
             Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval) {
         this(probe, blockers, quorum, defaults, approval, ReviewRule.OPTIONAL);
     }
 
-    /** Without the need for approval. */
     public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults) {
         this(probe, blockers, quorum, defaults, false);
     }
 
-    /** Without default plan options. */
     public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum) {
         this(probe, blockers, quorum, PlanDefaults.NONE);
     }
 
-    /** Without a quorum rule of its own. */
     public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers) {
         this(probe, blockers, false);
     }
 
-    /** Nothing. */
     public static ClusterChecks none() {
         return new ClusterChecks(Optional.empty(), List.of());
     }
 
     /**
-     * How the service is probed.
+     * The probe of a service.
      *
-     * @param every from the beginning of one to that of the next
+     * @param every the interval from the start of one probe to the start of the next
      */
     public record Probe(Check check, Duration every, Duration timeout) {
-        /** As a plan names it. */
         public ProbePlan plan() {
             return new ProbePlan(check.what(), every, timeout);
         }
     }
 
     /**
-     * What may keep the next node from being taken out: anything but a good answer does.
+     * A check that delays the next turn unless it passes.
      *
-     * @param every an answer counts for that long
+     * @param every how long a result stays valid
      */
     public record Blocker(String name, Check check, Duration every, Duration timeout) {
-        /** As a plan names it. */
         public BlockerPlan plan() {
             return new BlockerPlan(name, check.what());
         }
@@ -107,7 +98,6 @@ public record ClusterChecks(
         return new ClusterChecks(probe, blockers, quorum, defaults, approval, review, gates, rehearsal);
     }
 
-    /** The metric gates as a plan contains them. */
     public Optional<MetricPolicy> metricPolicy() {
         return metrics.map(Metrics::policy);
     }
@@ -116,12 +106,10 @@ public record ClusterChecks(
         return new ClusterChecks(probe, blockers, quorum, defaults, approval, rule, metrics, rehearsal);
     }
 
-    /** The probe as a plan names it. */
     public Optional<ProbePlan> probePlan() {
         return probe.map(Probe::plan);
     }
 
-    /** The blockers as a plan names them. */
     public List<BlockerPlan> blockerPlans() {
         return blockers.stream().map(Blocker::plan).toList();
     }

@@ -5,6 +5,6 @@ import java.time.Duration;
 /**
  * A configured command that scripts can run by name. Operators cannot submit commands themselves.
  *
- * @param timeout it is killed then
+ * @param timeout the time after which the command is killed
  */
 public record NamedCommand(Check.Run run, Duration timeout) {}

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 /** Shares the notification backlog with other coordinators so that the next leader can continue delivery. */
 public interface NotificationPeers {
     /**
-     * Tells a coordinator.
+     * Sends the backlog to a coordinator.
      *
-     * @return completes once it knows; fails with an {@link java.io.IOException}; always in bounded time
+     * @return completes once it has the backlog, or fails with an {@link java.io.IOException}; always in bounded time
      */
     CompletableFuture<Void> share(String coordinator, NotificationBacklog backlog);
 }

@@ -8,33 +8,33 @@ import java.util.Optional;
 
 /** Persists the notification backlog and delivery history. Storage failures are logged rather than thrown. */
 public interface NotificationStore {
-    /** What was kept last; empty when nothing was, or it cannot be read. */
+    /** The stored backlog; empty if there is none or it is unreadable. */
     Optional<NotificationBacklog> load();
 
-    /** Takes the place of what was kept before. */
+    /** Replaces the stored backlog. */
     void keep(NotificationBacklog now);
 
     /** Adds an attempt to the log. */
     void add(Delivery delivery);
 
-    /** The last attempt for each notice and target, the newest last; a bounded number of them. */
+    /** A bounded list of the last attempt for each notification and target, newest last. */
     List<Delivery> deliveries();
 
     /**
-     * An attempt to tell a target something.
+     * An attempt to deliver a notification to a target.
      *
-     * @param attempt counted from 1; 0 when there was none
-     * @param said what the target answered, or why it did not
+     * @param attempt the attempt number, from 1; 0 if no attempt was made
+     * @param said the target's response, or why there was none
      */
     record Delivery(String target, Notification notice, Result result, int attempt, Instant at, String said) {}
 
-    /** What became of it. */
+    /** The outcome of an attempt. */
     enum Result {
-        /** The target has taken it. */
+        /** The target has accepted the notification. */
         DELIVERED("delivered"),
-        /** It is tried again. */
+        /** The delivery will be retried. */
         RETRYING("retrying"),
-        /** It is not tried any more. */
+        /** The delivery was abandoned. */
         FAILED("failed");
 
         private final String label;
@@ -48,7 +48,6 @@ public interface NotificationStore {
             return label;
         }
 
-        /** The one with that word. */
         public static Optional<Result> of(String label) {
             return List.of(values()).stream().filter(r -> r.label.equals(label)).findFirst();
         }

@@ -15,44 +15,42 @@ import java.util.TreeSet;
 /**
  * A webhook or command that receives notifications, with its filters.
  *
- * @param kinds what of
- * @param clusters about which; empty: all
- * @param timeout how long one attempt may take
+ * @param kinds the subscribed kinds
+ * @param clusters the subscribed clusters; empty for all
+ * @param timeout the timeout of one attempt
  */
 public record NotificationTarget(
         String name, Way way, SortedSet<NotificationKind> kinds, SortedSet<String> clusters, Duration timeout) {
-    /** Copies the sets. */
     public NotificationTarget {
         kinds = Collections.unmodifiableSortedSet(new TreeSet<>(kinds));
         clusters = Collections.unmodifiableSortedSet(new TreeSet<>(clusters));
     }
 
-    /** Whether it is told that. */
+    /** Whether the notification passes the target's filters. */
     public boolean wants(Notification n) {
         boolean about = clusters.isEmpty() || n.clusters().isEmpty() || !Collections.disjoint(clusters, n.clusters());
         return about && (n.kind() == NotificationKind.TEST || kinds.contains(n.kind()));
     }
 
-    /** The labels of the kinds that were chosen; empty: all. */
+    /** The labels of the subscribed kinds; empty for all. */
     public List<String> chosen() {
         return kinds.equals(everything())
                 ? List.of()
                 : kinds.stream().map(NotificationKind::label).toList();
     }
 
-    /** How it is told. */
+    /** The delivery method. */
     public sealed interface Way {
-        /** In one line, without what is secret. */
+        /** A one-line description without secrets. */
         String what();
     }
 
     /**
-     * By a request to a web server. In the addresses of chat systems the path is a secret, so nothing shows it.
+     * A webhook. The URL's path is never shown, because chat systems use it as a secret.
      *
-     * @param headers further ones, by name
+     * @param headers additional headers, by name
      */
     public record Web(URI url, SortedMap<String, String> headers, NotificationTemplate template) implements Way {
-        /** Copies the map. */
         public Web {
             headers = Collections.unmodifiableSortedMap(new TreeMap<>(headers));
         }
@@ -69,9 +67,8 @@ public record NotificationTarget(
         }
     }
 
-    /** By a command on the coordinator's host, which has it in its environment and, as JSON, on its standard input. */
+    /** A command on the coordinator's host. It gets the notification in its environment, and as JSON on its standard input. */
     public record Run(List<String> command) implements Way {
-        /** Copies the words. */
         public Run {
             command = List.copyOf(command);
         }
@@ -83,7 +80,7 @@ public record NotificationTarget(
         }
     }
 
-    /** Chosen by nobody: everything there is. */
+    /** The default subscription: all kinds except the test, which is always delivered. */
     public static SortedSet<NotificationKind> everything() {
         SortedSet<NotificationKind> all = new TreeSet<>(List.of(NotificationKind.values()));
         all.remove(NotificationKind.TEST);

@@ -8,21 +8,21 @@ import java.util.function.Consumer;
 /** Delivers a notification to a target. */
 public interface NotificationTransport {
     /**
-     * Tries once, and returns at once. The answer comes once, from any thread, soon after the target's timeout at the latest. Never
-     * throws.
+     * Makes one attempt without blocking. {@code answer} is called exactly once, on any thread, and at the latest soon after the target's
+     * timeout. Never throws.
      */
     void send(NotificationTarget target, Notification notice, Consumer<Receipt> answer);
 
     /**
-     * What became of an attempt.
+     * The result of an attempt.
      *
-     * @param taken the target has it
-     * @param again where it was not taken: another attempt may help
-     * @param pause the least the target wants to be left alone for
-     * @param said what it answered, or why it did not; one line
+     * @param taken whether the target accepted the notification
+     * @param again whether a retry may succeed after a failure
+     * @param pause the minimum delay that the target requests before the next attempt
+     * @param said the target's response or the error, as one line
      */
     record Receipt(boolean taken, boolean again, Duration pause, String said) {
-        /** Makes one line of it, as of a check's answer. */
+        /** Reduces the message to one bounded line, as {@link CheckResult} does. */
         public Receipt {
             said = new CheckResult(taken, said).said();
         }

@@ -78,7 +78,7 @@ public final class Issuer {
         return store.trusted();
     }
 
-    /** Where the coordinators are reached. A single one knows only where it listens. */
+    /** The addresses of the coordinators. Empty for a standalone one, which knows only its listen address. */
     List<String> coordinators() {
         return members.alone()
                 ? List.of()

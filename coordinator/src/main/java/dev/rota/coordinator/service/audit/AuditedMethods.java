@@ -6,7 +6,7 @@ import dev.rota.wire.operator.v1.RunScriptRequest;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells changes from reads. A method is a change unless it is declared here, so that a new one is audited from the start. */
+/** Distinguishes changes from reads. A method is a change unless it is declared here, so that a new one is audited from the start. */
 public final class AuditedMethods {
     /** Methods that change nothing, and the routine traffic of agents and coordinators, by service. */
     private static final Map<String, Set<String>> UNCHANGING = Map.ofEntries(

@@ -106,7 +106,7 @@ public final class SessionService {
         return link;
     }
 
-    /** Whom a link's token or a session's key belongs to, for the audit log. It authenticates nobody. */
+    /** The owner of a link's token or a session's key, for the audit log. It must not be used for authentication. */
     public Optional<Identity> holder(String secret) {
         return Optional.ofNullable(sessions().all().get(Digest.sha256(secret))).map(SessionService::operator);
     }

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 
 /** Validates window and freeze requests. */
 public final class CalendarRequests {
-    /** Means whichever window is about a plan, so none has this name. */
+    /** Stands for any window that covers a plan, so no window may have this name. */
     static final String ANY = "any";
 
     static final int MAX_NAME = 60;
@@ -37,7 +37,7 @@ public final class CalendarRequests {
     private static final int MAX_DATES = 500;
     private static final int MAX_CLUSTERS = 100;
     private static final Duration MAX_FREEZE = Duration.ofDays(400);
-    /** Nobody plans further ahead, and a mistyped year is seen. */
+    /** About ten years, which is beyond any real plan and catches a mistyped year. */
     private static final Duration MAX_AWAY = Duration.ofDays(3653);
 
     private static final List<String> OPERATIONS = Arrays.stream(OperationKind.values())
@@ -51,7 +51,7 @@ public final class CalendarRequests {
     private final String by;
     private final Instant now;
 
-    /** {@code by} asks for it {@code now}. */
+    /** {@code by} is the requesting operator, and {@code now} the time of the request. */
     public CalendarRequests(Inventory inventory, String by, Instant now) {
         this.inventory = inventory;
         this.by = by;
@@ -66,7 +66,7 @@ public final class CalendarRequests {
         return name;
     }
 
-    /** Why something is done to all or stopped for a while. */
+    /** Validates the reason for a global pause or a freeze. */
     public static String reason(String text) throws Refusal {
         if (text.isBlank() || text.length() > MAX_REASON) {
             throw usage("a reason of 1 to " + MAX_REASON + " characters is required");

@@ -82,7 +82,7 @@ final class OptionRequests {
         return CountOrPercent.of(Math.max(1, count), percent);
     }
 
-    /** The window it is carried out in; how long its phases may take is found out when it is planned. */
+    /** The requested window binding. The phase allowances are added during planning. */
     private static Optional<WindowBinding> binding(CreatePlanRequest q) throws Refusal {
         if (q.getInWindow().isEmpty()) {
             if (!q.getAtClose().isEmpty()) {

@@ -34,7 +34,6 @@ public final class PlanRequests {
 
     private PlanRequests() {}
 
-    /** The request of a plan. */
     public static PlanRequest read(CreatePlanRequest q) throws Refusal {
         return new PlanRequest(q.getCluster(), operation(q), OptionRequests.of(q), q.getDryRun());
     }

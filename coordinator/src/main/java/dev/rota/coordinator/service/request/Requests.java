@@ -32,7 +32,7 @@ public final class Requests {
         }
     }
 
-    /** A product there is a recipe for. */
+    /** Checks that the product has a recipe. */
     public static void product(Recipes recipes, String name) throws Refusal {
         if (recipes.find(name).isEmpty()) {
             throw new Refusal(

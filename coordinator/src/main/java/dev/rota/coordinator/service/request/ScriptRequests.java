@@ -29,20 +29,20 @@ import java.util.function.Function;
 /**
  * Validates a submitted script and converts it to domain values.
  *
- * @param sent as it came
- * @param steps those that can be read, by number
- * @param problems with the others; none: all can
+ * @param sent the script as submitted
+ * @param steps the valid steps, by number
+ * @param problems the validation errors; empty if there are none
  */
 public record ScriptRequests(
         dev.rota.wire.operator.v1.Script sent, SortedMap<Integer, Script.Step> steps, List<Problem> problems) {
     private static final int MAX_TITLE = 200;
-    /** So much of each of the runs that are remembered is kept by every coordinator. */
+    /** The size limit of a script, because every coordinator stores it for each retained run. */
     private static final int MAX_BYTES = 64 * 1024;
 
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofHours(24);
 
-    /** Reads what can be read. */
+    /** Converts the valid steps and collects the problems of the rest. */
     public static ScriptRequests read(dev.rota.wire.operator.v1.Script sent) {
         ScriptRequests read = new ScriptRequests(sent, new TreeMap<>(), new ArrayList<>());
         read.part(0, "name", () -> {
@@ -74,12 +74,12 @@ public record ScriptRequests(
         return read;
     }
 
-    /** What could be read of it. */
+    /** The script with its valid steps. */
     public Script script() {
         return new Script(sent.getName(), "", "", sent.getInWindow(), List.copyOf(steps.values()));
     }
 
-    /** The same with the defaults of each step's cluster filled in. */
+    /** A copy with the defaults of each step's cluster filled in. */
     public ScriptRequests withDefaults(Function<String, PlanDefaults> byCluster) {
         SortedMap<Integer, Script.Step> filled = new TreeMap<>(steps);
         steps.forEach((number, step) -> step.operation().ifPresent(o -> {
@@ -106,7 +106,7 @@ public record ScriptRequests(
         }
     }
 
-    /** The key of a step that says what it does. */
+    /** The script key that names a step's task. */
     private static String key(ScriptStep s) {
         return switch (s.getTaskCase()) {
             case OPERATION -> PlanRequests.kinds(s.getOperation()).get(0).label();

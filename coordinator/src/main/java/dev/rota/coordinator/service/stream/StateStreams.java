@@ -47,21 +47,20 @@ public final class StateStreams {
     }
 
     /**
-     * What may be followed.
+     * A kind of subject that can be streamed.
      *
      * @param <T> its state
      */
     public interface Followed<T> {
-        /** As it is in the committed state; empty: it is no longer known. */
+        /** The subject in the committed state; empty if it no longer exists. */
         Optional<T> now(CoordinatorState state, String id);
 
         boolean ended(T now);
 
-        /** Whether a change of that rollout or run may be one of it. */
+        /** Whether a change of the rollout or run {@code changed} may affect the subject {@code id}. */
         boolean touchedBy(String id, String changed);
     }
 
-    /** A rollout. */
     public static final Followed<RolloutState> ROLLOUT = new Followed<>() {
         @Override
         public Optional<RolloutState> now(CoordinatorState state, String id) {
@@ -83,7 +82,7 @@ public final class StateStreams {
      * Starts a stream.
      *
      * @param subject resolves the id to follow, after the read barrier
-     * @param send sends what is new and says whether that was all
+     * @param send sends the updates and returns whether the stream is complete
      */
     public <T> Subscription start(
             Followed<T> followed, Futures.Refusable<String> subject, Predicate<T> send, Subscriber<?> subscriber) {

@@ -6,7 +6,6 @@ package dev.rota.coordinator.service.stream;
  * @param <T> a message
  */
 public interface Subscriber<T> {
-    /** Takes the next message. */
     void send(T message);
 
     /** Whether it can take a message without buffering. After false, delivery waits for {@link Subscription#resume}. */

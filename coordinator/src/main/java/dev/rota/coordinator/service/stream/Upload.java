@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
  * @param <A> the response
  */
 public interface Upload<Q, A> {
-    /** Takes the next piece. */
     void accept(Q piece) throws Refusal;
 
     /** Verifies what has arrived and records it. */

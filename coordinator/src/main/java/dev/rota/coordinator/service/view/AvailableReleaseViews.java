@@ -32,7 +32,7 @@ public final class AvailableReleaseViews {
         this.conditions = new PolicyConditions(state, config, agents, clock);
     }
 
-    /** Of the clusters that were checked or should be, including those that only a policy names. */
+    /** The releases of the clusters that were checked or should be, including those that only a policy names. */
     List<ClusterReleases> all() {
         SortedSet<String> names = new TreeSet<>(config.releases().policies().keySet());
         config.inventory().clusters().stream().filter(this::watched).forEach(c -> names.add(c.name()));

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 public final class CalendarViews {
     private CalendarViews() {}
 
-    /** {@code openings}: how many of each window. */
+    /** {@code openings} is the number of openings to list for each window. */
     public static dev.rota.wire.operator.v1.Calendar calendar(Calendar c, Instant now, int openings) {
         var b = dev.rota.wire.operator.v1.Calendar.newBuilder()
                 .addAllFreezes(freezes(c, f -> f.to().isAfter(now)))
@@ -33,7 +33,7 @@ public final class CalendarViews {
         return b.build();
     }
 
-    /** By their beginning. */
+    /** The matching freezes, ordered by start time. */
     static List<dev.rota.wire.operator.v1.Freeze> freezes(Calendar c, Predicate<Freeze> wanted) {
         return c.freezes().values().stream()
                 .filter(wanted)
@@ -72,7 +72,7 @@ public final class CalendarViews {
                 .build();
     }
 
-    /** In the window's zone, or in UTC where this host does not know that zone. */
+    /** Formats a time in the window's zone, or in UTC if this host does not know that zone. */
     private static String local(Window w, Instant t) {
         ZoneId zone;
         try {

@@ -17,7 +17,7 @@ public final class CoordinatorViews {
         this.journal = journal;
     }
 
-    /** {@code confirmed}: a majority has confirmed that nothing is missing. */
+    /** {@code confirmed} is whether a majority has confirmed that the state is current. */
     public CoordinatorList list(boolean confirmed) {
 
         return CoordinatorList.newBuilder()

@@ -98,7 +98,7 @@ public final class ExplanationViews {
         return s.status().ended() ? left(s, b.build()) : b.build();
     }
 
-    /** When what is left would be over, or why that will never be. */
+    /** The forecast end of the remaining work, or why it will never end. */
     private static Optional<String> ends(Forecast forecast) {
         return forecast.alarm().isEmpty()
                 ? forecast.slots().stream()
@@ -107,7 +107,7 @@ public final class ExplanationViews {
                 : Optional.of("[" + RefusalCode.NEVER_FITS.name() + "] " + forecast.alarm());
     }
 
-    /** What a reload has left, if its cluster is still there. */
+    /** Adds the module problems that a reload has left, if its cluster still exists. */
     private Explanation left(RolloutState s, Explanation why) {
         return config.inventory()
                 .cluster(s.plan().cluster())
@@ -132,7 +132,7 @@ public final class ExplanationViews {
         }
     }
 
-    /** A cluster without a rollout in progress: what its nodes are missing, and what came of the last rollout. */
+    /** Explains a cluster without an active rollout: the problems of its nodes and the outcome of the last rollout. */
     private Explanation idle(Inventory.Cluster c) {
         Explanation.Builder b = Explanation.newBuilder().setSubject(c.name());
         ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
@@ -225,7 +225,7 @@ public final class ExplanationViews {
                 .anyMatch(r -> r.plan().id().equals(plan.id()));
     }
 
-    /** What would keep a plan from starting now, as far as the nodes were seen last. */
+    /** Explains what would keep a plan from starting now, based on the latest observations. */
     private Explanation plan(Plan p) {
         Explanation.Builder b =
                 Explanation.newBuilder().setSubject(p.id()).setSince(TimeCodec.timestamp(p.createdAt()));
@@ -276,7 +276,7 @@ public final class ExplanationViews {
                 .map(s -> "if applied now, its first turn would start at " + s.from());
     }
 
-    /** What stops every cluster. */
+    /** Adds the global pause, if there is one. */
     private void standstill(Explanation.Builder b) {
         state.get().calendar().globalPause().ifPresent(s -> {
             b.addEvidence(s.by() + " paused all rollouts: " + s.reason());

@@ -47,11 +47,11 @@ public final class LimitViews {
     }
 
     /**
-     * The limits.
+     * Lists the limits of a plan.
      *
-     * @param recipe the one that is there now; it says nothing about a plan that was made with another one
-     * @param took how long phases took before
-     * @param heartbeat how often an agent shows that it is there
+     * @param recipe the available recipe; ignored if the plan was made with another one
+     * @param took the measured durations of earlier phases
+     * @param heartbeat the agents' heartbeat interval
      */
     public static List<Limit> of(Plan plan, Optional<Recipe> recipe, SortedMap<Phase, Took> took, Duration heartbeat) {
         LimitViews v = new LimitViews(plan, recipe);
@@ -141,7 +141,7 @@ public final class LimitViews {
                                 "the step fails or times out")));
     }
 
-    /** What the recipe says about modules, if the plan loads some again. */
+    /** The recipe's module settings, if the plan is a reload. */
     private Optional<Recipe.Modules> modules() {
         return plan.reload().isPresent() ? recipe.flatMap(Recipe::modules) : Optional.empty();
     }
@@ -162,7 +162,7 @@ public final class LimitViews {
         add("failures before stopping", "1", BUILT_IN, "nothing new starts");
     }
 
-    /** What has to fit before the window closes, and how that is known. */
+    /** Adds the durations that must fit before the window closes, and their sources. */
     private void window(WindowBinding w, SortedMap<Phase, Took> took) {
         add("a turn when the window closes", w.atClose().label(), OPTION, effect(w.atClose(), plan.mode()));
         add(
@@ -190,7 +190,7 @@ public final class LimitViews {
                 .orElse("");
     }
 
-    /** In whole seconds, or tenths where a second is much; rounded up. */
+    /** Formats a duration, rounded up to whole seconds, or to tenths below 10 seconds. */
     private static String length(Duration d) {
         long ms = d.toMillis();
         return ms < 10_000

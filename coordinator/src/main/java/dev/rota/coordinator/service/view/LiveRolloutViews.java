@@ -69,7 +69,7 @@ public final class LiveRolloutViews {
         return b.build();
     }
 
-    /** What a plan to roll it back would find. */
+    /** What a rollback plan for the rollout would find. */
     public RolloutHistory.Outlook outlook(RolloutState s) {
         return RolloutHistory.outlook(
                 state.get(),
@@ -101,7 +101,9 @@ public final class LiveRolloutViews {
                 List.of());
     }
 
-    /** The same for one of the cluster's nodes. A gate's hold belongs to the nodes that fail it, not to the one that waits. */
+    /**
+     * Explains the rollout for one of its nodes. A gate's hold is attributed to the nodes that fail the gate, not to the one that waits.
+     */
     Explanation why(RolloutState s, String node) {
         Explanation why = RolloutViews.explanation(node, why(s));
         List<String> faulty = faulty(s);

@@ -11,9 +11,9 @@ import java.util.SortedMap;
 /**
  * Builds the response that lists the modules of nodes.
  *
- * @param nodes that were asked
- * @param seen what they have answered; one without an answer is missing
- * @param apart modules of which nodes of the cluster run different versions
+ * @param nodes the queried nodes
+ * @param seen the responses, by node; nodes that did not respond are absent
+ * @param apart the modules whose versions differ between the cluster's nodes
  */
 public record ModuleListView(
         String cluster,
@@ -22,7 +22,7 @@ public record ModuleListView(
         SortedMap<String, ModuleDigests> apart) {
     private static final int SHOWN = 20;
 
-    /** {@code changed}: only modules that do not run as they are installed, or not alike on all nodes. */
+    /** With {@code changed}, lists only modules whose running code differs from their files or between nodes. */
     public NodeModuleList view(boolean changed) {
         NodeModuleList.Builder all = NodeModuleList.newBuilder();
         for (String node : nodes) {

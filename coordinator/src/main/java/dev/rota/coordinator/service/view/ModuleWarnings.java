@@ -26,17 +26,17 @@ final class ModuleWarnings {
         this.found = moduleWatch.of(cluster);
     }
 
-    /** How many nodes have files that they may not run. */
+    /** The number of nodes whose running code may differ from their module files. */
     int stale() {
         return found.stale().size();
     }
 
-    /** What a node may not run as its files hold it. */
+    /** The node's modules whose running code may differ from their files. */
     Optional<Stale> stale(String node) {
         return Optional.ofNullable(found.stale().get(node));
     }
 
-    /** What status should say of the cluster, each with its code first. */
+    /** The cluster's alarms for the status, each starting with its code. */
     List<String> alarms() {
         List<String> all = new ArrayList<>();
         found.apart()
@@ -50,7 +50,7 @@ final class ModuleWarnings {
         return all;
     }
 
-    /** That a node may not run what its files hold. */
+    /** The warning that a node's running code may differ from its module files. */
     Optional<NodeWarnings> unproven(String node) {
         return stale(node)
                 .map(s -> new NodeWarnings(
@@ -60,7 +60,7 @@ final class ModuleWarnings {
                         answers(s.reload())));
     }
 
-    /** What is open about a node: that, or else that it differs from others. */
+    /** The node's warning: unverified modules, or else modules that differ from other nodes. */
     Optional<NodeWarnings> of(String node) {
         return unproven(node).or(() -> differs(node));
     }
@@ -76,7 +76,7 @@ final class ModuleWarnings {
                         answers(a.reload())));
     }
 
-    /** Adds that nodes differ to what is said about the cluster; {@code well}: else there is nothing to say. */
+    /** Adds module differences to a cluster's explanation. {@code well} means that the cluster has no other problem. */
     void explain(Explanation.Builder b, boolean well) {
         found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a.reload())));
         if (well && !found.apart().isEmpty()) {
@@ -85,7 +85,7 @@ final class ModuleWarnings {
         }
     }
 
-    /** Adds to what is said about a rollout that has ended what is still open of it. */
+    /** Adds the unresolved module problems of an ended rollout to its explanation. */
     Explanation explain(String rollout, Explanation ended) {
         List<ReloadHistory.Apart> apart =
                 found.apart().stream().filter(a -> a.reload().equals(rollout)).toList();

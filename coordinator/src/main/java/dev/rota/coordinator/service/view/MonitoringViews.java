@@ -30,7 +30,7 @@ import java.util.Optional;
 /** Builds the responses that describe external monitoring and its findings. */
 final class MonitoringViews {
 
-    /** What is committed of a probe may be that old while the rollout goes on. */
+    /** How far the committed probe results may lag while the rollout is running. */
     private static final Duration UNCOMMITTED = Duration.ofMinutes(1);
 
     private MonitoringViews() {}
@@ -129,7 +129,7 @@ final class MonitoringViews {
                 .build();
     }
 
-    /** What is seen from outside of a rollout that should not be so. */
+    /** The alarms from a rollout's external monitoring. */
     static List<String> alarms(RolloutState s) {
         List<String> alarms = new ArrayList<>();
         BlockedNode.of(s)
@@ -144,7 +144,7 @@ final class MonitoringViews {
         return alarms;
     }
 
-    /** The limits that come with it. */
+    /** The limits of a plan's external monitoring. */
     static List<Limit> limits(Plan plan, Optional<Recipe> recipe) {
         MonitoringPolicy o = plan.oversight();
         List<Limit> all = new ArrayList<>();

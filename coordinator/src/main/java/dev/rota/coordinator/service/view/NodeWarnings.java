@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param evidence at least one sentence
  */
 record NodeWarnings(String code, String waitingFor, List<String> evidence, List<Answer> answers) {
-    /** Of the node; empty when there are none. */
+    /** The warnings for a node; empty if there are none. */
     static Optional<NodeWarnings> of(CoordinatorState s, String cluster, String node) {
         List<String> left = s.clusterFacts().leftOver(cluster).stream()
                 .filter(c -> c.node().equals(node))
@@ -41,7 +41,7 @@ record NodeWarnings(String code, String waitingFor, List<String> evidence, List<
                                 "rota nodes accept " + node + " --reason TEXT"))));
     }
 
-    /** Puts them into an explanation of the node. */
+    /** Adds the warnings to the node's explanation. */
     Explanation.Builder explain(Explanation.Builder b) {
         return b.setCode(code)
                 .setWaitingFor(waitingFor)

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class PlanViews {
     private PlanViews() {}
 
-    /** A plan that is kept, or only shown ({@code dryRun}). */
+    /** The view of a stored plan, or of a dry run. */
     public static dev.rota.wire.operator.v1.Plan plan(Plan p, boolean dryRun) {
         PlannedHop deciding = p.deciding();
         var b = dev.rota.wire.operator.v1.Plan.newBuilder()
@@ -198,7 +198,7 @@ public final class PlanViews {
         return b.build();
     }
 
-    /** The longest lane of each batch, and the observation after it; 0 when one is not known. */
+    /** The estimate in milliseconds: the longest lane of each batch plus the observation after it; 0 if a duration is unknown. */
     private static long estimate(Plan p, int from, int to) {
         long sum = MetricCheckpoint.observation(p, from, to).toMillis();
         for (Plan.Batch batch : p.batches().subList(from, to)) {
@@ -253,12 +253,12 @@ public final class PlanViews {
         return b.build();
     }
 
-    /** All nodes of the hop have passed their health gates before the step. */
+    /** Whether all nodes of the hop pass their health gates before the step. */
     private static boolean upgraded(Plan p, PlannedHop hop, ManualStep m) {
         return p.batches().subList(m.beforeBatch(), p.endOf(hop)).stream().noneMatch(b -> b.has(Phase.VERIFY));
     }
 
-    /** In a full stop, when a node has been stopped before. */
+    /** Whether the hop is a full stop and a node is stopped before the step. */
     private static boolean stopped(Plan p, PlannedHop hop, ManualStep m) {
         return hop.mode() == Mode.FULL_STOP
                 && p.batches().subList(hop.firstBatch(), m.beforeBatch()).stream()
@@ -276,12 +276,12 @@ public final class PlanViews {
                 .orElseGet(dev.rota.wire.operator.v1.Reason::getDefaultInstance);
     }
 
-    /** The rollout a plan takes back; empty when it takes none back. */
+    /** The rollout that a plan rolls back; empty if it is not a rollback. */
     static String rollbackOf(Plan p) {
         return p.rollbackOf().orElse("");
     }
 
-    /** The backup a plan puts back, as its hop and the node; empty when that is not what it does. */
+    /** The backup that a plan restores, as its hop and node; empty if it is not a restore. */
     static String restores(Plan p) {
         return p.operation() instanceof Operation.Restore r ? r.backup() + " of " + r.node() : "";
     }

@@ -20,17 +20,17 @@ public final class ReleaseViews {
     private static final int MAX_OF_A_RELEASE = 500;
     private static final int MAX_HOPS = 5000;
     private static final int MAX_PROBLEMS = 100;
-    // A range in a note may be any word; an answer stays small whatever the notes hold.
+    // A range in a note may be arbitrary text, so it is truncated to bound the response.
     private static final int MAX_TEXT = 200;
 
     private ReleaseViews() {}
 
-    /** One line of a list. */
+    /** The summary of a release, for a list. */
     public static dev.rota.wire.operator.v1.Release row(Release r, NoteIndex notes) {
         return builder(r, notes).build();
     }
 
-    /** All there is to say about a release. */
+    /** The details of a release, with its notes and hops. */
     public static dev.rota.wire.operator.v1.Release whole(Release r, NoteIndex notes) {
         var b = builder(r, notes);
         notes.notesTo(r.version()).stream().limit(MAX_OF_A_RELEASE).forEach(n -> b.addNotes(note(n)));
@@ -61,7 +61,6 @@ public final class ReleaseViews {
         return b;
     }
 
-    /** The notes of a product. */
     public static ProductNotes notes(String product, NoteIndex notes) {
         return ProductNotes.newBuilder()
                 .setProduct(product)

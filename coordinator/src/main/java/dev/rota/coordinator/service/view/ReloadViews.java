@@ -32,7 +32,7 @@ final class ReloadViews {
                 .toList();
     }
 
-    /** By node; nothing unless the rollout loads modules again. */
+    /** The results of each node; empty unless the rollout is a reload. */
     static List<NodeReload> of(RolloutState s) {
         return s.plan()
                 .reload()
@@ -74,7 +74,7 @@ final class ReloadViews {
         return turn.isEmpty() && !(state.node(node) instanceof NodeState.Working) ? "waiting" : "under way";
     }
 
-    /** From the end of the gate before the first change to the end of the last health gate that held. */
+    /** From the end of the gate before the first change to the end of the last health gate that passed. */
     private long tookMs() {
         Optional<StepRecord> first =
                 turn.stream().filter(r -> r.gate().isEmpty()).findFirst();
@@ -89,7 +89,7 @@ final class ReloadViews {
                 : 0;
     }
 
-    /** What a step has found: the first that did, or the last. */
+    /** The value of a fact from the first or the last step that reported it. */
     private Optional<String> fact(String name, boolean last) {
         return turn.stream()
                 .flatMap(r -> Optional.ofNullable(r.facts().get(name)).stream())

@@ -163,7 +163,7 @@ public final class RolloutViews {
                 .count();
     }
 
-    /** The word for a node that has nothing to do at the moment. */
+    /** The state label of an idle node. */
     static String resting(RolloutState s, String node) {
         if (s.rollbacks().containsKey(node)) {
             return "rolled back";

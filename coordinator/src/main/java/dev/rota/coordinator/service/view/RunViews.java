@@ -32,7 +32,7 @@ import java.util.Set;
 
 /** Builds the responses that describe script runs. */
 public final class RunViews {
-    /** States of its rollout that are the run's, too. */
+    /** The rollout states that a run shows as its own. */
     private static final Set<String> STATES_OF_ROLLOUTS = Set.of("paused", "pausing");
 
     private final StateReader state;
@@ -73,7 +73,7 @@ public final class RunViews {
         return b.build();
     }
 
-    /** Without its steps and its rollout. */
+    /** The run's view without its steps and its rollout. */
     public dev.rota.wire.operator.v1.Run brief(Run r) {
         return run(r).toBuilder().clearSteps().clearRollout().build();
     }
@@ -173,7 +173,7 @@ public final class RunViews {
                 .build();
     }
 
-    /** Why a run needs a person. */
+    /** Why a run needs an operator. */
     private static Optional<Hold> hold(Run r, Optional<Rollout> rollout) {
         if (r.status() instanceof RunStatus.Stopped s) {
             ScriptStepResult end = s.end();
@@ -229,7 +229,7 @@ public final class RunViews {
         return a.code().isEmpty() ? Optional.empty() : Optional.of(b.build());
     }
 
-    /** {@code step 3 of 6 (reload chat)}. */
+    /** Formats the run's position, such as {@code step 3 of 6 (reload chat)}. */
     private static String at(Run r) {
         return "step " + r.number() + " of " + r.script().steps().size()
                 + r.step().map(s -> " (" + s.name() + ")").orElse("");

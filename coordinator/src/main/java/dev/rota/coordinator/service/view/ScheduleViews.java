@@ -30,7 +30,7 @@ public final class ScheduleViews {
                         .build());
     }
 
-    /** With when it would be carried out. */
+    /** The plan's window binding, with its forecast. */
     public static Optional<Binding> binding(Plan plan, Forecast forecast) {
         return binding(plan, 0).map(b -> with(b, "", plan, forecast));
     }
@@ -42,7 +42,7 @@ public final class ScheduleViews {
                 .build();
     }
 
-    /** With why it cannot be done in the coming openings, and without when it would be. */
+    /** Adds the alarm that the rollout does not fit into the upcoming openings, without the forecast slots. */
     public static Rollout alarmed(Rollout r, String alarm) {
         return alarm.isEmpty()
                 ? r
@@ -51,7 +51,7 @@ public final class ScheduleViews {
                         .build();
     }
 
-    /** Adds to a rollout what the committed state says: what it is bound to, why it waits, and where it would stop. */
+    /** Adds what the committed state says about a rollout's schedule: its window, why it waits, and where it would stop. */
     static void add(Rollout.Builder b, RolloutState s) {
         binding(s.plan(), s.batch()).ifPresent(b::setBinding);
         barred(s).ifPresent(b::setBarred);
@@ -79,7 +79,7 @@ public final class ScheduleViews {
         return Optional.of(b.build());
     }
 
-    /** What touches nodes falls into openings; it is in the same one as what comes right before it. */
+    /** Assigns the slots that touch nodes to openings. A slot that directly follows another shares its opening. */
     static List<dev.rota.wire.operator.v1.Forecast> slots(String rollout, Plan plan, Forecast forecast) {
         List<dev.rota.wire.operator.v1.Forecast> all = new ArrayList<>();
         int opening = 0;

@@ -99,7 +99,7 @@ public final class StatusViews {
         this.version = version;
     }
 
-    /** {@code confirmed}: a majority has confirmed that nothing is missing. */
+    /** {@code confirmed} is whether a majority has confirmed that the state is current. */
     public Status status(boolean confirmed) {
         Status.Builder b = Status.newBuilder()
                 .setCoordinator(name)
@@ -122,7 +122,7 @@ public final class StatusViews {
         return new AvailableReleaseViews(state, config, agents, clock);
     }
 
-    /** What stops more than one cluster. Only the leader hears the agents' clocks, and only its own one matters. */
+    /** Adds the global pause, freezes and clock problem. Only the leader receives the agents' times, and only its own clock matters. */
     private void calendar(Status.Builder b) {
         Calendar calendar = state.get().calendar();
         calendar.globalPause().ifPresent(s -> b.setStandstill(CalendarViews.standstill(s)));
@@ -199,7 +199,7 @@ public final class StatusViews {
         return b.build();
     }
 
-    /** A person may have put all on one version since. */
+    /** The recorded mix of versions, unless an operator has since moved all nodes to one version. */
     private Optional<MixedVersions> mixed(Inventory.Cluster c, int versions) {
         boolean now = versions > 1 || state.get().active(c.name()).isPresent();
         return MixedVersions.of(state.get(), c.name()).filter(m -> now);
@@ -293,7 +293,7 @@ public final class StatusViews {
                 .map(why -> "the product may still be serving: " + why);
     }
 
-    /** While a rollout is in progress nodes leave and join as it is meant; otherwise this is for a person to repair. */
+    /** Reports a node outside its cluster, which an operator must repair. During a rollout, nodes leave and join by design. */
     private static Optional<String> alone(Inventory.Cluster c, String node, SortedMap<String, NodeObservation> seen) {
         return MembershipCheck.isAlone(c, node, seen)
                 ? Optional.of("the node is outside the cluster: it lists no other node, and none lists it; rejoin it"
@@ -357,7 +357,7 @@ public final class StatusViews {
                 .orElse("");
     }
 
-    /** Why a node is as it is, outside of what a rollout does with it. */
+    /** Explains a node's state. During a rollout, the rollout's explanation is used. */
     Explanation explainNode(Inventory.Cluster c, String node) {
         Optional<RolloutState> active = state.get().active(c.name());
         if (active.isPresent()) {

@@ -31,10 +31,10 @@ public final class WindowPreviews {
     private record Planned(RolloutState rollout, Forecast forecast) {}
 
     /**
-     * The openings.
+     * Previews the openings of the windows.
      *
-     * @param calendar the committed one, or that with another window in it
-     * @param cluster the only one that matters; empty: all
+     * @param calendar the committed calendar, possibly with a draft window
+     * @param cluster the only cluster to include; empty for all
      */
     public WindowPreview of(
             Calendar calendar, Collection<Window> windows, Optional<String> cluster, int count, Instant now) {
