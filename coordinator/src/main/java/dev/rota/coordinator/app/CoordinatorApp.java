@@ -76,9 +76,9 @@ public final class CoordinatorApp implements AutoCloseable {
     }
 
     /**
-     * Starts a coordinator; when this fails, nothing is left running.
+     * Starts a coordinator. After a failure, nothing is left running.
      *
-     * @param fatal told once when the journal has stopped for good: the process must end
+     * @param fatal called once when the journal has stopped permanently; the process must then exit
      */
     public static CoordinatorApp start(CoordinatorConfig config, Consumer<Throwable> fatal)
             throws IOException, JournalException {
@@ -183,7 +183,7 @@ public final class CoordinatorApp implements AutoCloseable {
         return thread;
     }
 
-    /** Applies the file's reloadable settings and the recipes, or nothing; the log and {@code rota doctor} tell a failure. */
+    /** Applies the file's reloadable settings and the recipes, or nothing; the log and {@code rota doctor} report a failure. */
     public void reload(Path file) {
         reloader.reload(file);
         console.ifPresent(ConsoleServer::reload);

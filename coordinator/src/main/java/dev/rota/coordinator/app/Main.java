@@ -53,7 +53,6 @@ public final class Main implements Runnable {
     @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Show stack traces and debug logs.")
     private boolean verbose;
 
-    /** For picocli. */
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
     public Main() {}
 
@@ -82,7 +81,7 @@ public final class Main implements Runnable {
                 "missing subcommand: init, issue, check, serve, backup, verify-backup, restore, recover, raise-term or notes");
     }
 
-    /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */
+    /** Prints errors for users. Only {@code --verbose} shows the stack trace. */
     private static final class Faults implements IExecutionExceptionHandler {
         @Override
         public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {

@@ -15,14 +15,14 @@ import java.util.concurrent.CompletableFuture;
 final class NotificationTester {
     private NotificationTester() {}
 
-    /** Who is told what, and how. */
+    /** A one-line description of a target and its filters. */
     static String summary(NotificationTarget t) {
         return "notifications to " + t.name() + ": " + t.way().what() + "; "
                 + (t.chosen().isEmpty() ? "all events" : String.join(", ", t.chosen()))
                 + (t.clusters().isEmpty() ? "" : " of " + String.join(", ", t.clusters()));
     }
 
-    /** Sends one and says what became of it. */
+    /** Sends a test notification and prints the result. */
     static ExitCode send(CoordinatorConfig config, String name, PrintWriter out) {
         List<String> names =
                 config.notifications().stream().map(NotificationTarget::name).toList();

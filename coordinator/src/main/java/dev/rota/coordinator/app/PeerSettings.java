@@ -56,7 +56,7 @@ final class PeerSettings {
         return addresses;
     }
 
-    /** What {@code check} says about it when all is well. */
+    /** The summary of the coordinators that {@code check} prints for a valid configuration. */
     static String summary(CoordinatorConfig config) {
         return config.coordinators().isEmpty()
                 ? "coordinators: only this one"
@@ -64,7 +64,7 @@ final class PeerSettings {
                         + config.coordinators().stream().map(Member::name).collect(Collectors.joining(", "));
     }
 
-    /** What need not keep it from serving and is worth a look. */
+    /** Problems of the configuration that do not prevent serving. */
     static List<String> warnings(CoordinatorConfig config) {
         List<String> warnings = new ArrayList<>();
         int count = config.coordinators().size();

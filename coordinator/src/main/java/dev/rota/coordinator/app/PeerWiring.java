@@ -84,7 +84,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
         }
     }
 
-    /** The texts of a product's notes; what is not here yet is fetched first, as far as it can be had. */
+    /** The texts of a product's notes. Missing files are fetched first where possible. */
     NoteSource notes(String product) {
         var missing = care.obtain(catalogue.noteBytes(product));
         if (!missing.isEmpty()) {

@@ -16,7 +16,7 @@ final class ResourceStack implements AutoCloseable {
         return resource;
     }
 
-    /** Closes everything once; what fails to close does not keep the rest open. */
+    /** Closes each resource once, and continues after a failure. */
     @Override
     public synchronized void close() {
         while (!open.isEmpty()) {

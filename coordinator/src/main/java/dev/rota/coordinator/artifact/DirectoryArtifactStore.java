@@ -15,10 +15,9 @@ import java.util.stream.Stream;
  * digest is verified. Only one process may use a directory.
  */
 public final class DirectoryArtifactStore implements ArtifactStore {
-    /** Biggest artifact that is accepted. */
     public static final long MAX_ARTIFACT_BYTES = 64L << 30;
 
-    // Stays free after an upload, so that the journal on the same disk can go on.
+    // Space that stays free after an upload, so that a journal on the same disk can still be written.
     private static final long DISK_FLOOR_BYTES = 256L << 20;
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
 
@@ -88,7 +87,7 @@ public final class DirectoryArtifactStore implements ArtifactStore {
         return shelf(sha256).resolve(sha256);
     }
 
-    /** The directory that holds all artifacts whose digest begins alike. */
+    /** The directory for all artifacts whose digests have the same first two digits. */
     private Path shelf(String sha256) {
         if (!SHA_256.matcher(sha256).matches()) {
             throw new IllegalArgumentException("'" + sha256 + "' is not a SHA-256 of 64 lower-case hex digits");

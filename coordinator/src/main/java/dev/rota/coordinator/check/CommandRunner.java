@@ -33,9 +33,9 @@ final class CommandRunner {
     }
 
     /**
-     * Runs it with more in its environment.
+     * Runs a command with additional environment variables.
      *
-     * @param input at most what a pipe holds, 64 KB: whether it is read is the program's business
+     * @param input at most 64 KB, the capacity of a pipe, because the program need not read it
      */
     static CheckResult run(List<String> command, Map<String, String> environment, String input, Duration timeout) {
         ProcessBuilder program = new ProcessBuilder(command);

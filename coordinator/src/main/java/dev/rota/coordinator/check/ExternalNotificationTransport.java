@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 
 /** Delivers notifications by HTTP or local command. Uses its own threads so that a hung target cannot block checks. */
 public final class ExternalNotificationTransport implements NotificationTransport, AutoCloseable {
-    /** More than there can be targets, each of which is told one thing at a time. */
+    /** Exceeds the maximum number of targets, each of which receives one notification at a time. */
     private static final int THREADS_MAX = 64;
-    /** Refusals that may pass; all others of the 400s mean that the same request would be refused again. */
+    /** The transient 4xx statuses. Any other 4xx status means that a retry would be rejected too. */
     private static final Set<Integer> MAY_PASS = Set.of(407, 408, 425, 429);
 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(

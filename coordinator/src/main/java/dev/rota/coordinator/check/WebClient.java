@@ -39,7 +39,7 @@ final class WebClient {
     private final Executor threads;
     private final int maxBytes;
 
-    /** {@code threads} look at the answers. */
+    /** {@code threads} process the responses. */
     WebClient(Executor threads, Proxy proxy) {
         this(threads, proxy, MAX_BYTES);
     }
@@ -58,7 +58,9 @@ final class WebClient {
                 .build();
     }
 
-    /** Asks, and returns at once; then either comes an answer, or why there is none. */
+    /**
+     * Sends a request without blocking. Calls either {@code answered} with the response or {@code silent} with the reason for its absence.
+     */
     void ask(
             HttpRequest.Builder request,
             Duration timeout,
@@ -96,7 +98,7 @@ final class WebClient {
         return cause instanceof IOException ? "no answer: " + cause.getMessage() : "no answer: " + cause;
     }
 
-    /** The beginning of a body; what comes after is not waited for. */
+    /** Collects the beginning of a body without waiting for the rest. */
     private final class Beginning implements HttpResponse.BodySubscriber<String> {
         private final CompletableFuture<String> body = new CompletableFuture<>();
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -111,7 +111,7 @@ final class ChecksReader {
                 .orElseGet(ChecksReader::nothing);
     }
 
-    /** In the place of one that has a problem: the configuration is not used. */
+    /** A placeholder for an invalid check. A configuration with errors is never used. */
     private static Check nothing() {
         return new Check.Tcp("", 0);
     }
@@ -163,7 +163,7 @@ final class ChecksReader {
         return new Check.Run(command(node));
     }
 
-    /** A program of this host and its arguments. */
+    /** Reads a local program and its arguments. */
     static List<String> command(YamlNode node) {
         List<String> words = node.list(YamlNode::string);
         if (node.isList() && (words.isEmpty() || words.get(0).isBlank() || words.size() > MAX_WORDS)) {

@@ -13,7 +13,7 @@ final class CommandsReader {
     private static final int MAX_COMMANDS = 100;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(50);
-    /** Longer ones would hold up those that watch a cluster: few can run at a time. */
+    /** Longer commands would delay probes and blockers, because only a few checks run at a time. */
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
     private CommandsReader() {}

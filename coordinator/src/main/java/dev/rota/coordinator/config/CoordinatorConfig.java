@@ -25,14 +25,14 @@ import java.util.Optional;
  * @param listen where agents and operators connect
  * @param tls its certificate, key and authority; in {@code data/tls} unless the file says otherwise
  * @param recipes the built-in ones and those of the recipes directory
- * @param heartbeat how often an agent shows that it is there
+ * @param heartbeat the agents' heartbeat interval
  * @param observe the interval of periodic agent observations
  * @param inventory the clusters and their nodes
  * @param coordinators all members of the journal, this one included; empty when this coordinator is alone
- * @param failureDetection how soon another coordinator that does not answer counts as gone
- * @param clockSkew how far this host's clock and the others may be apart
+ * @param failureDetection how soon an unresponsive coordinator counts as failed
+ * @param clockSkew the maximum skew between this host's clock and the others
  * @param checks external checks by cluster name
- * @param commands what scripts may have run, by name
+ * @param commands the commands that scripts may run, by name
  * @param notifications the notification targets
  * @param review when clusters require a review of release notes unless they say otherwise
  * @param web the console; empty if it is not served
@@ -57,7 +57,6 @@ public record CoordinatorConfig(
         Optional<Web> web,
         Optional<Listen> metrics,
         ReleaseSettings releases) {
-    /** Copies the collections. */
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);
         checks = Map.copyOf(checks);
@@ -65,7 +64,7 @@ public record CoordinatorConfig(
         notifications = List.copyOf(notifications);
     }
 
-    /** A host name or address of this host, and a port; port 0 takes a free one. */
+    /** A host name or address of this host, and a port; port 0 selects a free one. */
     public record Listen(String host, int port) {
         /** Resolves the host. */
         public InetSocketAddress address() throws UnknownHostException {
@@ -86,11 +85,11 @@ public record CoordinatorConfig(
      */
     public record Member(String name, Listen address, Listen peer) {}
 
-    /** How soon a coordinator counts as gone. */
+    /** How soon an unresponsive coordinator counts as failed. */
     public enum FailureDetection {
-        /** Survives the pauses of a busy machine. */
+        /** Tolerates the pauses of a busy machine. */
         NORMAL,
-        /** For machines that do nothing else. */
+        /** For dedicated machines. */
         FAST
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** Reads the list of coordinators. Names and addresses must be unique. */
 final class CoordinatorsReader {
-    /** Of these, two are a reserve for replacing lost ones: every entry waits for a majority. */
+    /** Includes two spare places for replacing lost members. The limit is low because every entry waits for a majority. */
     private static final int MAX_MEMBERS = 7;
 
     private final Map<String, String> placeOfName = new HashMap<>();

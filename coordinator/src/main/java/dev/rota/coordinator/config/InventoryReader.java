@@ -61,7 +61,7 @@ final class InventoryReader {
         return new Inventory(all);
     }
 
-    /** How the clusters that were read are watched from outside. */
+    /** The external checks of the clusters that were read. */
     SortedMap<String, ClusterChecks> checks() {
         return checks;
     }

@@ -32,13 +32,13 @@ final class NotificationsReader {
     private static final int MAX_TARGETS = 20;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
-    /** Who sends a test waits for its end. */
+    /** Bounded because an operator who sends a test notification waits for the result. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(20);
 
     private final SecretReader secrets;
     private final Inventory inventory;
 
-    /** {@code path} makes a path of the file complete. */
+    /** {@code path} resolves a path in the configuration file. */
     NotificationsReader(Function<YamlNode, Path> path, Inventory inventory) {
         this.secrets = new SecretReader(path);
         this.inventory = inventory;
@@ -94,7 +94,7 @@ final class NotificationsReader {
         SortedMap<String, String> headers = map.get("headers")
                 .map(n -> HeadersReader.read(n, secrets::line))
                 .orElseGet(TreeMap::new);
-        // In the place of one that has a problem: the configuration is not used.
+        // A placeholder for an invalid target. A configuration with errors is never used.
         return url.<NotificationTarget.Way>map(u -> new NotificationTarget.Web(u, headers, template))
                 .orElseGet(() -> new NotificationTarget.Run(List.of()));
     }

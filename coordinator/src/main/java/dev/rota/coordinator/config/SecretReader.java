@@ -14,12 +14,12 @@ final class SecretReader {
 
     private final Function<YamlNode, Path> path;
 
-    /** {@code path} makes a path of the configuration complete. */
+    /** {@code path} resolves a path in the configuration file. */
     SecretReader(Function<YamlNode, Path> path) {
         this.path = path;
     }
 
-    /** The value, which is on one line; empty after a problem, which never shows what is in a file. */
+    /** Reads a single-line secret. After an error it returns an empty string, and the message never shows a file's contents. */
     String line(YamlNode node) {
         String text = text(node);
         if (text.chars().anyMatch(Character::isISOControl)) {
@@ -29,7 +29,7 @@ final class SecretReader {
         return text;
     }
 
-    /** The same on any number of lines. */
+    /** Reads a secret that may have several lines. */
     String text(YamlNode node) {
         if (!node.isMap()) {
             return node.word();

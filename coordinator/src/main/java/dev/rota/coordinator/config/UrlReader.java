@@ -11,12 +11,12 @@ final class UrlReader {
 
     private UrlReader() {}
 
-    /** The address; where {@code text} is none, that is a problem of the node. */
+    /** Parses a URL, and reports an invalid one as a problem of the YAML node. */
     static Optional<URI> read(YamlNode node, String text) {
         return read(node, text, "'" + text + "'");
     }
 
-    /** The same for an address that must not be shown. */
+    /** Parses a secret URL, which error messages must not show. */
     static Optional<URI> secret(YamlNode node, String text) {
         return read(node, text, "this");
     }

@@ -105,7 +105,6 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    /** The port that is listened on. */
     public int port() {
         return connector.getLocalPort();
     }

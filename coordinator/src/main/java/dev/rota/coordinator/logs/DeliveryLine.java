@@ -37,7 +37,7 @@ final class DeliveryLine {
                 n.sentence());
     }
 
-    /** The attempt of a line; empty when it is none, such as one that was cut when the disk was full. */
+    /** Parses a line; empty if it is malformed, such as one truncated by a full disk. */
     static Optional<Delivery> parse(String line) {
         String[] p = line.split("\t", -1);
         if (p.length != PARTS || !p[3].matches("\\d{1,9}")) {

@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * rotated to {@code deliveries.log.1}. Thread-safe.
  */
 public final class DirectoryNotificationStore implements NotificationStore {
-    /** Bytes of each half of the log. */
+    /** The size limit of each of the two log files, in bytes. */
     static final long MAX_LOG = 1 << 20;
-    /** Last attempts that are remembered. */
+    /** The number of latest attempts kept in memory. */
     static final int MAX_REMEMBERED = 1000;
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryNotificationStore.class);
@@ -36,7 +36,7 @@ public final class DirectoryNotificationStore implements NotificationStore {
     private final Map<String, Delivery> remembered = new LinkedHashMap<>();
     private long size;
 
-    /** Keeps them in a directory, which is made if it does not exist. */
+    /** Creates the directory if it does not exist. */
     public DirectoryNotificationStore(Path directory) throws IOException {
         Files.createDirectories(directory);
         backlog = directory.resolve("backlog");
@@ -44,7 +44,7 @@ public final class DirectoryNotificationStore implements NotificationStore {
         older = directory.resolve("deliveries.log.1");
         for (Path file : List.of(older, log)) {
             if (Files.exists(file)) {
-                // Not strictly UTF-8: what was being written when the host went down may be anything.
+                // Decoded leniently, because a crash of the host may have left arbitrary bytes.
                 String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 text.lines().forEach(line -> DeliveryLine.parse(line).ifPresent(this::remember));
             }

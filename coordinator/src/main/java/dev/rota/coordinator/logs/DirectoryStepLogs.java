@@ -24,32 +24,30 @@ import org.slf4j.LoggerFactory;
 
 /** Stores step output as length-delimited messages, one file per rollout. Thread-safe. */
 public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
-    /** Most characters kept of one step. */
     static final int MAX_STEP_CHARS = 1 << 20;
-    /** Most characters kept of one rollout. */
     static final int MAX_ROLLOUT_CHARS = 16 << 20;
 
-    /** Most files that are kept open, and most rollouts whose output is cached. */
+    /** The maximum number of open files, and of rollouts whose output is cached. */
     private static final int MAX_FILES = 8;
-    /** Most rollouts whose size is remembered; that of another is counted again from its file. */
+    /** The maximum number of rollouts whose size is cached. The size of another is recomputed from its file. */
     private static final int MAX_COUNTED = 64;
 
     private static final String CUT = "... (more output, not kept)\n";
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryStepLogs.class);
 
     private final Path directory;
-    // In each map, the entry that was not used for longest comes first.
+    // In each map, the least recently used entry comes first.
     private final Map<String, OutputStream> files = new LinkedHashMap<>(MAX_FILES, 0.75f, true);
     private final Map<String, Size> sizes = new LinkedHashMap<>(MAX_COUNTED, 0.75f, true);
-    /** Only logs that were read: a followed one is read with every change. */
+    /** Caches only logs that were read, because a followed log is read on every change. */
     private final Map<String, List<Chunk>> cache = new LinkedHashMap<>(MAX_FILES, 0.75f, true);
 
-    /** Keeps the logs in a directory, which is made if it does not exist. */
+    /** Creates the directory if it does not exist. */
     public DirectoryStepLogs(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
     }
 
-    /** How many characters of a rollout were kept. */
+    /** The number of stored characters of a rollout. */
     private static final class Size {
         private final Map<StepKey, Integer> kept = new HashMap<>();
         private long total;
@@ -105,7 +103,7 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
         Files.deleteIfExists(path(rolloutId));
     }
 
-    /** Opens the file of a rollout to write to its end. */
+    /** Opens a rollout's file for appending. */
     private OutputStream file(String rolloutId) throws IOException {
         OutputStream known = files.get(rolloutId);
         if (known != null) {
@@ -121,7 +119,7 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
         return opened;
     }
 
-    /** Closes the files; what is appended later opens its file again. */
+    /** Closes the files. A later append reopens its file. */
     @Override
     public synchronized void close() throws IOException {
         for (OutputStream file : files.values()) {

@@ -14,10 +14,10 @@ public final class CertificateGauges {
     private final Supplier<List<KnownCertificate>> inUse;
 
     /**
-     * Creates it.
+     * Creates the gauges.
      *
      * @param own the expiry of the certificates that this coordinator loaded, by kind
-     * @param inUse the journal's certificates that still matter
+     * @param inUse the journal's certificates that are still in use
      */
     public CertificateGauges(Supplier<Map<String, Instant>> own, Supplier<List<KnownCertificate>> inUse) {
         this.own = own;

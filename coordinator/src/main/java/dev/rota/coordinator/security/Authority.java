@@ -38,7 +38,7 @@ public final class Authority {
     }
 
     /**
-     * Makes a new authority in a directory: {@code ca.pem} and {@code ca-key.pem} (mode 0600), valid for ten years.
+     * Creates an authority in a directory: {@code ca.pem} and {@code ca-key.pem} (mode 0600), valid for ten years.
      *
      * @throws FileAlreadyExistsException when there is one already
      */

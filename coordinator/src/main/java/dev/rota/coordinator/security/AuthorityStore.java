@@ -48,7 +48,7 @@ public final class AuthorityStore {
         return trusted;
     }
 
-    /** Whether an authority of Rota's is trusted, and nothing stands where its copy would go. */
+    /** Whether a Rota authority is trusted and this coordinator has no key file for it. */
     public boolean lacksCopy() {
         return authority.isEmpty()
                 && trusted.stream().anyMatch(RotaCertificates::isIssuedByRota)

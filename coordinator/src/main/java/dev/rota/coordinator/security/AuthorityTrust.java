@@ -21,10 +21,10 @@ public final class AuthorityTrust {
     private AuthorityTrust() {}
 
     /**
-     * Checks certificates as the JDK does, by PKIX, except for who does the sums: Bouncy Castle verifies an EC signature in a third of the
-     * time, which is most of what a connection costs a coordinator (0.4 ms against 1.4 ms).
+     * Validates certificates by PKIX as the JDK does, but verifies signatures with Bouncy Castle. It takes a third of the time for an EC
+     * signature (0.4 ms instead of 1.4 ms), which is most of a connection's cost for a coordinator.
      *
-     * @param ca file with certificates of authorities, PEM
+     * @param ca a PEM file with the CA certificates
      * @throws IOException naming the file when it has none or cannot be read
      */
     public static X509ExtendedTrustManager in(Path ca) throws IOException {
@@ -45,12 +45,12 @@ public final class AuthorityTrust {
         }
     }
 
-    /** The same, but clients that are known are not looked at again. */
+    /** As {@link #in(Path)}, but skips the validation of client certificates in the cache. */
     public static X509ExtendedTrustManager in(Path ca, VerifiedCertificateCache known) throws IOException {
         return known.before(in(ca));
     }
 
-    /** Asked last, so that only who names it gets it. */
+    /** Registers Bouncy Castle with the lowest priority, so that it is used only where it is requested by name. */
     private static String provider() {
         Provider provider = new BouncyCastleProvider();
         if (Security.getProvider(provider.getName()) == null) {

@@ -9,11 +9,8 @@ import java.util.Optional;
 
 /** The CA certificate, own certificate and private key of a TLS endpoint, in PEM format. */
 public record Credentials(String ca, String certificate, String key) {
-    /** File name of the authority's certificate. */
     public static final String CA_FILE = "ca.pem";
-    /** File name of the own certificate. */
     public static final String CERTIFICATE_FILE = "cert.pem";
-    /** File name of the key. */
     public static final String KEY_FILE = "key.pem";
 
     /**
@@ -31,16 +28,16 @@ public record Credentials(String ca, String certificate, String key) {
         PrivateFiles.writePublic(directory.resolve(CA_FILE), ca);
     }
 
-    /** Never the key. */
+    /** Omits the key. */
     @Override
     public String toString() {
         return "Credentials";
     }
 
     /**
-     * Whom the certificate in a PEM file is for; empty when it carries no identity.
+     * The identity of the certificate in a PEM file; empty if it has none.
      *
-     * @throws IOException when it cannot be read
+     * @throws IOException when the file cannot be read
      */
     public static Optional<Identity> owner(Path certificate) throws IOException {
         return Identity.of(CertificateChains.leaf(PemFiles.certificates(certificate)));

@@ -10,18 +10,17 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public abstract class DelegatingTrustManager extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager authority;
 
-    /** Around this one. */
     protected DelegatingTrustManager(X509ExtendedTrustManager authority) {
         this.authority = authority;
     }
 
-    /** What the other one asks for. */
+    /** The wrapped trust manager's check. */
     protected interface Check {
-        /** Returns if all is well. */
+        /** Returns normally if the chain is trusted. */
         void run() throws CertificateException;
     }
 
-    /** Decides about a client or a server; {@code authority} is to be run, or to be known to hold. */
+    /** Checks a client or server chain. An implementation must run {@code authority} unless that is already known to pass. */
     protected abstract void check(X509Certificate[] chain, boolean client, Check authority) throws CertificateException;
 
     @Override

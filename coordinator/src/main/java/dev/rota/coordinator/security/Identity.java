@@ -16,9 +16,8 @@ import java.util.regex.Pattern;
  * {@code rota://operator/NAME?role=ROLE} or {@code rota://coordinator/NAME}.
  */
 public sealed interface Identity {
-    /** The agent of one node; speaks for no other. */
+    /** The agent of one node. It cannot act for another node. */
     record Agent(String node) implements Identity {
-        /** Checks the name. */
         public Agent {
             Names.require("node", node);
         }
@@ -34,9 +33,8 @@ public sealed interface Identity {
         }
     }
 
-    /** A person or a script. */
+    /** A human or automated operator. */
     record Operator(String name, Role role) implements Identity {
-        /** Checks the name. */
         public Operator {
             Names.require("operator", name);
         }
@@ -52,9 +50,7 @@ public sealed interface Identity {
         }
     }
 
-    /** A coordinator. */
     record Coordinator(String name) implements Identity {
-        /** Checks the name. */
         public Coordinator {
             Names.require("coordinator", name);
         }
@@ -133,7 +129,7 @@ public sealed interface Identity {
         }
     }
 
-    /** How identities are written. */
+    /** The URI syntax of identities. */
     final class Uris {
         // GeneralName.uniformResourceIdentifier, RFC 5280 4.2.1.6
         private static final int URI_TYPE = 6;

@@ -15,16 +15,15 @@ public final class Names {
 
     private Names() {}
 
-    /** Whether the name keeps the rule. */
     public static boolean valid(String name) {
         return VALID.matcher(name).matches();
     }
 
     /**
-     * Returns the name.
+     * Validates a name and returns it.
      *
-     * @param what what it names, for the message
-     * @throws IllegalArgumentException when it does not keep the rule
+     * @param what the kind of name, for the error message
+     * @throws IllegalArgumentException if the name is invalid
      */
     public static String require(String what, String name) {
         if (!valid(name)) {

@@ -19,9 +19,9 @@ public final class PeerTls {
     private PeerTls() {}
 
     /**
-     * A context that trusts coordinators of this authority alone; certificates of agents and operators are refused.
+     * A context that trusts only coordinators of this authority, and refuses the certificates of agents and operators.
      *
-     * @throws IOException when a file cannot be read or used, or the key is open to others
+     * @throws IOException when a file cannot be read or used, or the key is accessible to other users
      */
     public static SSLContext context(Path ca, Path certificate, Path key) throws IOException {
         PrivateFiles.requirePrivate(key);
@@ -45,7 +45,7 @@ public final class PeerTls {
         }
     }
 
-    /** The authority's own check, and the certificate is a coordinator's. */
+    /** Requires a coordinator's certificate in addition to the authority's check. */
     private static final class CoordinatorsOnly extends DelegatingTrustManager {
         CoordinatorsOnly(X509ExtendedTrustManager authority) {
             super(authority);

@@ -22,9 +22,9 @@ public final class PrivateFiles {
     private PrivateFiles() {}
 
     /**
-     * Makes sure that only the owner may use the file.
+     * Checks that only the owner can access the file.
      *
-     * @throws IOException when it cannot be read, or others may read it; the message names the command that helps
+     * @throws IOException when it cannot be read, or others may read it; the message names the command that fixes this
      */
     public static void requirePrivate(Path file) throws IOException {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
@@ -34,7 +34,7 @@ public final class PrivateFiles {
         }
     }
 
-    /** Creates the directory and its missing parents with mode 0700; what is there keeps its mode. */
+    /** Creates the directory and its missing parents with mode 0700; existing ones keep their mode. */
     static void createDirectory(Path directory) throws IOException {
         Files.createDirectories(directory, mode("rwx------"));
     }
@@ -49,7 +49,7 @@ public final class PrivateFiles {
         write(file, text, "rw-r--r--");
     }
 
-    /** Refuses when one of the files is there already. */
+    /** Fails if any of the files exists. */
     static void requireAbsent(Path... files) throws FileAlreadyExistsException {
         for (Path file : files) {
             if (Files.exists(file)) {

@@ -6,11 +6,11 @@ import java.util.Optional;
 
 /** An operator's permission level. Each role includes the preceding ones. */
 public enum Role {
-    /** Look at everything, change nothing. */
+    /** May read everything and change nothing. */
     VIEWER,
-    /** Add, withdraw and remove releases, import notes, plan, apply, pause, resume, abort, retry. */
+    /** May add, withdraw and remove releases, import notes, plan, apply, pause, resume, abort and retry. */
     OPERATOR,
-    /** Override what needs an override. */
+    /** May also override safeguards and administer the installation. */
     ADMIN;
 
     /** The word in certificates and on the command line. */

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * reconnects. Key possession, expiry and identity are still checked on every connection.
  */
 public final class VerifiedCertificateCache {
-    /** With more than that all are forgotten. */
+    /** The cache is cleared when it would exceed this size. */
     private static final int MOST = 100_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(VerifiedCertificateCache.class);
@@ -40,17 +40,17 @@ public final class VerifiedCertificateCache {
         this.authority = authority;
     }
 
-    /** None yet, and none after a restart. */
+    /** An empty cache that is not persisted. */
     public static VerifiedCertificateCache none() {
         return new VerifiedCertificateCache(Optional.empty(), "");
     }
 
     /**
-     * Those of a file. It begins anew for other authorities, and for another Java, whose rules may be stricter. If it cannot be used, as on
-     * a full disk, nobody is known yet.
+     * Opens the cache that is persisted in a file. It is reset when the authorities change, or the Java version, whose rules may be
+     * stricter. If the file is unusable, as on a full disk, the cache starts empty.
      *
-     * @param ca file with certificates of authorities
-     * @throws IOException when that one cannot be read
+     * @param ca the file with the CA certificates
+     * @throws IOException when {@code ca} cannot be read
      */
     public static VerifiedCertificateCache in(Path file, Path ca) throws IOException {
         String rules;
@@ -78,7 +78,7 @@ public final class VerifiedCertificateCache {
         }
     }
 
-    /** Asks that one only about clients that are not known. */
+    /** Wraps a trust manager so that it is skipped for cached client chains. */
     X509ExtendedTrustManager before(X509ExtendedTrustManager trust) {
         return new DelegatingTrustManager(trust) {
             @Override

@@ -124,7 +124,7 @@ public final class ConsoleHandler extends Handler.Abstract {
             };
         } catch (Refusal e) {
             boolean denied = e.kind() == Refusal.Kind.DENIED;
-            // The leader's name and address are not for strangers.
+            // The leader's name and address must not be shown to unauthenticated clients.
             String message = RefusalCode.NOT_LEADER.matches(e.code())
                     ? "this coordinator is not the leader"
                     : String.valueOf(e.getMessage());
@@ -181,7 +181,7 @@ public final class ConsoleHandler extends Handler.Abstract {
             }
             return services.sessions().authenticate(exchange.cookie());
         } catch (Refusal e) {
-            // Every open page of an ended session asks once more, which is no attempt to get in.
+            // Every open page of an ended session polls once more, which is not an intrusion attempt.
             throw exchange.method().equals("POST")
                     ? exchange.denied(Optional.empty(), "SubmitForm", String.valueOf(e.getMessage()))
                     : e;

@@ -17,7 +17,7 @@ import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Fields;
 
-/** One HTTP request, whether or not its sender is signed in, and its way into the audit log. */
+/** One HTTP request, signed in or not, and its reporting to the audit log. */
 final class Exchange {
     /** The prefix makes browsers refuse a cookie that is not Secure, or that another host has set. */
     static final String COOKIE = "__Host-rota";

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Shows a rollout, and carries out the answers to it. */
+/** Shows a rollout, and executes the operator's actions on it. */
 final class RolloutPages {
     private static final int MAX_LOG_CHARS = 4 << 20;
 

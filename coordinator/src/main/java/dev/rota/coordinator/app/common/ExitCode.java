@@ -2,7 +2,7 @@ package dev.rota.coordinator.app.common;
 
 /** The exit codes of {@code rota-coordinator}. */
 public enum ExitCode {
-    /** As asked. */
+    /** Success. */
     OK(0),
     /** A fault of the coordinator or of its host. */
     INTERNAL(1),

@@ -23,7 +23,6 @@ public final class NotesCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "missing subcommand: read, evaluate or sql");
     }
 
-    /** How a result is written. */
     enum Output {
         text,
         json

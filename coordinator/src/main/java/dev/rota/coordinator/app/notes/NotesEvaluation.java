@@ -33,7 +33,7 @@ final class NotesEvaluation {
         this.root = root.toAbsolutePath().normalize();
     }
 
-    /** The answer to one row. */
+    /** The result for one row. */
     record Answer(NotesRow row, Mode mode, String code, Optional<Finding> evidence, Optional<NotesReading> reading) {
         /** The fields, separated by tabs. */
         String line() {
@@ -46,7 +46,7 @@ final class NotesEvaluation {
 
     Answer answer(NotesRow row) throws IOException {
         if (MODULES.contains(row.from()) && MODULES.contains(row.to())) {
-            // A module is exchanged node by node, whatever the notes of the product say about upgrades.
+            // Modules are reloaded node by node, whatever the product's notes say about upgrades.
             return new Answer(row, Mode.SOFT, "PROCEDURE_DEFAULT", Optional.empty(), Optional.empty());
         }
         Optional<Version> from = version(row.from());
@@ -62,7 +62,7 @@ final class NotesEvaluation {
         return new Answer(row, decision.mode(), decision.code(), decision.evidence(), Optional.of(decision.reading()));
     }
 
-    /** The first word that is a release; 2.1.1x is the lowest of them. */
+    /** Parses the first word as a version. A range such as 2.1.1x yields its lowest version. */
     private static Optional<Version> version(String text) {
         String word = text.strip().split(" ", 2)[0];
         return Version.tryParse(word).or(() -> ReleaseRange.of(word).map(ReleaseRange::low));

@@ -25,7 +25,7 @@ final class NotesFiles {
         return notes;
     }
 
-    /** One note, under a name. */
+    /** Reads one note and gives it that name. */
     static Note read(Path file, String name) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return NoteBytes.decode(name, in.readNBytes(NoteBytes.MAX_BYTES + 1));

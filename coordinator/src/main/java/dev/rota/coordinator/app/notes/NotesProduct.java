@@ -21,7 +21,7 @@ final class NotesProduct {
         return recipes.find(product).<ProductRules>map(FromRecipe::new).orElseGet(() -> new Unknown(product));
     }
 
-    /** A cluster that may be upgraded node by node, from any release to any later one. */
+    /** The rules of a product without a recipe: it may be upgraded node by node, from any release to any later one. */
     private record Unknown(String name) implements ProductRules {
         @Override
         public RecipePhrases phrases() {
@@ -62,7 +62,7 @@ final class NotesProduct {
                     : Mode.FULL_STOP;
         }
 
-        /** What the notes name as neighbours is one step; of what they do not name, the recipe knows. */
+        /** Releases that the notes name as consecutive are one step. For other releases, the recipe decides. */
         @Override
         public Optional<String> skips(Version from, Version to, SortedSet<Version> known) {
             if (recipe.path().kind() != PathRule.Kind.CONSECUTIVE_FOR_SOFT) {

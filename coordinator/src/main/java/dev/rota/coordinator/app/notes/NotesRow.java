@@ -9,7 +9,7 @@ import java.util.TreeMap;
 record NotesRow(String product, String from, String to, String file) {
     private static final List<String> COLUMNS = List.of("product", "from", "to", "file");
 
-    /** Reads the four columns by their names in the first line; the others are not looked at. */
+    /** Reads the four columns that the header line names, and ignores the others. */
     static List<NotesRow> table(String text) {
         return fields(text, COLUMNS).stream()
                 .map(fields -> of(fields, fields.getOrDefault("file", "")))

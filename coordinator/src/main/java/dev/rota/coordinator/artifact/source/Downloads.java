@@ -105,7 +105,7 @@ final class Downloads {
         });
     }
 
-    /** Stores an artifact that is written here. */
+    /** Stores an artifact that {@code writer} generates locally. */
     Release.ArtifactRef packed(Recipe recipe, String name, IOConsumer<Path> writer) throws IOException {
         return inScratch(directory -> {
             writer.accept(directory.resolve(name));

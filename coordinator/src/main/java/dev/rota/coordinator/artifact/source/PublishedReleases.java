@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 
 /** The sources that a coordinator reaches over HTTP or in a directory. */
 public final class PublishedReleases implements ReleaseSources {
-    /** More than the artifact that names an image. */
+    /** Exceeds the size of an artifact that names an image. */
     private static final int IMAGE_BYTES = 4096;
 
     private final ArtifactStore store;

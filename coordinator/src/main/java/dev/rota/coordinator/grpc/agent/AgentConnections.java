@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the single active connection of each agent. */
 public final class AgentConnections implements AgentLinks {
-    /** Orders everything that happens to one node; grows with the nodes that certificates were issued for, and no further. */
+    /** Serializes the events of one node. The number of slots is bounded by the nodes that have certificates. */
     static final class Slot {
         private volatile @Nullable AgentStream current;
 
@@ -24,7 +24,6 @@ public final class AgentConnections implements AgentLinks {
 
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
 
-    /** Without connections. */
     public AgentConnections() {}
 
     @Override

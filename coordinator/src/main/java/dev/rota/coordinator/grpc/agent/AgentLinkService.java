@@ -41,7 +41,7 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
     private final Set<AgentStream> streams = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watcher;
 
-    /** Starts watching for silent agents; {@code expected} says of an artifact that is not there whether it will be, by its digest. */
+    /** Starts watching for silent agents. {@code expected} tests by digest whether a missing artifact is still to arrive. */
     public AgentLinkService(
             AgentConnections connections,
             AgentEvents events,
@@ -62,7 +62,7 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
     }
 
     private static ScheduledExecutorService watcher() {
-        // After the service was closed there is nobody to tell about a stream's end.
+        // After the service is closed, the end of a stream needs no reporting, so late tasks are discarded.
         return new ScheduledThreadPoolExecutor(
                 1,
                 task -> {
@@ -149,7 +149,7 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
         streams.forEach(stream -> stream.endIfSilent(limit));
     }
 
-    /** This coordinator does not lead any more: sends all agents to the leader. Does not block. */
+    /** Redirects all agents to the leader after the loss of leadership. Does not block. */
     public void leadershipLost() {
         watcher.execute(this::redirectAll);
     }
@@ -159,7 +159,7 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
         streams.forEach(stream -> stream.end(redirect));
     }
 
-    /** Ends all streams; agents come back by themselves. */
+    /** Ends all streams. The agents reconnect automatically. */
     @Override
     public void close() {
         streams.forEach(stream -> stream.end(Status.UNAVAILABLE.withDescription("the coordinator is stopping")));

@@ -36,7 +36,7 @@ final class AgentMessageLimits {
 
     private AgentMessageLimits() {}
 
-    /** What is wrong with the message, if anything is; the first problem only. */
+    /** The first limit that the message violates, if any. */
     static Optional<String> check(AgentMessage message) {
         AgentMessageLimits bounds = new AgentMessageLimits();
         switch (message.getBodyCase()) {
@@ -48,7 +48,7 @@ final class AgentMessageLimits {
             case MODULES -> bounds.modules(message.getModules());
             case HEARTBEAT -> bounds.time("heartbeat.at", message.getHeartbeat().getAt());
             case REHEARSAL_PROGRESS, REHEARSAL_RESULT -> {
-                // The receiver cuts them: a refused result would be sent again on every reconnect.
+                // The receiver truncates them: a refused result would be sent again on every reconnect.
             }
             case BODY_NOT_SET -> bounds.refuse("the message is empty or of an unknown type");
         }

@@ -122,7 +122,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
             }
             greeted = true;
             instance = hello.getInstance();
-            // Before anybody else can send: Welcome is the first message.
+            // Welcome must be the first message, so it is sent before other threads can use the stream.
             send(CoordinatorMessage.newBuilder().setWelcome(welcome()).build());
             slot.current(this);
             events.connected(node, hello);
@@ -195,7 +195,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
         backlog = 0;
     }
 
-    /** Ends the stream when nothing was heard for too long. */
+    /** Ends the stream if no message has arrived within {@code limit}. */
     void endIfSilent(Duration limit) {
         if (System.nanoTime() - lastHeardNanos > limit.toNanos()) {
             end(Status.UNAVAILABLE.withDescription(
@@ -203,7 +203,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
         }
     }
 
-    /** Ends the stream. Everybody else learns about it a moment later, on a thread that holds no lock. */
+    /** Ends the stream. Listeners are notified later, on a thread that holds no lock. */
     void end(Status status) {
         end(status.asRuntimeException());
     }

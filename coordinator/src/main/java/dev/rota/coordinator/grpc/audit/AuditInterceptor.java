@@ -156,7 +156,7 @@ public final class AuditInterceptor implements ServerInterceptor {
 
         @Override
         public void onCancel() {
-            // A handler with a single response goes on once it has the whole request, and still closes the call.
+            // A handler with a single response continues once it has the whole request, and still closes the call.
             if (!type.serverSendsOneMessage()) {
                 audit.failed(AuditEvent.Outcome.UNKNOWN, Status.Code.CANCELLED.name(), "the caller went away");
             } else if (!halfClosed) {

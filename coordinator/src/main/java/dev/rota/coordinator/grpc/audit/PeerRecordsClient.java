@@ -90,7 +90,7 @@ public final class PeerRecordsClient implements AuditPeers, StepLogPeers {
 
         @Override
         public void onCompleted() {
-            // The value came before.
+            // onNext has already delivered the response.
         }
     }
 }

@@ -77,7 +77,6 @@ import io.grpc.stub.StreamObserver;
 public final class OperatorEndpoint extends OperatorGrpc.OperatorImplBase {
     private final OperatorApi api;
 
-    /** Creates it. */
     public OperatorEndpoint(OperatorApi api) {
         this.api = api;
     }

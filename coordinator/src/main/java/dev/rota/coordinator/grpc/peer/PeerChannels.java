@@ -27,7 +27,7 @@ public final class PeerChannels implements PeerClients.Connector {
     private final SslContext context;
 
     /**
-     * Uses these files.
+     * Loads the TLS files.
      *
      * @throws IOException when they cannot be used
      */

@@ -34,10 +34,10 @@ import java.util.function.Function;
 
 /** Calls other coordinators, with one lazily opened channel for each. */
 public final class PeerClients implements ArtifactPeers, NotificationPeers, AutoCloseable {
-    /** For everything but the bytes. */
+    /** The deadline of all calls except transfers. */
     private static final Duration CALL_LIMIT = Duration.ofSeconds(20);
 
-    /** The slowest transfer that is waited for. */
+    /** The lowest transfer rate that the deadlines allow for. */
     private static final long BYTES_PER_SECOND = 4L << 20;
 
     private final Function<String, String> addresses;
@@ -46,13 +46,12 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
     private final Map<String, Object> transfers = new ConcurrentHashMap<>();
 
-    /** Opens channels. */
     public interface Connector {
         /** A channel to {@code host:port}; connects in the background. */
         ManagedChannel connect(String address);
     }
 
-    /** {@code addresses} says where agents and operators reach a coordinator; empty when that is not known. */
+    /** {@code addresses} supplies a coordinator's address for agents and operators, or an empty string if it is unknown. */
     public PeerClients(Function<String, String> addresses, Connector connector, ArtifactStore store) {
         this.addresses = addresses;
         this.connector = connector;
@@ -157,7 +156,7 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
                     + "' is unknown; add it to 'coordinators' in the configuration");
         }
         ManagedChannel channel = channels.computeIfAbsent(address, connector::connect);
-        // gRPC's own pause after a failed connection grows to minutes.
+        // gRPC's own backoff after a failed connection grows to minutes.
         channel.resetConnectBackoff();
         return channel;
     }

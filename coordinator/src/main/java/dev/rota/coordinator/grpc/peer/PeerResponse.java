@@ -26,6 +26,6 @@ final class PeerResponse<T> implements StreamObserver<T> {
 
     @Override
     public void onCompleted() {
-        // the answer came before
+        // onNext has already delivered the response.
     }
 }

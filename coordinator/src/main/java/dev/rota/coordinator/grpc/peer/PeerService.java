@@ -37,12 +37,12 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private final Clock clock;
     private final Consumer<NotificationBacklog> notices;
 
-    /** Gets bytes into the own store. */
+    /** Fetches artifacts into the local store. */
     public interface Holder {
         /**
-         * Fetches from a coordinator those that the store does not have; blocks.
+         * Fetches the artifacts that the store lacks from a coordinator. Blocks.
          *
-         * @throws IOException when one of them cannot be had
+         * @throws IOException if one of them cannot be fetched
          */
         void hold(String from, List<StoredArtifact> artifacts) throws IOException;
     }
@@ -50,9 +50,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     /**
      * Creates the service.
      *
-     * @param executor fetches
-     * @param inventorySha256 of the clusters in the own configuration
-     * @param notices hears from the leader what people and programs outside are still to be told
+     * @param executor runs the fetches
+     * @param inventorySha256 supplies the digest of the clusters in the local configuration
+     * @param notices receives the leader's notification backlog
      */
     public PeerService(
             Holder holder,

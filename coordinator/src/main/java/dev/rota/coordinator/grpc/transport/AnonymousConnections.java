@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Closes connections without a client certificate after a short time, so that strangers cannot keep sockets open. */
+/** Closes connections without a client certificate after a short time, so that unauthenticated clients cannot keep sockets open. */
 final class AnonymousConnections extends ServerTransportFilter {
     /** An enrolment waits for at most one commit. */
     private static final long LIFETIME_SECONDS = 20;

@@ -27,7 +27,7 @@ public final class Callers {
     }
 
     /**
-     * The node whose agent calls.
+     * The node of the calling agent.
      *
      * @throws StatusRuntimeException PERMISSION_DENIED, naming the caller
      */
@@ -40,7 +40,7 @@ public final class Callers {
     }
 
     /**
-     * The coordinator that calls.
+     * The name of the calling coordinator.
      *
      * @throws StatusRuntimeException PERMISSION_DENIED, naming the caller
      */
@@ -53,7 +53,7 @@ public final class Callers {
     }
 
     /**
-     * Makes sure that an agent or a coordinator calls.
+     * Requires the caller to be an agent or a coordinator.
      *
      * @return whether it is an agent
      * @throws StatusRuntimeException PERMISSION_DENIED, naming the caller

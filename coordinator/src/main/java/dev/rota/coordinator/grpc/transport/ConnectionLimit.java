@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ConnectionLimit extends ServerTransportFilter implements ServerInterceptor {
     private static final Attributes.Key<Boolean> OVER_LIMIT = Attributes.Key.create("rota-over-limit");
 
-    /** Strangers must not use up the connections of agents and operators. */
+    /** Unauthenticated clients must not use up the connections of agents and operators. */
     private static final Attributes.Key<Boolean> ANONYMOUS = Attributes.Key.create("rota-anonymous");
 
     private final int maximum;

@@ -32,15 +32,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * except to enrol.
  */
 public final class GrpcServer implements AutoCloseable {
-    /** Biggest message that is accepted. */
     public static final int MAX_MESSAGE_BYTES = 4 << 20;
-    /** Most connections that are served at a time: those of 10,000 agents, each perhaps with a dead one before it, and of operators. */
+    /** Allows for 10,000 agents, each possibly with a dead previous connection, and for operators. */
     public static final int MAX_CONNECTIONS = 20_500;
 
     private static final int MAX_METADATA_BYTES = 8 << 10;
     /**
-     * What a call may have sent that was not read yet: 80 MB/s of an upload with 50 ms there and back. A fixed size, since measuring a better one
-     * costs a ping and its answer for almost every message.
+     * Allows an upload of 80 MB/s at a round-trip time of 50 ms. The size is fixed, because tuning it costs a ping round trip for almost
+     * every message.
      */
     private static final int FLOW_CONTROL_WINDOW = 4 << 20;
 
@@ -52,8 +51,8 @@ public final class GrpcServer implements AutoCloseable {
     private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 10;
     private static final long MAX_IDLE_SECONDS = 300;
     private static final long STOP_SECONDS = 2;
-    // Calls that block (storing an upload, waiting for a commit) are few; without a bound a fleet that comes back makes
-    // hundreds.
+    // Few calls block (storing an upload, waiting for a commit). Without a bound, a reconnecting fleet creates hundreds
+    // of threads.
     private static final int MAX_THREADS = 32;
     private static final long THREAD_IDLE_SECONDS = 30;
 
@@ -70,10 +69,10 @@ public final class GrpcServer implements AutoCloseable {
     /**
      * Starts serving.
      *
-     * @param listen where; port 0 takes a free one
-     * @param known clients' certificates that need not be looked at again
-     * @param interceptors see each call in this order, once the caller is identified and before a stranger is refused
-     * @throws IOException when the port is taken, a file cannot be read, or the key is open to others
+     * @param listen the listen address; port 0 selects a free port
+     * @param known the client certificates that need no further verification
+     * @param interceptors see each call in this order, after the caller is identified and before an unauthenticated one is refused
+     * @throws IOException when the port is in use, a file cannot be read, or the key is accessible to other users
      */
     public static GrpcServer start(
             InetSocketAddress listen,
@@ -144,7 +143,7 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Makes sure that the server could use these files.
+     * Checks that the server could use these files.
      *
      * @throws IOException naming what is wrong with them
      */
@@ -171,7 +170,6 @@ public final class GrpcServer implements AutoCloseable {
         }
     }
 
-    /** The port that is listened on. */
     public int port() {
         return server.getPort();
     }
@@ -181,7 +179,7 @@ public final class GrpcServer implements AutoCloseable {
         server.awaitTermination();
     }
 
-    /** Accepts nothing more, lets calls end for a moment, then ends them. Idempotent. */
+    /** Stops accepting calls, gives open ones a short grace period, and then cancels them. Idempotent. */
     @Override
     public void close() {
         server.shutdown();

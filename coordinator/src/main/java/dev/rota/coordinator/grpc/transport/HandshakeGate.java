@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * up, since each would still cost half a handshake.
  */
 final class HandshakeGate extends ServerTransportFilter {
-    /** With 200 ms to an agent and back that is still some 400 connections a second. */
+    /** Still allows about 400 connections a second at a round-trip time of 200 ms. */
     private static final int MAX_UNDER_WAY = 256;
-    /** So long a connection counts that stays silent: it must not keep others out. */
+    /** How long a silent connection counts towards the limit, so that it cannot block others. */
     private static final long LONGEST_MS = 1000;
 
     /** Linux's name of the state, {@code TCP_ESTABLISHED} in netinet/tcp.h. */
@@ -58,7 +58,7 @@ final class HandshakeGate extends ServerTransportFilter {
         }
     }
 
-    /** Whether the other end has closed it already, as far as the system tells. */
+    /** Whether the peer has already closed the connection, as far as the operating system reports it. */
     private static boolean isGone(Channel accepted) {
         return accepted instanceof EpollSocketChannel socket && socket.tcpInfo().state() != ESTABLISHED;
     }
@@ -72,7 +72,7 @@ final class HandshakeGate extends ServerTransportFilter {
         return attributes;
     }
 
-    /** On the listening socket's own thread it goes on accepting after what made it stop. */
+    /** Resumes accepting on the listening socket's own thread, so that this runs after the code that suspended it. */
     private void ended(SocketAddress from) {
         Channel socket = listening;
         if (inProgress.remove(from) && inProgress.size() < MAX_UNDER_WAY && socket != null) {

@@ -29,7 +29,7 @@ final class ServerSockets implements AutoCloseable {
         return new MultiThreadIoEventLoopGroup(threads, starting, new EventLoopChooser(), handlers);
     }
 
-    /** Has the server use them. */
+    /** Sets the threads and the socket on the server's builder. */
     void configure(NettyServerBuilder builder) {
         builder.bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving)

@@ -120,7 +120,7 @@ public final class CalendarDays {
                         new Bar(start, end, style, name, style + " " + name + ", " + local(from) + " to " + local(to)));
     }
 
-    /** By the clock on the wall, so that the hours line up on the days on which it changes. */
+    /** Uses wall-clock time, so that the hours line up on days with a daylight saving change. */
     private double share(LocalDate date, Timestamp time) {
         LocalDateTime local = LocalDateTime.ofInstant(TimeCodec.instant(time), zone);
         return Math.max(

@@ -36,7 +36,7 @@ public final class TurnOrder {
         return nodes;
     }
 
-    /** The page that was asked for; else that of the selected node, of a held one, of one at work, or of the next one. */
+    /** The requested page, or else the page of the selected node, a held node, a working node or the next node. */
     public Slice<NodeProgress> page(int asked, String selected) {
         int index = Stream.<Predicate<NodeProgress>>of(
                         node -> node.getNode().equals(selected),
