@@ -15,7 +15,7 @@ final class BoundedInput extends FilterInputStream {
         this.left = announced;
     }
 
-    /** Announced and not yet read. */
+    /** The number of declared bytes not yet read. */
     long left() {
         return left;
     }

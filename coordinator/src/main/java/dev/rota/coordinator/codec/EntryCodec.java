@@ -50,9 +50,9 @@ public final class EntryCodec {
     }
 
     /**
-     * The entry of these bytes.
+     * Decodes an entry.
      *
-     * @throws IllegalArgumentException when they are no entry this version can read; the coordinator must stop then
+     * @throws IllegalArgumentException if this version cannot read it; the coordinator must then stop
      */
     public static Entry decode(byte[] bytes) {
         EntryRecord r;
@@ -132,7 +132,9 @@ public final class EntryCodec {
         return event.accept(new EventWriter(b)).build();
     }
 
-    /** What was seen as it is on the wire: its fields are the record's last, so they come where they would have come anyway. */
+    /**
+     * The pre-encoded observations and check results. They are the record's last fields, so writing them as unknown fields keeps the order.
+     */
     private static UnknownFieldSet seen(Event.GateObserved l) {
         UnknownFieldSet.Field.Builder records = UnknownFieldSet.Field.newBuilder();
         ObservationCodec.encode(l.view().values()).forEach(records::addLengthDelimited);

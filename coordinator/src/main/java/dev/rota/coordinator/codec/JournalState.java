@@ -96,7 +96,6 @@ public final class JournalState {
         return record.hasCause() ? Optional.of(EntryCodec.decode(record.getCause())) : Optional.empty();
     }
 
-    /** The replicated data. */
     public CoordinatorState state() {
         return state;
     }
@@ -111,7 +110,6 @@ public final class JournalState {
         return legacy.map(LegacyState::snapshot).orElseGet(() -> SnapshotCodec.encode(state, featureLevel, head));
     }
 
-    /** Decides an entry. */
     public Decision decide(Entry entry, BiFunction<CoordinatorState, Entry, Outcome> stateMachine) {
         if (entry instanceof Entry.NodesRecorded e && e.restored() && featureLevel < FeatureLevel.DATA_RECORD) {
             return needs(FeatureLevel.DATA_RECORD);
@@ -147,7 +145,6 @@ public final class JournalState {
                 : decided.withClusterFacts(new ClusterFacts(facts.leftOver(), facts.recorded()));
     }
 
-    /** A rejection, which leaves this state as it is. */
     public Decision rejected(RefusalCode code, String reason) {
         return new Decision(ByteString.EMPTY, new Outcome.Rejected(code, reason), this);
     }

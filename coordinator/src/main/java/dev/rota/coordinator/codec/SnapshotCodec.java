@@ -16,16 +16,15 @@ import java.util.zip.InflaterInputStream;
 
 /** Converts the committed state to and from snapshot bytes. */
 public final class SnapshotCodec {
-    /** Biggest content before compression: some fifty times what a busy installation has, and less than the heap it is read into. */
+    /** The uncompressed size limit: about fifty times the state of a busy installation, and less than the heap. */
     public static final int MAX_CONTENT_BYTES = 256 << 20;
 
     private SnapshotCodec() {}
 
     /**
-     * The snapshot's bytes. Equal states give equal bytes on every member that runs the same Java; on another one the same content may
-     * be compressed otherwise.
+     * Encodes a snapshot. Equal states give equal bytes on the same Java version; another version may compress differently.
      *
-     * @throws IllegalStateException when the state is bigger than what {@link #decode} takes
+     * @throws IllegalStateException if the state is larger than {@link #decode} accepts
      */
     static byte[] encode(CoordinatorState state, int format, long head) {
         ByteString.Output compressed = ByteString.newOutput();
@@ -49,9 +48,9 @@ public final class SnapshotCodec {
     }
 
     /**
-     * The state of these bytes.
+     * Decodes a snapshot.
      *
-     * @throws IllegalArgumentException when they are no snapshot this version can read
+     * @throws IllegalArgumentException if this version cannot read it
      */
     public static CoordinatorState decode(byte[] bytes) {
         SnapshotRecord r = parse(bytes);

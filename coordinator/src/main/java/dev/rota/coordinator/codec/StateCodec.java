@@ -44,8 +44,8 @@ final class StateCodec {
     private StateCodec() {}
 
     /**
-     * Writes the state as one {@link StateRecord}, part by part, so that only one part at a time is held twice: messages written one
-     * after the other are read as one. Equal states whose versions are written alike give equal bytes.
+     * Writes the state as one {@link StateRecord} in parts, so that only one part at a time is duplicated in memory. Protobuf merges
+     * concatenated messages. Equal states give equal bytes if their versions are spelled identically.
      */
     static void write(CoordinatorState s, int format, OutputStream to) throws IOException {
         CodedOutputStream out = CodedOutputStream.newInstance(to);
@@ -106,7 +106,7 @@ final class StateCodec {
         out.flush();
     }
 
-    /** The answer is the index of each plan, by its id: plans with one id are one plan. */
+    /** Writes each plan id once, and returns the index of each plan by id. */
     private static Map<String, Integer> writePlans(CoordinatorState s, CodedOutputStream out) throws IOException {
         Map<String, Plan> plans = new LinkedHashMap<>();
         s.planOrder()

@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 final class FailureText {
     private FailureText() {}
 
-    /** The failure without what only carried it. */
+    /** Unwraps exceptions that only wrap their cause. */
     static Throwable root(Throwable failure) {
         Throwable cause = failure.getCause();
         boolean carrier = failure instanceof ExecutionException

@@ -10,28 +10,27 @@ import javax.net.ssl.SSLContext;
 /**
  * The addresses, TLS context and failure detection settings of the journal's members.
  *
- * @param addresses of all members by name, this one included; where each listens for the others
- * @param tls for connections between members, in both directions; must refuse everybody who is not a member
- * @param detection how soon a member that does not answer counts as gone
+ * @param addresses the listen address of each member by name, including this one
+ * @param tls for connections between members, in both directions; must reject non-members
+ * @param detection how soon an unresponsive member is considered failed
  */
 public record JournalPeers(SortedMap<String, InetSocketAddress> addresses, SSLContext tls, Detection detection) {
-    /** Copies the addresses. */
     public JournalPeers {
         addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
     }
 
     /**
-     * How soon a member counts as gone. A member that is deposed by mistake costs an election; one that is found late costs a wait.
+     * Failure detection timeouts. A false suspicion costs an election, and late detection costs a wait.
      *
-     * @param silence nothing was heard for so long; for a member that hangs
-     * @param every how often each shows that it is there
-     * @param doubt how long a member whose connections have broken is asked again; for one that was killed
+     * @param silence the heartbeat timeout, which detects a hung member
+     * @param every the heartbeat interval
+     * @param doubt how long a suspicion is verified after connections break, which detects a killed member
      */
     public record Detection(Duration silence, Duration every, Duration doubt) {
-        /** Survives the pauses of a busy machine. */
+        /** Tolerates the pauses of a busy machine. */
         public static final Detection NORMAL =
                 new Detection(Duration.ofMillis(2500), Duration.ofMillis(500), Duration.ofMillis(200));
-        /** For machines that do nothing else. */
+        /** For dedicated machines. */
         public static final Detection FAST =
                 new Detection(Duration.ofMillis(1000), Duration.ofMillis(250), Duration.ofMillis(100));
     }

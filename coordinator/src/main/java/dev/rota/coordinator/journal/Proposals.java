@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 final class Proposals {
     private final SortedMap<Long, CompletableFuture<Long>> waiting = new TreeMap<>();
 
-    /** A record was written, and may or may not come to be committed. */
+    /** A record was written, but it is unknown whether it will be committed. */
     static final class Undecided extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -69,11 +69,11 @@ public final class RaftJournal implements Journal {
     private volatile long committed;
 
     /**
-     * Prepares a journal.
+     * Creates a journal without starting it.
      *
-     * @param path its directory; created when missing
+     * @param path its directory; created if missing
      * @param name this member's name
-     * @param peers all members, this one included; empty: this one is alone
+     * @param peers all members, including this one; empty for a single member
      */
     public RaftJournal(Path path, String name, Optional<JournalPeers> peers) {
         this(path, name, peers, JournalLimits.DEFAULT, held -> new DiskFiles(held.path()));
@@ -98,7 +98,7 @@ public final class RaftJournal implements Journal {
         });
     }
 
-    /** What exists between start and close. */
+    /** The resources that exist between start and close. */
     private final class Running implements SafeRaft.Owner {
         private final RecordLog records;
         private final Membership membership;
@@ -207,7 +207,7 @@ public final class RaftJournal implements Journal {
                 if (!membership.superseded()
                         && membership.votes()
                         && raft.leaderName().isPresent()) {
-                    // A cluster that works does not stop because of somebody else's directory.
+                    // A working cluster must not stop because of another member's data directory.
                     LOG.error("{}", e.getMessage());
                 } else {
                     raft.die(e);
@@ -484,7 +484,7 @@ public final class RaftJournal implements Journal {
     }
 
     private void halt(Throwable cause) {
-        // While closing, whatever is still under way fails on closed files.
+        // During close, operations in progress fail on closed files.
         if (closed || !halted.compareAndSet(null, cause)) {
             return;
         }

@@ -40,7 +40,6 @@ final class RaftLogAdapter implements Log {
         throw refused();
     }
 
-    /** Always on. */
     @Override
     public boolean useFsync() {
         return true;
@@ -132,7 +131,7 @@ final class RaftLogAdapter implements Log {
         return records.last();
     }
 
-    /** Without its bytes: the election looks at the term only. */
+    /** Returns an entry without its payload, because the election reads only the term. */
     @Override
     public @Nullable LogEntry get(long index) {
         long term = records.term(index);

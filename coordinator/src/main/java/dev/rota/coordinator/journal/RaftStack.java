@@ -36,21 +36,21 @@ import org.jgroups.util.DefaultSocketFactory;
 final class RaftStack implements AutoCloseable {
     private static final String CLUSTER = "rota-journal";
     private static final long ALONE_JOIN_MS = 200;
-    /** How long a start looks for the others before it begins by itself; they merge later. */
+    /** How long a starting member searches for peers before it forms its own view. The views merge later. */
     private static final long JOIN_MS = 300;
 
     private static final long LEAVE_MS = 500;
     private static final long MERGE_MIN_MS = 500;
     private static final long MERGE_MAX_MS = 1500;
-    /** How long a merge waits for a member; it is given up after twice that, and until then no member can be put out of the view. */
+    /** How long a merge waits for a member. A merge is cancelled after twice this time, and until then no member can leave the view. */
     private static final long MERGE_MS = 1000;
-    /** How long whoever makes a view waits for the members' word that they have it. */
+    /** How long the view coordinator waits for members to acknowledge a new view. */
     private static final long VIEW_ACK_MS = 500;
 
     private static final long VOTE_MS = 500;
     private static final int CONNECT_MS = 500;
     private static final int HANDSHAKE_MS = 500;
-    /** The first is much the quickest where the processor's instructions for AES are not used, as until the last compiler is done. */
+    /** ChaCha20 is first because it is much faster without AES instructions, which the JVM uses only after the last JIT tier. */
     private static final String[] CIPHERS = {
         "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256"
     };
@@ -82,7 +82,7 @@ final class RaftStack implements AutoCloseable {
         all.add(raft);
         channel = new JChannel(all);
         channel.name(name);
-        // A name of its own keeps journals of the same process apart.
+        // A unique name separates journals in the same process.
         cluster = peers.isPresent() ? CLUSTER : CLUSTER + "-" + UUID.randomUUID();
     }
 
@@ -121,10 +121,9 @@ final class RaftStack implements AutoCloseable {
         transport.setSockConnTimeout(CONNECT_MS);
         transport.setPeerAddrReadTimeout(HANDSHAKE_MS);
         transport.enableSuspectEvents(true);
-        // Otherwise an answer waits in the kernel until the one before is acknowledged: 10 ms for a commit, now and
-        // then.
+        // Otherwise the kernel holds a reply until the previous one is acknowledged, which can add 10 ms to a commit.
         transport.tcpNodelay(true);
-        // A thread for each member: one that hangs in a handshake must not hold up what the others are sent.
+        // One thread per member, so that a hung handshake does not delay messages to the others.
         PerDestinationBundler bundler = new PerDestinationBundler();
         bundler.useSingleSenderThread(false);
         transport.setBundler(bundler);
@@ -150,7 +149,7 @@ final class RaftStack implements AutoCloseable {
                 fragments);
     }
 
-    /** Replays what is known to be committed on this thread, then joins; the role becomes known later. */
+    /** Replays the records known to be committed on this thread, then joins the cluster. The role is determined later. */
     void connect() throws Exception {
         channel.connect(cluster);
     }

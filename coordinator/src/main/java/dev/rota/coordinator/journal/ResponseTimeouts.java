@@ -26,7 +26,7 @@ final class ResponseTimeouts {
 
     private record Awaited(CompletableFuture<?> answer, long sinceNanos) {}
 
-    /** The same answer, which fails with a {@link TimeoutException} when it is overdue. */
+    /** Returns the same future, which fails with a {@link TimeoutException} once it is overdue. */
     <T> CompletableFuture<T> bound(CompletableFuture<T> answer) {
         awaited.add(new Awaited(answer, System.nanoTime()));
         lookLater();

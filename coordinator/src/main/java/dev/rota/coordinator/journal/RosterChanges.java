@@ -25,7 +25,7 @@ final class RosterChanges {
         this.membership = membership;
     }
 
-    /** The list with one more voter, to be proposed at once; empty when it votes already. With the lock held. */
+    /** The roster with the added voter, to be proposed at once; empty if it already votes. Requires the lock. */
     Optional<Roster> adding(String added) throws JournalException {
         Roster now = membership.newest();
         if (now.voters().containsKey(added)) {
@@ -40,7 +40,7 @@ final class RosterChanges {
         return begin(now.with(added, incarnation.get()));
     }
 
-    /** The list with one voter less, to be proposed at once; empty when it does not vote. With the lock held. */
+    /** The roster without the voter, to be proposed at once; empty if it does not vote. Requires the lock. */
     Optional<Roster> removing(String removed) throws JournalException {
         Roster now = membership.newest();
         Roster fewer = now.without(removed);
@@ -58,12 +58,12 @@ final class RosterChanges {
         return Optional.of(changed);
     }
 
-    /** The last change is committed, or was another leader's. */
+    /** Called when the last change is committed or belonged to another leader. */
     void over() {
         inProgress = false;
     }
 
-    /** Has elections ask everybody who may have to be heard. With the lock held. */
+    /** Makes elections ask the voters of every known roster. Requires the lock. */
     void electorate() {
         Set<String> asked = new TreeSet<>(membership.voters());
         int fewest = majority(asked.size());
@@ -78,7 +78,7 @@ final class RosterChanges {
         return voters / 2 + 1;
     }
 
-    /** All members by name, then those that only listen. */
+    /** The voters by name, then the learners. */
     List<Member> members() {
         List<Member> all = new ArrayList<>();
         synchronized (raft.lock()) {

@@ -36,7 +36,7 @@ final class SafeElection extends ELECTION {
     private static final Logger LOG = LoggerFactory.getLogger(SafeElection.class);
     private static final short ID = 1520;
     private static final int LOG_END_BYTES = 2 * Long.BYTES;
-    /** So many looks in a row, a round of votes apart, find no leader before an election is asked for. */
+    /** Consecutive leaderless checks, one voting round apart, before an election is requested. */
     private static final int LOOKS = 2;
 
     static {
@@ -71,7 +71,7 @@ final class SafeElection extends ELECTION {
         super.stop();
     }
 
-    /** The library would go on for ever, a term each round, where the last view this member saw has a majority that is closed as well. */
+    /** Ends voting after a stop. If the last view's majority has stopped too, the library would loop forever, one term per round. */
     @Override
     protected void runVotingProcess() {
         if (stopped) {
@@ -80,7 +80,7 @@ final class SafeElection extends ELECTION {
         super.runVotingProcess();
     }
 
-    /** Never runs twice at a time. */
+    /** Checks for a leader. Never runs concurrently with itself. */
     private void look() {
         View now = view;
         Address leader = safe.leader();
@@ -106,12 +106,12 @@ final class SafeElection extends ELECTION {
                 }
             }
         } else {
-            // Not with the lock: this takes the library's own first, as the thread that counts the votes does.
+            // Without our lock: this call takes the library's lock first, as the vote-counting thread does.
             super.handleMessage(message, header);
         }
     }
 
-    /** Votes once in a term, for whoever asks first; who counts is up to whoever holds the election. */
+    /** Votes once per term, for the first requester. The member that runs the election decides which votes count. */
     private void vote(Address holder, long term) {
         if (!safe.mayVote() || safe.currentTerm(term) < 0) {
             return;
@@ -176,7 +176,7 @@ final class SafeElection extends ELECTION {
         }
     }
 
-    /** Where nobody is elected there is nothing to say, and the next round has time. */
+    /** If no leader was elected, sends nothing and delays the next round. */
     @Override
     protected void sendLeaderElectedMessage(@Nullable Address leader, long term) {
         if (leader != null) {

@@ -44,11 +44,11 @@ final class SafeRaft extends RAFT {
     private static final Logger LOG = LoggerFactory.getLogger(SafeRaft.class);
     private static final short ID = 1521;
     private static final long RESEND_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-    /** How often to look whether something is due, while something is, and while nothing is. */
+    /** The poll interval while replication is pending; {@link #IDLE_MS} applies otherwise. */
     private static final long BUSY_MS = 10;
 
     private static final long IDLE_MS = 100;
-    /** Whoever has given up the place is not elected for so long: somebody else is, if anybody can be. */
+    /** How long a resigned leader cannot be elected, so that another member wins if one is eligible. */
     private static final long RESIGNED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int MAX_BATCH_BYTES = 4 << 20;
@@ -58,24 +58,24 @@ final class SafeRaft extends RAFT {
         ClassConfigurator.add(PeerHeader.MAGIC, PeerHeader.class);
     }
 
-    /** Who this is part of. Called with the lock held; must not wait. */
+    /** Callbacks to the journal. They are called with the lock held and must not block. */
     interface Owner extends Replication.Member {
-        /** Nothing more can be written or applied. */
+        /** Reports a fatal error: nothing more can be written or applied. */
         void failed(Throwable cause);
 
-        /** Somebody has said who they are. */
+        /** A peer has sent its introduction. */
         void introduced(String name, Rpc.Introduction who);
 
-        /** Who can be reached now; everybody new will be introduced. */
+        /** Reports the reachable members. An introduction follows for each new one. */
         void connected(Set<String> names);
 
-        /** Who this member is. */
+        /** This member's introduction. */
         Rpc.Introduction introduction();
 
-        /** All that arrived together is done. */
+        /** Called after each batch of requests has been handled. */
         void settled() throws IOException;
 
-        /** The role, the term or who is connected may have changed. */
+        /** The role, the term or the set of connected members may have changed. */
         void changed();
     }
 
@@ -105,7 +105,7 @@ final class SafeRaft extends RAFT {
                 .maxLogCacheSize(0);
     }
 
-    /** The library asks a role for nothing any more but its name. */
+    /** A role without behaviour. The library uses only its name. */
     private static final class Marker extends RaftImpl {
         Marker(RAFT raft) {
             super(raft);
@@ -116,7 +116,7 @@ final class SafeRaft extends RAFT {
         return lock;
     }
 
-    // What the library calls.
+    // Library callbacks.
 
     @Override
     public void initStateMachineFromLog() throws Exception {
@@ -231,7 +231,7 @@ final class SafeRaft extends RAFT {
         }
     }
 
-    // What arrives, in order.
+    // Incoming requests, handled in order.
 
     private static final class Incoming extends Request {
         private final Message message;
@@ -260,7 +260,7 @@ final class SafeRaft extends RAFT {
 
     private static final class Greet extends Request {}
 
-    /** Has the leader append a record; fails with an {@link IllegalStateException} when it was not even written. */
+    /** Appends a record as leader. Fails with an {@link IllegalStateException} if the record was never written. */
     CompletableFuture<Long> propose(byte[] payload) {
         CompletableFuture<Long> result = new CompletableFuture<>();
         offer(new Proposal(payload, result));
@@ -314,7 +314,7 @@ final class SafeRaft extends RAFT {
         }
     }
 
-    /** Takes out of the list what it appends. */
+    /** Removes the proposals that it appends from the list. */
     private void propose(List<Proposal> fresh) throws IOException {
         while (!fresh.isEmpty() && replication.leading() && !dead) {
             List<Proposal> batch = new ArrayList<>();
@@ -348,7 +348,7 @@ final class SafeRaft extends RAFT {
         boolean fromLeader = rpc instanceof Rpc.Append || rpc instanceof Rpc.Install;
         if (newer < 0) {
             if (fromLeader) {
-                // So that a leader that was asleep learns of it.
+                // Lets a stale leader learn the current term.
                 send(from, new Rpc.Reply(currentTerm(), false, 0, 0));
             }
             return;
@@ -363,7 +363,7 @@ final class SafeRaft extends RAFT {
         } else if (rpc instanceof Rpc.Reply r) {
             replication.answered(from, r, System.nanoTime());
         } else if (rpc instanceof Rpc.Elect && !replication.leading()) {
-            // Whoever leads goes on: a member that has not heard of it yet soon will.
+            // A leader ignores the request: the sender will soon learn who leads.
             leaderName().filter(from::equals).ifPresent(this::passOver);
             elect();
         }
@@ -376,26 +376,26 @@ final class SafeRaft extends RAFT {
         }
     }
 
-    // What the owner asks. All with the lock held, or taking it.
+    // Methods for the owner. Each requires the lock or takes it.
 
     private Set<String> others() {
         return new TreeSet<>(connected.keySet());
     }
 
-    /** Everybody this member can reach now, without itself. */
+    /** The reachable members, excluding this one. */
     Set<String> reachable() {
         return others();
     }
 
-    /** Tells everybody who this member is. */
+    /** Sends this member's introduction to all peers. */
     void greet() {
         offer(new Greet());
     }
 
     /**
-     * Whom an election asks.
+     * Sets the members that an election asks.
      *
-     * @param fewest with fewer of them connected there is no use in holding one
+     * @param fewest the minimum number of connected members for holding an election
      */
     void electorate(Collection<String> asked, int fewest) {
         quorum = fewest;
@@ -411,7 +411,7 @@ final class SafeRaft extends RAFT {
         return !dead;
     }
 
-    /** Who has just given up the place. */
+    /** The member that has recently resigned as leader. */
     Optional<String> resigned() {
         return resigned.filter(who -> System.nanoTime() - resignedNanos < RESIGNED_NANOS);
     }
@@ -425,7 +425,7 @@ final class SafeRaft extends RAFT {
         return owner.introduction();
     }
 
-    /** Gives up the leadership and has somebody else elected. */
+    /** Resigns as leader and triggers the election of another member. */
     void resign() {
         synchronized (lock) {
             passOver(name);
@@ -434,7 +434,7 @@ final class SafeRaft extends RAFT {
         }
     }
 
-    /** No leader is known for a while: has one elected, if this member is one of those that elect. */
+    /** Requests an election if this member is a voter. Called when no leader has been known for a while. */
     void leaderless() {
         synchronized (lock) {
             if (!dead && owner.voters().contains(name)) {
@@ -443,7 +443,7 @@ final class SafeRaft extends RAFT {
         }
     }
 
-    /** Has an election held by the first member of the view, where elections are held. */
+    /** Requests an election from the view's first member, which runs all elections. */
     private void callElection() {
         Address coordinator = Objects.requireNonNull(view).getCoord();
         if (Objects.equals(coordinator, getAddress())) {
@@ -456,7 +456,7 @@ final class SafeRaft extends RAFT {
     private void elect() {
         setLeaderAndTerm(null);
         BaseElection election = RAFT.findProtocol(BaseElection.class, this, true);
-        // On another thread: the election has a lock of its own, which its thread holds while it takes this one.
+        // On another thread: the election thread holds its own lock while it takes ours.
         getTransport().getTimer().execute(election::runVotingThread);
     }
 
@@ -468,14 +468,14 @@ final class SafeRaft extends RAFT {
         return role == Role.Leader;
     }
 
-    /** How many records a member has not confirmed; -1 when that is not known here. */
+    /** The number of records that a member has not acknowledged; -1 if unknown here. */
     long behind(String other) {
         synchronized (lock) {
             return replication.behind(other);
         }
     }
 
-    /** Stops for good: nothing is written, sent, voted or applied any more. */
+    /** Stops permanently: no more writes, messages, votes or applied records. */
     void die(Throwable cause) {
         synchronized (lock) {
             if (!dead) {

@@ -86,7 +86,7 @@ public final class CalendarCodec {
                 windows, freezes, r.hasStandstill() ? Optional.of(decode(r.getStandstill())) : Optional.empty());
     }
 
-    /** What the calendar lets a new rollout do; nothing is written where it says nothing. */
+    /** Encodes a new rollout's admission. An unrestricted admission is omitted. */
     public static RolloutStartedRecord started(CalendarAdmission a) {
         return a.equals(CalendarAdmission.FREE)
                 ? RolloutStartedRecord.getDefaultInstance()

@@ -26,11 +26,11 @@ public final class ObservationCodec {
     private ObservationCodec() {}
 
     /**
-     * What an agent observed, stamped with the leader's clock.
+     * Converts an agent's observation and stamps it with the leader's clock.
      *
-     * @param before what it observed before: of what has not changed there need not be another copy
+     * @param before the previous observation, whose unchanged values are shared
      * @param members the list that the message contains or refers to
-     * @param voters likewise
+     * @param voters the voter list that the message contains or refers to
      */
     public static NodeObservation fromWire(
             String node,
@@ -83,8 +83,8 @@ public final class ObservationCodec {
     }
 
     /**
-     * The bytes of the {@link ObservationRecord} of each, in this order. A look at a large cluster is the largest entry of a rollout, and most
-     * of it is the list of members that all nodes give alike: that is written once and copied.
+     * The encoded {@link ObservationRecord} of each observation, in order. For a large cluster this is a rollout's largest entry. Most of
+     * it is the member list that all nodes share, so that list is encoded once and copied.
      */
     public static List<ByteString> encode(Collection<NodeObservation> view) {
         List<ByteString> records = new ArrayList<>(view.size());
@@ -108,7 +108,7 @@ public final class ObservationCodec {
                 .toByteArray();
     }
 
-    /** The fields before the list of members, the list, and the fields behind it. */
+    /** Concatenates the fields before the member list, the encoded list and the remaining fields. */
     private static ByteString encode(NodeObservation o, byte[] listing) {
         ObservationRecord before = ObservationRecord.newBuilder()
                 .setNode(o.node())

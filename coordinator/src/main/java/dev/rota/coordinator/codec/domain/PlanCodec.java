@@ -39,12 +39,12 @@ public final class PlanCodec {
         return plan.withId(digest(encode(plan.withId(""))));
     }
 
-    /** What names a record by its content: SHA-256 of its deterministic form. */
+    /** A record's content address: SHA-256 of its deterministic encoding. */
     static String digest(MessageLite record) {
         return sha256(canonical(record));
     }
 
-    /** The first hop stands in the plan's own fields, where it was before plans could have several. */
+    /** The first hop is stored in the plan's own fields, for compatibility with single-hop plan records. */
     public static PlanRecord encode(Plan p) {
         PlannedHop first = p.hops().get(0);
         PlanRecord.Builder b = PlanRecord.newBuilder()

@@ -27,7 +27,7 @@ public final class ReloadCodec {
         return seen;
     }
 
-    /** What an agent says about the modules of its node. */
+    /** Converts an agent's module list. */
     public static ObservedModules fromWire(ModuleList list) {
         return new ObservedModules(
                 list.getCode(),

@@ -24,7 +24,6 @@ public final class StepCodec {
         return new StepKey(id.getRolloutId(), id.getNode(), PlanCodec.phase(id.getPhase()), id.getAttempt());
     }
 
-    /** The wire identity of a step. */
     public static StepId id(StepKey key) {
         return StepId.newBuilder()
                 .setRolloutId(key.rolloutId())
@@ -43,7 +42,6 @@ public final class StepCodec {
                 .build();
     }
 
-    /** An agent's result. */
     public static StepReport fromWire(StepResult r) {
         Outcome outcome = switch (r.getOutcome()) {
             case STEP_OUTCOME_DONE -> Outcome.DONE;

@@ -16,12 +16,10 @@ public final class TimeCodec {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
-    /** What the wire form says. */
     public static Instant instant(Timestamp t) {
         return Instant.ofEpochSecond(t.getSeconds(), t.getNanos());
     }
 
-    /** The wire form. */
     public static Timestamp timestamp(Instant t) {
         return Timestamp.newBuilder()
                 .setSeconds(t.getEpochSecond())

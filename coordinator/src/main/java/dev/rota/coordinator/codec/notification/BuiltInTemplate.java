@@ -11,18 +11,18 @@ import java.util.Optional;
  * markup and mass mentions.
  */
 public enum BuiltInTemplate implements NotificationTemplate {
-    /** All of it, for programs. */
+    /** All fields, for programs. */
     JSON("json"),
     /** Incoming webhooks of Slack. */
     SLACK("slack"),
-    /** Workflows of Microsoft Teams, which take Adaptive Cards only. */
+    /** Microsoft Teams workflows, which accept only Adaptive Cards. */
     TEAMS("teams"),
-    /** Incoming webhooks of Mattermost and others that take a text in Markdown. */
+    /** Incoming webhooks of Mattermost and other receivers of Markdown text. */
     MATTERMOST("mattermost"),
-    /** Its text alone. */
+    /** Plain text. */
     TEXT("text");
 
-    /** Has no width, and keeps what stands before it from being a call, a tag or a link. */
+    /** A zero-width space, which breaks up mentions, tags and links. */
     private static final String NOTHING = "\u200b";
 
     private final String label;
@@ -36,12 +36,10 @@ public enum BuiltInTemplate implements NotificationTemplate {
         return label;
     }
 
-    /** The one with that label. */
     public static Optional<BuiltInTemplate> of(String label) {
         return Arrays.stream(values()).filter(t -> t.label.equals(label)).findFirst();
     }
 
-    /** The words there are. */
     public static String[] labels() {
         return Arrays.stream(values()).map(BuiltInTemplate::label).toArray(String[]::new);
     }
@@ -78,7 +76,7 @@ public enum BuiltInTemplate implements NotificationTemplate {
         block.put("type", "section");
         block.put("text", text);
         Map<String, Object> all = JsonText.object();
-        // Shown in notifications only; the three characters are all that begins markup there.
+        // Slack shows this only in notifications, where just these three characters start markup.
         all.put("text", shown.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
         all.put("blocks", List.of(block));
         return JsonText.of(all);
@@ -100,8 +98,8 @@ public enum BuiltInTemplate implements NotificationTemplate {
     }
 
     /**
-     * Text blocks take some Markdown: what looks like a link must not hide where it leads. Runs of text take none, but Teams refuses them
-     * in some places.
+     * Text blocks render some Markdown, so link syntax is broken up to keep the target visible. Text runs render none, but Teams rejects
+     * them in some places.
      */
     private static Map<String, Object> line(String text) {
         Map<String, Object> block = JsonText.object();
@@ -111,7 +109,7 @@ public enum BuiltInTemplate implements NotificationTemplate {
         return block;
     }
 
-    /** Text that Markdown shows as it is. */
+    /** Escapes Markdown. */
     private static String plain(String text) {
         return text.replaceAll("([\\\\`*_{}\\[\\]()~|<>])", "\\\\$1").replaceAll("([@#])", "$1" + NOTHING);
     }

@@ -17,15 +17,14 @@ import java.util.TreeSet;
 public final class NotificationCodec {
     private NotificationCodec() {}
 
-    /** As bytes for a file. */
     public static byte[] encode(NotificationBacklog b) {
         return message(b).toByteArray();
     }
 
     /**
-     * Reads them back.
+     * Decodes a stored backlog.
      *
-     * @throws IllegalArgumentException when they are damaged
+     * @throws IllegalArgumentException if the bytes are corrupt
      */
     public static NotificationBacklog decode(byte[] bytes) {
         try {
@@ -35,7 +34,6 @@ public final class NotificationCodec {
         }
     }
 
-    /** As a message. */
     public static dev.rota.wire.peer.v1.NoticeBacklog message(NotificationBacklog b) {
         dev.rota.wire.peer.v1.NoticeBacklog.Builder to = dev.rota.wire.peer.v1.NoticeBacklog.newBuilder()
                 .setUpTo(id(b.upTo()))
@@ -46,7 +44,7 @@ public final class NotificationCodec {
         return to.build();
     }
 
-    /** What a message says; notices of kinds this version does not know are left out. */
+    /** Decodes a backlog message, dropping notifications of unknown kinds. */
     public static NotificationBacklog backlog(dev.rota.wire.peer.v1.NoticeBacklog m) {
         List<Waiting> waiting = m.getWaitingList().stream()
                 .flatMap(w ->

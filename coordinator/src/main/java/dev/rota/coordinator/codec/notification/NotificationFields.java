@@ -9,7 +9,7 @@ import java.util.Map;
 public final class NotificationFields {
     private NotificationFields() {}
 
-    /** Their texts, of which some may be empty; between the names of several clusters there is a comma. */
+    /** The field values by name, some possibly empty. Cluster names are separated by commas. */
     public static Map<String, String> of(Notification n) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("id", n.id().toString());

@@ -4,12 +4,11 @@ import dev.rota.coordinator.domain.notification.Notification;
 
 /** Renders a notification as a payload for its receiver. */
 public interface NotificationTemplate {
-    /** In a word, for people. */
+    /** A short name for display. */
     String label();
 
-    /** The type of what is sent. */
     String contentType();
 
-    /** What is sent; a few kilobytes, and what the template adds. */
+    /** The request body: a few kilobytes plus the template's own text. */
     String body(Notification n);
 }

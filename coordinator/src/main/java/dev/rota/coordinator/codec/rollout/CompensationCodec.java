@@ -29,7 +29,7 @@ public final class CompensationCodec {
                 r.getRollout(), r.getNode(), PlanCodec.phase(r.getPhase()), TimeCodec.instant(r.getSinceUs()));
     }
 
-    /** What outlived its rollout, by cluster. */
+    /** Encodes the compensations that outlived their rollouts, by cluster. */
     public static List<LeftOverRecord> encode(ClusterFacts facts) {
         List<LeftOverRecord> all = new ArrayList<>();
         facts.leftOver()

@@ -101,7 +101,7 @@ public final class MonitoringStateCodec {
                 .toList();
     }
 
-    /** Nothing where nothing was seen. */
+    /** Empty if nothing was observed. */
     static Optional<OverseenRecord> encode(MonitoringState o) {
         if (o.known().isEmpty() && o.probe().total().equals(Availability.none())) {
             return Optional.empty();
@@ -181,7 +181,7 @@ public final class MonitoringStateCodec {
                 r.getHoles());
     }
 
-    /** Nothing for a gate that was not looked at. */
+    /** Empty for a gate that was never evaluated. */
     static Optional<GateTraceRecord> encode(GateTrace t) {
         if (t.equals(GateTrace.none())) {
             return Optional.empty();

@@ -140,12 +140,12 @@ public final class NodeStateCodec {
         return GatePurpose.of(label).orElseThrow(() -> PlanCodec.unknown("gate", label));
     }
 
-    /** The gate's word; empty: there is none. */
+    /** The gate's label; empty if there is no gate. */
     static String label(Optional<GatePurpose> gate) {
         return gate.map(GatePurpose::label).orElse("");
     }
 
-    /** The gate with that word, none when it is empty. */
+    /** The gate with this label; empty for an empty label. */
     static Optional<GatePurpose> gate(String label) {
         return label.isEmpty() ? Optional.empty() : Optional.of(purpose(label));
     }

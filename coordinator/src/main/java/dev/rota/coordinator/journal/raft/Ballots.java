@@ -15,7 +15,7 @@ public final class Ballots {
     /**
      * One member's vote.
      *
-     * @param who the voter, with the newest list in its log
+     * @param who the voter, with the latest roster in its log
      * @param lastTerm term of the last record of its log
      * @param lastIndex index of that record
      */
@@ -29,12 +29,12 @@ public final class Ballots {
         }
     }
 
-    /** The member with the longest log among those that a majority of their own voters stands behind; the first where several are alike. */
+    /** The member with the most up-to-date log among those backed by a majority of their own roster. The first wins a tie. */
     public static Optional<String> winner(List<Ballot> ballots) {
         return winner(ballots, Optional.empty());
     }
 
-    /** The same, but another one than {@code resigned}, whose vote counts all the same. */
+    /** Excludes {@code resigned} as a candidate, but still counts its vote. */
     public static Optional<String> winner(List<Ballot> ballots, Optional<String> resigned) {
         Optional<Ballot> best = Optional.empty();
         for (Ballot candidate : ballots) {

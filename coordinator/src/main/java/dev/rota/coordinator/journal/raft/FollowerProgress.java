@@ -6,12 +6,12 @@ import java.util.Deque;
 /** The leader's view of a follower's replication progress. */
 final class FollowerProgress {
     /**
-     * Bytes that may be on their way without an answer, beside one message. What a member that hangs does not read must fit into the
-     * buffers of its connection: a write that waits would keep messages to the others waiting.
+     * The limit of unacknowledged bytes, which one message may exceed. They must fit into the connection buffers of a hung member, because
+     * a blocked write would delay messages to the others.
      */
     private static final long MAX_UNANSWERED_BYTES = 1 << 20;
 
-    /** A snapshot takes this many times longer to answer than records. */
+    /** The factor by which a snapshot's reply timeout exceeds that of records. */
     private static final int SNAPSHOT_PATIENCE = 50;
 
     private record Sent(long last, long bytes) {}
@@ -26,12 +26,12 @@ final class FollowerProgress {
     private boolean installing;
     private long sentNanos;
 
-    /** Nothing is known but what to try first. */
+    /** Starts with a guess of the next index and no known match. */
     FollowerProgress(long next) {
         this.next = next;
     }
 
-    /** Its log is the leader's up to here. */
+    /** The highest index at which the follower's log is known to match the leader's. */
     long match() {
         return match;
     }
@@ -41,27 +41,26 @@ final class FollowerProgress {
         return next;
     }
 
-    /** What it knows to be committed. */
+    /** The follower's commit index. */
     long committed() {
         return committed;
     }
 
-    /** Whether anything may be sent now; as long as it is not known where the logs part, one question at a time. */
+    /** Whether a message may be sent now. Until the match point is known, only one probe is in flight. */
     boolean ready() {
         return certain ? unansweredBytes < MAX_UNANSWERED_BYTES : !asked;
     }
 
-    /** Whether the last word from it was that the logs are one up to what is sent next; otherwise a question without records is sent. */
+    /** Whether the last reply confirmed that the logs match up to the next record. Otherwise an empty append is sent as a probe. */
     boolean certain() {
         return certain;
     }
 
-    /** Whether nothing was sent for so long that an answer would be here. */
+    /** Whether a reply to the last message is overdue. */
     boolean silent(long nowNanos, long forNanos) {
         return nowNanos - sentNanos >= (installing ? SNAPSHOT_PATIENCE * forNanos : forNanos);
     }
 
-    /** A snapshot was sent. */
     void installing(long nowNanos) {
         uncertain();
         asked = true;
@@ -69,7 +68,7 @@ final class FollowerProgress {
         sentNanos = nowNanos;
     }
 
-    /** Records up to {@code last} were sent, of so many bytes. */
+    /** Notes that records up to {@code last} were sent. */
     void sent(long last, long bytes, long nowNanos) {
         asked = true;
         sentNanos = nowNanos;
@@ -80,7 +79,7 @@ final class FollowerProgress {
         }
     }
 
-    /** It has confirmed. */
+    /** Handles an acknowledgement up to {@code index}. */
     void matches(long index, long itsCommitted) {
         match = Math.max(match, index);
         for (Sent oldest = unanswered.peek(); oldest != null && oldest.last() <= match; oldest = unanswered.peek()) {
@@ -93,7 +92,7 @@ final class FollowerProgress {
         installing = false;
     }
 
-    /** The logs part before what was sent; {@code behind} is its hint. */
+    /** Handles a rejected append: the logs diverge earlier, and {@code behind} is the follower's hint. */
     void parts(long behind, long itsCommitted) {
         next = Math.max(match + 1, Math.min(next, behind + 1));
         committed = Math.max(committed, itsCommitted);
@@ -101,7 +100,7 @@ final class FollowerProgress {
         asked = false;
     }
 
-    /** No answer came: what was sent may be lost. */
+    /** Handles a reply timeout: the messages in flight may be lost. */
     void again() {
         if (certain) {
             next = match + 1;

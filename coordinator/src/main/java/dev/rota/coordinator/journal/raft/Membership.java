@@ -37,11 +37,11 @@ public final class Membership {
     private final JournalFiles files;
     private final List<String> configured;
     private final SortedMap<String, Rpc.Introduction> introduced = new TreeMap<>();
-    /** Lists in the log that are not known to be committed, by the index of their record. */
+    /** Rosters in the log that are not known to be committed, by record index. */
     private final NavigableMap<Long, Roster> pending = new TreeMap<>();
 
     private MemberIdentity identity;
-    /** As committed. */
+    /** The committed roster. */
     private volatile Roster roster;
 
     private boolean superseded;
@@ -57,7 +57,7 @@ public final class Membership {
         this.roster = identity.roster();
     }
 
-    /** Begins a cluster of this member alone; nothing happens when it is one already. */
+    /** Bootstraps a single-member cluster, unless a roster is already known. */
     public void beginAlone() throws IOException, JournalException {
         if (!roster.known()) {
             begin(new Roster(identity.incarnation(), new TreeMap<>(Map.of(identity.name(), identity.incarnation()))));
@@ -65,9 +65,9 @@ public final class Membership {
     }
 
     /**
-     * Says so when this member is configured with others than those that belong to the cluster.
+     * Warns if the configured members differ from the cluster's voters.
      *
-     * @throws JournalException when it is configured to be alone, and there are others
+     * @throws JournalException if this member is configured as the only one but the cluster has others
      */
     public void compareConfigured(boolean alone) throws JournalException {
         if (alone) {
@@ -114,17 +114,17 @@ public final class Membership {
         return superseded;
     }
 
-    /** Who votes, as committed. Needs no lock. */
+    /** The committed roster. Needs no lock. */
     public Roster roster() {
         return roster;
     }
 
-    /** Who votes, by the last list in this member's log. */
+    /** The latest roster in this member's log, committed or not. */
     public Roster newest() {
         return pending.isEmpty() ? roster : pending.lastEntry().getValue();
     }
 
-    /** Names of those who vote; before that is known, those who are configured. */
+    /** The names of the voters, or of the configured members until a roster is known. */
     public List<String> voters() {
         return newest().known() ? List.copyOf(newest().voters().keySet()) : configured;
     }
@@ -133,12 +133,12 @@ public final class Membership {
         return newest().has(identity.name(), identity.incarnation());
     }
 
-    /** Whether it is committed that this member does not vote. */
+    /** Whether the committed roster excludes this member and no change is pending. */
     public boolean removed() {
         return pending.isEmpty() && roster.known() && !votes();
     }
 
-    /** The newest lists of this member and of all it is connected with; an election has to hear them all. */
+    /** The latest rosters of this member and of its connected peers. An election must cover all of them. */
     public List<Roster> rosters() {
         return Stream.concat(
                         Stream.of(newest()),
@@ -149,12 +149,12 @@ public final class Membership {
                 .toList();
     }
 
-    /** Who can be reached now; who comes back introduces itself again. */
+    /** Forgets the introductions of unreachable members, which introduce themselves again on reconnecting. */
     public void connected(Set<String> names) {
         introduced.keySet().retainAll(names);
     }
 
-    /** Whether a member that is connected has said that it is the one that votes. */
+    /** Whether the connected member with this name has the incarnation that the latest roster lists. */
     public boolean confirms(String name) {
         Rpc.Introduction who = introduced.get(name);
         return who != null && newest().has(name, who.incarnation());
@@ -165,12 +165,11 @@ public final class Membership {
         return Optional.ofNullable(introduced.get(name)).map(Rpc.Introduction::incarnation);
     }
 
-    /** A list stands in the log. */
     public void appended(long index, Roster list) {
         pending.put(index, list);
     }
 
-    /** The records from an index on are gone; answers whether there was a list among them. */
+    /** Drops the rosters from a truncated index on, and returns whether there were any. */
     public boolean cut(long index) {
         NavigableMap<Long, Roster> gone = pending.tailMap(index, true);
         boolean any = !gone.isEmpty();
@@ -178,13 +177,13 @@ public final class Membership {
         return any;
     }
 
-    /** All of the log is in a snapshot. */
+    /** Adopts the roster of a snapshot that replaces the whole log. */
     public void restored(Roster list) {
         pending.clear();
         roster = list;
     }
 
-    /** The list at this index is committed. */
+    /** Adopts the roster committed at this index. */
     public void committed(long index, Roster changed) {
         pending.headMap(index, true).clear();
         if (!changed.equals(roster)) {
@@ -197,9 +196,9 @@ public final class Membership {
     }
 
     /**
-     * Somebody has said who they are.
+     * Handles a peer's introduction.
      *
-     * @throws JournalException when this member cannot be part of that cluster
+     * @throws JournalException if this member cannot be part of the peer's cluster
      */
     public void introduced(String name, Rpc.Introduction who) throws IOException, JournalException {
         if (who.roster().supersedes(roster)) {

@@ -22,35 +22,35 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replication {
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
-    /** Records in one message. */
+    /** The maximum number of records in one message. */
     private static final int MAX_RECORDS = 4000;
-    /** Bytes of records in one message, where it has more than one. */
+    /** The maximum size of the records in one message. A single record may exceed it. */
     private static final long MAX_BYTES = 1 << 20;
 
-    /** A commit is told to others with the next records, or without any after this part of the time to send again. */
+    /** A new commit index is sent with the next records, or alone after the resend interval divided by this. */
     private static final int NOTICE_PART = 30;
 
-    /** What replication needs from the member it is part of. */
+    /** Callbacks to the member that owns the log. */
     public interface Member {
-        /** The names of those who vote, by the newest list in this member's log. */
+        /** The voters of the latest roster in this member's log. */
         Collection<String> voters();
 
-        /** Whether who is connected under this name is the one that votes, not another with an empty directory. */
+        /** Whether the peer connected under this name is the voter, and not a new incarnation with an empty directory. */
         boolean confirms(String voter);
 
-        /** Gives a message to the network. */
+        /** Hands a message to the network. */
         void send(String to, Rpc message);
 
-        /** The record stands in this member's log from now on, committed or not; called in order. */
+        /** Called in order for each record added to this member's log, committed or not. */
         void appended(long index, LogRecord record) throws IOException;
 
-        /** The records from an index on are not in this member's log any more; none of them was committed. */
+        /** Called when the log is truncated from this index on. None of the removed records was committed. */
         void cut(long index);
 
-        /** The record is committed; called once for each, in order. */
+        /** Called once for each committed record, in order. */
         void apply(long index, LogRecord record) throws IOException;
 
-        /** The state is the snapshot's, and nothing stands behind it in the log. */
+        /** Replaces the state with the snapshot's. No records follow it in the log. */
         void restore(Snapshot snapshot) throws IOException;
     }
 
@@ -64,9 +64,9 @@ public final class Replication {
     private long committed;
 
     /**
-     * Begins with what the log holds; nothing is applied yet.
+     * Starts from the existing log without applying anything.
      *
-     * @param resendNanos after this without an answer something is sent again
+     * @param resendNanos the reply timeout after which a message is resent
      */
     public Replication(String name, RecordLog log, Member member, long resendNanos) {
         this.name = name;
@@ -76,7 +76,7 @@ public final class Replication {
         this.committed = log.snapshotIndex();
     }
 
-    /** Applies what this member knows to be committed from before its start. */
+    /** Applies the records known to be committed before this start. */
     public void replay() throws IOException {
         if (log.snapshot().isPresent()) {
             member.restore(log.snapshot().get());
@@ -87,7 +87,7 @@ public final class Replication {
         commit(log.committed());
     }
 
-    /** This member leads the term. */
+    /** Becomes the leader of the term. */
     public void lead(long newTerm, Set<String> connected) {
         leading = true;
         term = newTerm;
@@ -95,13 +95,13 @@ public final class Replication {
         connected(connected);
     }
 
-    /** This member does not lead. */
+    /** Becomes a follower. */
     public void follow() {
         leading = false;
         others.clear();
     }
 
-    /** Who can be reached now, this member not among them. */
+    /** Sets the reachable members, excluding this one. */
     public void connected(Set<String> names) {
         if (leading) {
             others.keySet().retainAll(names);
@@ -113,23 +113,23 @@ public final class Replication {
         return leading;
     }
 
-    /** All records up to here are committed and applied. */
+    /** The index up to which all records are committed and applied. */
     public long committed() {
         return committed;
     }
 
-    /** How many records a member has not confirmed; -1 when it is not connected or this member does not lead. */
+    /** The number of records that a member has not acknowledged; -1 if it is not connected or this member does not lead. */
     public long behind(String other) {
         FollowerProgress p = others.get(other);
         return p == null ? -1 : log.last() - p.match();
     }
 
-    /** Whether any other has yet to learn something. */
+    /** Whether a follower lacks records or the current commit index. */
     public boolean owes() {
         return others.values().stream().anyMatch(p -> p.match() < log.last() || p.committed() < committed);
     }
 
-    /** Appends the leader's new records and sends them out; answers the index of the first. */
+    /** Appends and replicates new records as leader, and returns the index of the first. */
     public long propose(List<byte[]> payloads, long nowNanos) throws IOException {
         if (!leading) {
             throw new IllegalStateException("only a leader proposes");
@@ -142,7 +142,7 @@ public final class Replication {
             FollowerProgress p = other.getValue();
             boolean straight = p.certain() && p.ready() && p.next() == first && records.size() <= MAX_RECORDS;
             if (straight) {
-                // On its way while this member's own disk writes.
+                // Send in parallel with the local disk write.
                 member.send(other.getKey(), new Rpc.Append(term, first - 1, previousTerm, committed, records));
                 p.sent(first + records.size() - 1, bytes(records), nowNanos);
             }
@@ -161,13 +161,13 @@ public final class Replication {
         }
     }
 
-    /** A leader's records. */
+    /** Handles an append from the leader. */
     public void appended(String from, Rpc.Append a) throws IOException {
         if (leading) {
             throw new IOException("coordinators " + name + " and " + from + " both lead term " + a.term());
         }
         Rpc.Reply reply = accept(a);
-        // First the answer that others wait for: what it confirms is durable.
+        // Reply before applying, because the leader is waiting. The acknowledged records are already durable.
         member.send(from, reply);
         if (reply.matches()) {
             commit(Math.min(a.committed(), reply.index()));
@@ -208,15 +208,14 @@ public final class Replication {
         return new Rpc.Reply(a.term(), true, index, committed);
     }
 
-    /** A leader's snapshot. */
+    /** Handles a snapshot from the leader. */
     public void installed(String from, Rpc.Install i) throws IOException {
         if (leading) {
             throw new IOException("coordinators " + name + " and " + from + " both lead term " + i.term());
         }
         Snapshot s = i.snapshot();
         if (s.index() > committed && log.term(s.index()) == s.term()) {
-            // This log is the leader's up to there; what stands behind may be acknowledged, and a snapshot must not
-            // take it away.
+            // The logs match up to the snapshot. Later records may be acknowledged, so they must not be discarded.
             commit(s.index());
         } else if (s.index() > committed) {
             LOG.info("installed the snapshot of {} up to record {}", from, s.index());
@@ -227,7 +226,7 @@ public final class Replication {
         member.send(from, new Rpc.Reply(i.term(), true, s.index(), committed));
     }
 
-    /** Another member's answer. */
+    /** Handles a follower's reply. */
     public void answered(String from, Rpc.Reply r, long nowNanos) throws IOException {
         FollowerProgress p = others.get(from);
         if (!leading || p == null) {
@@ -242,7 +241,7 @@ public final class Replication {
         serve(from, p, nowNanos);
     }
 
-    /** Sends what is due. */
+    /** Sends pending messages and retransmissions. */
     public void tick(long nowNanos) throws IOException {
         for (FollowerProgress p : others.values()) {
             boolean waits = p.match() < log.last() || p.committed() < committed;
@@ -251,7 +250,7 @@ public final class Replication {
             }
         }
         if (leading) {
-            // Who has confirmed before it was introduced counts from then on.
+            // An acknowledgement that arrived before its sender's introduction counts only after that introduction.
             advance();
         }
         serve(nowNanos);
@@ -291,7 +290,7 @@ public final class Replication {
         return records.stream().mapToLong(r -> r.payload().length).sum();
     }
 
-    /** What a majority has is committed, once it includes a record of this term (section 3.6.2). */
+    /** Commits the records that a majority has, once they include one of the current term (section 3.6.2). */
     private void advance() throws IOException {
         Collection<String> voters = member.voters();
         long[] has = voters.stream().mapToLong(this::confirmed).sorted().toArray();

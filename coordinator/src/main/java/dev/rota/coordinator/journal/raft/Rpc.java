@@ -17,15 +17,14 @@ import java.util.List;
  * later version may add bytes at the end; they are ignored.
  */
 public sealed interface Rpc {
-    /** The sender's term. */
     long term();
 
     /**
-     * The leader's records behind one that the receiver should have.
+     * The leader's records that follow one which the receiver should have.
      *
-     * @param previous index of the record before
+     * @param previous the index of the preceding record
      * @param previousTerm its term
-     * @param committed what the leader knows to be committed
+     * @param committed the leader's commit index
      */
     record Append(long term, long previous, long previousTerm, long committed, List<LogRecord> records) implements Rpc {
         public Append {
@@ -34,26 +33,27 @@ public sealed interface Rpc {
     }
 
     /**
-     * The answer to an append or a snapshot.
+     * The reply to an append or a snapshot.
      *
-     * @param matches whether the receiver's log is the leader's up to {@code index}; otherwise the leader should try again behind it
-     * @param committed what the receiver knows to be committed
+     * @param matches whether the receiver's log matches the leader's up to {@code index}; otherwise the leader should retry after that
+     *     index
+     * @param committed the receiver's commit index
      */
     record Reply(long term, boolean matches, long index, long committed) implements Rpc {}
 
     /** The leader's snapshot, for a member that needs records the leader no longer has. */
     record Install(long term, Snapshot snapshot) implements Rpc {}
 
-    /** The leader gives up its place: the receiver is to have a new one elected. */
+    /** Asks the receiver to start an election, as when the leader resigns. */
     record Elect(long term) implements Rpc {}
 
     /**
-     * Who the sender is; goes to everybody new, and is not about a term.
+     * The sender's identity. It is sent to each new peer and is valid in any term.
      *
-     * @param incarnation made with the sender's data directory: another directory is another member, whatever its name
-     * @param configured who the sender's configuration says the members are
-     * @param roster who votes as far as the sender knows that it is committed; {@link Roster#NONE} before the first start of all
-     * @param newest the last list in the sender's log, committed or not
+     * @param incarnation created with the sender's data directory; another directory is another member, even under the same name
+     * @param configured the members in the sender's configuration
+     * @param roster the sender's committed roster; {@link Roster#NONE} before the cluster is bootstrapped
+     * @param newest the latest roster in the sender's log, committed or not
      */
     record Introduction(long term, String incarnation, List<String> configured, Roster roster, Roster newest)
             implements Rpc {
@@ -62,15 +62,14 @@ public sealed interface Rpc {
         }
     }
 
-    /** The message as bytes. */
     default byte[] toBytes() {
         return Bytes.of(this);
     }
 
     /**
-     * Reads what {@link #toBytes} has written.
+     * Parses the output of {@link #toBytes}.
      *
-     * @throws IOException when it is of another version or makes no sense
+     * @throws IOException if the message has another version or is malformed
      */
     static Rpc parse(ByteBuffer in, String from) throws IOException {
         return Bytes.parse(in, from);
@@ -81,7 +80,6 @@ public sealed interface Rpc {
         return in.remaining() > 1 && in.get(in.position() + 1) == Bytes.INTRODUCTION;
     }
 
-    /** The format. */
     final class Bytes {
         private static final byte VERSION = 1;
         private static final byte APPEND = 1;

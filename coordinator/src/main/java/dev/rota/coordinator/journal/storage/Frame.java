@@ -9,15 +9,14 @@ public final class Frame {
     private static final byte VERSION = 1;
     private static final int HEADER_BYTES = 2;
 
-    /** What it is; the number is what stands in the record. */
+    /** The frame type. Its number is stored in the record. */
     public enum Kind {
-        /** The mark a new leader sets at the beginning of its term. */
+        /** The marker that a new leader appends at the start of its term. */
         EPOCH(0),
-        /** An entry of the runtime. */
         ENTRY(1),
-        /** Who votes from here on. */
+        /** The voters from this record on. */
         ROSTER(2),
-        /** Nothing; committed to learn whether this member still leads. */
+        /** A no-op that is committed to confirm that this member still leads. */
         BARRIER(3);
 
         private final byte number;
@@ -61,12 +60,11 @@ public final class Frame {
         return ByteBuffer.wrap(payload).getLong();
     }
 
-    /** Who votes. */
+    /** The voters in a roster frame. */
     public Roster roster() throws IOException {
         return Roster.parse(ByteBuffer.wrap(payload));
     }
 
-    /** The bytes of an entry. */
     public byte[] payload() {
         return payload;
     }
@@ -79,7 +77,7 @@ public final class Frame {
                 .array();
     }
 
-    /** Whether the bytes are those of a list of voters. */
+    /** Whether the bytes are a roster frame. */
     public static boolean isRoster(byte[] data) {
         return data.length >= HEADER_BYTES && data[1] == Kind.ROSTER.number;
     }

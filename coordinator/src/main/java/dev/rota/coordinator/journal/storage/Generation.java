@@ -15,7 +15,7 @@ import java.util.UUID;
  *     the lost coordinators reached, even if an earlier restore used the same backup
  */
 public record Generation(String origin, long number) {
-    /** Separates it from what is known, in case the clock is behind. */
+    /** Added to the highest known term or index, in case the clock is behind. */
     private static final long MARGIN = 1000;
 
     /** The generation that follows a journal with this cluster, term and last index. */

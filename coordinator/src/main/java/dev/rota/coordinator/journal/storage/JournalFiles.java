@@ -8,15 +8,15 @@ import java.util.List;
  * returns.
  */
 public interface JournalFiles {
-    /** Opens a file, and creates it where it is missing. */
+    /** Opens a file, creating it if it is missing. */
     LogFile open(String name) throws IOException;
 
     /** The names of all files. */
     List<String> names() throws IOException;
 
-    /** Gives a closed file another name, in the place of whatever had it: afterwards that name stands for the old file or the new one. */
+    /** Atomically renames a closed file, replacing any file with the new name. */
     void rename(String from, String to) throws IOException;
 
-    /** Removes a closed file; nothing happens when there is none. */
+    /** Deletes a closed file if it exists. */
     void delete(String name) throws IOException;
 }

@@ -8,13 +8,13 @@ import java.time.Duration;
 /**
  * The journal's size limits and timeouts.
  *
- * @param maxEntryBytes biggest entry that is accepted
- * @param segmentBytes what is reserved on disk for records at a time
- * @param snapshotBytes of records that are kept beside the last snapshot before the next one is taken
- * @param maxLogBytes of records from which on appends are refused: snapshots fail, or a state is too big for them
- * @param diskFloorBytes free space on the journal's disk under which appends are refused and no snapshot is taken
+ * @param maxEntryBytes the largest accepted entry
+ * @param segmentBytes the disk space preallocated for records at a time
+ * @param snapshotBytes the size of records since the last snapshot that triggers the next one
+ * @param maxLogBytes the log size at which appends are refused; reached if snapshots fail or the state is too large for them
+ * @param diskFloorBytes the free disk space below which appends are refused and no snapshot is taken
  * @param appendTimeout after this an append fails with an unknown outcome
- * @param startTimeout how long a start of a journal with one member waits to lead
+ * @param startTimeout how long a starting single-member journal waits to become leader
  */
 public record JournalLimits(
         int maxEntryBytes,
@@ -28,11 +28,11 @@ public record JournalLimits(
             4 << 20, 4 << 20, 16 << 20, 1L << 30, 64L << 20, Duration.ofSeconds(10), Duration.ofSeconds(30));
 
     /**
-     * Whether an entry may be appended.
+     * Checks that an entry may be appended.
      *
-     * @param path of the journal; begins every message
-     * @param logBytes of the records so far
-     * @throws JournalException when not, with the numbers
+     * @param path the journal's path, which prefixes error messages
+     * @param logBytes the current size of the records
+     * @throws JournalException if a limit would be exceeded
      */
     public void admit(Path path, int entryBytes, long logBytes, long freeBytes) throws JournalException {
         if (entryBytes > maxEntryBytes) {

@@ -4,12 +4,11 @@ import java.io.IOException;
 
 /** The few file operations the journal needs, each of which tests can make fail. Not thread-safe. */
 interface LogFile extends AutoCloseable {
-    /** What messages call it. */
     String name();
 
     long size() throws IOException;
 
-    /** Reads as many of the buffer's bytes as the file has from {@code position} on; answers how many. */
+    /** Fills the buffer from {@code position} on, up to the end of the file, and returns the number of bytes read. */
     int read(byte[] into, long position) throws IOException;
 
     /** Writes all bytes, or fails with an unknown part of them written. */
@@ -18,7 +17,7 @@ interface LogFile extends AutoCloseable {
     /** Makes everything written durable. */
     void sync() throws IOException;
 
-    /** Cuts the file, durably. */
+    /** Truncates the file durably. */
     void truncate(long size) throws IOException;
 
     @Override

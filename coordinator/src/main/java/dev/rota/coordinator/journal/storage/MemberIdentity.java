@@ -14,8 +14,8 @@ import java.util.zip.CRC32C;
  * name, the incarnation and the {@link Roster}.
  *
  * @param name of the member, as configured
- * @param incarnation made with the directory
- * @param roster who voted when the journal was begun; later changes stand in the journal itself
+ * @param incarnation created with the directory
+ * @param roster the initial voters; later changes are stored in the journal itself
  */
 public record MemberIdentity(String name, String incarnation, Roster roster) {
     private static final byte[] MAGIC = "ROTAMBR\u0001".getBytes(StandardCharsets.ISO_8859_1);
@@ -25,9 +25,9 @@ public record MemberIdentity(String name, String incarnation, Roster roster) {
     private static final String NEW = "member.new";
 
     /**
-     * The directory's identity; a new one where there is none yet.
+     * Loads the directory's identity, or creates one.
      *
-     * @param incarnation for a new one
+     * @param incarnation used only for a new identity
      * @throws JournalException when the directory is another member's
      */
     public static MemberIdentity open(JournalFiles files, String name, String incarnation, String path)
@@ -54,7 +54,7 @@ public record MemberIdentity(String name, String incarnation, Roster roster) {
         return new MemberIdentity(name, incarnation, with);
     }
 
-    /** Stores it durably in the place of the one before. */
+    /** Durably replaces the stored identity. */
     public void store(JournalFiles files) throws IOException {
         byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
         byte[] incarnationBytes = incarnation.getBytes(StandardCharsets.UTF_8);

@@ -57,7 +57,7 @@ final class RaftMetadata implements AutoCloseable {
             LOG.warn("{}: one of the two copies of the term cannot be read; using the other", file.name());
         }
         if (found) {
-            // What was read may be in the machine's memory only, after a sync that has failed.
+            // After a failed sync, the values read may exist only in the page cache.
             write(term, vote());
         }
     }
@@ -87,7 +87,7 @@ final class RaftMetadata implements AutoCloseable {
         return vote.length == 0 ? null : vote.clone();
     }
 
-    /** All records up to here are committed. */
+    /** The commit index. */
     long mark() {
         return mark;
     }
@@ -122,7 +122,7 @@ final class RaftMetadata implements AutoCloseable {
         file.close();
     }
 
-    /** Reads a fixed number of bytes; what is behind the end of the file reads as zero. */
+    /** Reads a fixed number of bytes. Bytes past the end of the file read as zero. */
     private ByteBuffer read(int position, int length) throws IOException {
         byte[] bytes = new byte[length];
         file.read(bytes, position);

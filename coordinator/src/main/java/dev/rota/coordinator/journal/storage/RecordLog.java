@@ -34,10 +34,10 @@ public final class RecordLog implements AutoCloseable {
     }
 
     /**
-     * Opens and checks everything.
+     * Opens and verifies the log.
      *
-     * @param segmentBytes what is reserved for records at a time
-     * @throws DamagedJournalException when what is committed cannot be read
+     * @param segmentBytes the disk space preallocated for records at a time
+     * @throws DamagedJournalException if committed data cannot be read
      */
     public static RecordLog open(JournalFiles files, long segmentBytes) throws IOException {
         RecordLog log = new RecordLog(files, RaftMetadata.open(files.open("term")), segmentBytes);
@@ -56,7 +56,7 @@ public final class RecordLog implements AutoCloseable {
         long committed = Math.max(metadata.mark(), base);
         List<Long> firsts = firsts();
         if (metadata.term() == 0 && (base > 0 || !firsts.isEmpty())) {
-            // Both are written in a term that was recorded before. Without it this member could vote a second time.
+            // Records and snapshots are written only after their term. Without the term this member could vote twice.
             throw new DamagedJournalException("term: the file is missing or empty although the journal contains "
                     + (base > 0 ? "a snapshot of " + base + " records" : file(firsts.get(0))));
         }
@@ -64,7 +64,7 @@ public final class RecordLog implements AutoCloseable {
             long first = firsts.get(i);
             boolean older = i + 1 < firsts.size() && firsts.get(i + 1) <= base + 1;
             if (older) {
-                // All its records are in the snapshot; a crash came before it was removed.
+                // The snapshot covers all records of this file; a crash prevented its deletion.
                 files.delete(file(first));
                 continue;
             }
@@ -73,13 +73,13 @@ public final class RecordLog implements AutoCloseable {
                 throw new DamagedJournalException(file(first) + ": starts with record " + first
                         + ", but the previous record is " + (before == null ? base : before.last()));
             }
-            // All of an older file was durable before the next one was begun; what is in the snapshot need not be here.
+            // An older file was fully durable before the next was created. Records in the snapshot may be absent.
             long needed = i + 1 < firsts.size() ? firsts.get(i + 1) - 1 : committed > base ? committed : 0;
             segments.add(Segment.open(files.open(file(first)), first, needed));
         }
         Segment newest = segments.peekLast();
         if (newest != null && newest.last() < base) {
-            // The snapshot came from another member, and a crash before the records were removed.
+            // A crash occurred after a received snapshot was stored and before the old records were deleted.
             restart(base);
         } else if (newest == null && base > 0) {
             restart(base);
@@ -128,12 +128,12 @@ public final class RecordLog implements AutoCloseable {
         metadata.write(term, vote);
     }
 
-    /** All records up to here are known to be committed; after a loss of power it may be lower than it was. */
+    /** The commit index. After a power failure it may be lower than before. */
     public long committed() {
         return Math.max(metadata.mark(), snapshotIndex());
     }
 
-    /** Remembers that the records up to here are committed; not durable by itself. */
+    /** Advances the commit index without syncing it. */
     public void commit(long index) throws IOException {
         if (index > metadata.mark()) {
             metadata.mark(index);
@@ -150,7 +150,7 @@ public final class RecordLog implements AutoCloseable {
         return s == null ? 0 : s.index();
     }
 
-    /** Index of the last record, or of the snapshot when there is none behind it; 0 when the log is empty. */
+    /** The index of the last record, or of the snapshot if no record follows it; 0 if the log is empty. */
     public long last() {
         Segment newest = segments.peekLast();
         return newest == null ? snapshotIndex() : Math.max(newest.last(), snapshotIndex());
@@ -172,15 +172,14 @@ public final class RecordLog implements AutoCloseable {
         return segment == null ? -1 : segment.term(index);
     }
 
-    /** Whether this log has the record itself. */
     public boolean has(long index) {
         return find(index) != null;
     }
 
     /**
-     * The record.
+     * Reads a record.
      *
-     * @throws DamagedJournalException when it cannot be read as it was written
+     * @throws DamagedJournalException if it is missing or corrupt
      */
     public LogRecord read(long index) throws IOException {
         Segment segment = find(index);
@@ -190,7 +189,9 @@ public final class RecordLog implements AutoCloseable {
         return segment.read(index);
     }
 
-    /** The records from an index on: at least one where there is one, then no more than so many bytes of payload. */
+    /**
+     * Reads records from an index on, within the count and payload limits. The first record is returned even if it exceeds the size limit.
+     */
     public List<LogRecord> read(long from, int maxCount, long maxBytes) throws IOException {
         List<LogRecord> records = new ArrayList<>();
         long bytes = 0;
@@ -215,13 +216,13 @@ public final class RecordLog implements AutoCloseable {
         return null;
     }
 
-    /** Appends behind the last record. */
+    /** Appends after the last record. */
     public void append(List<LogRecord> records) throws IOException {
         long bytes = records.stream().mapToLong(Segment::bytes).sum();
         Segment newest = segments.peekLast();
         if (newest == null || !newest.fits(bytes)) {
             if (newest != null && newest.last() < newest.first()) {
-                // Begun and never filled; the new one has the same name.
+                // This segment is empty, and the new one has the same file name.
                 remove(segments.removeLast());
             }
             newest = begin(last() + 1, bytes);
@@ -251,7 +252,7 @@ public final class RecordLog implements AutoCloseable {
         }
     }
 
-    /** Keeps a snapshot of this member's own state and lets go of records that are in it; some may stay for members that lag. */
+    /** Stores a local snapshot and deletes records that it covers. Some may remain for lagging members. */
     public void save(Snapshot taken) throws IOException {
         taken.store(files);
         snapshot = taken;
@@ -262,7 +263,7 @@ public final class RecordLog implements AutoCloseable {
         }
     }
 
-    /** Takes over another member's snapshot; all records go. */
+    /** Installs another member's snapshot and deletes all records. */
     public void install(Snapshot received) throws IOException {
         received.store(files);
         snapshot = received;
@@ -282,7 +283,6 @@ public final class RecordLog implements AutoCloseable {
         files.delete(file(segment.first()));
     }
 
-    /** Bytes of records. */
     public long bytes() {
         return segments.stream().mapToLong(Segment::bytes).sum();
     }

@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
 /**
  * The voting members of the journal.
  *
- * <p>Format: version (1), then length (4) and UTF-8 bytes of each text: the cluster, then name and incarnation of each member; the
- * number of members (4) stands before the first of them.
+ * <p>Format: version (1), then length (4) and UTF-8 bytes of each text: the cluster, then name and incarnation of each member; the number
+ * of members (4) precedes the first member.
  *
- * @param cluster made when all members started for the first time; empty if not known yet. A restore or recovery starts a
- *     new generation, {@code ORIGIN@GENERATION}
+ * @param cluster the id created at bootstrap; empty if not known yet. A restore or recovery starts a new generation, written as {@code
+ *     ORIGIN@GENERATION}
  * @param voters incarnations by name. A member that lost its data directory returns as a new incarnation and cannot
  *     vote, because it lost the entries it acknowledged
  */
 public record Roster(String cluster, SortedMap<String, String> voters) {
-    /** Before the first start of all members. */
+    /** The roster before the cluster is bootstrapped. */
     public static final Roster NONE = new Roster("", new TreeMap<>());
 
     private static final byte VERSION = 1;
@@ -54,7 +54,7 @@ public record Roster(String cluster, SortedMap<String, String> voters) {
         return origin(cluster).equals(origin(other.cluster)) && generation() > other.generation();
     }
 
-    /** Whether this very member votes. */
+    /** Whether this incarnation of the member votes. */
     public boolean has(String name, String incarnation) {
         return incarnation.equals(voters.get(name));
     }

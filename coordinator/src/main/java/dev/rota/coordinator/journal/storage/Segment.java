@@ -22,7 +22,7 @@ final class Segment implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Segment.class);
     private static final byte[] MAGIC = "ROTAJRN\u0001".getBytes(StandardCharsets.ISO_8859_1);
     private static final int HEADER_BYTES = 4 + 4 + 8 + 8 + 1;
-    // Only to recognise a damaged length; entries are bounded by JournalLimits long before.
+    // Only detects a corrupt length. JournalLimits sets a much lower limit on entries.
     private static final int MAX_PAYLOAD_BYTES = 64 << 20;
     private static final int ZEROS = 1 << 16;
 
@@ -40,7 +40,7 @@ final class Segment implements AutoCloseable {
         this.last = first - 1;
     }
 
-    /** Begins an empty file for the records from {@code first} on, with at least so many bytes reserved for them. */
+    /** Creates an empty segment for the records from {@code first} on, with at least {@code bytes} preallocated. */
     static Segment create(LogFile file, long first, long bytes) throws IOException {
         Segment segment = new Segment(file, first);
         file.truncate(0);
@@ -53,8 +53,8 @@ final class Segment implements AutoCloseable {
     }
 
     /**
-     * Takes over a file and checks every record. What follows the last good record is cleared when no record up to {@code committed}
-     * is missed: it was never acknowledged.
+     * Opens a file and verifies every record. If all records up to {@code committed} are present, data after the last valid record was
+     * never acknowledged and is cleared.
      *
      * @throws DamagedJournalException when a record up to {@code committed} is missing or damaged and nothing later in the log
      *     replaces it
@@ -65,10 +65,7 @@ final class Segment implements AutoCloseable {
         return segment;
     }
 
-    /**
-     * Writes the records again, durably. What was read after a start may come from the memory of a machine whose disk never had it: a
-     * write that was not synced, or whose sync has failed.
-     */
+    /** Rewrites and syncs the records. After an unsynced write or a failed sync, data read at startup may exist only in the page cache. */
     void rewrite() throws IOException {
         byte[] chunk = new byte[ZEROS];
         for (long at = 0; at < end; at += chunk.length) {
@@ -79,7 +76,6 @@ final class Segment implements AutoCloseable {
         file.sync();
     }
 
-    /** Bytes a record takes. */
     static long bytes(LogRecord record) {
         return (long) HEADER_BYTES + record.payload().length;
     }
@@ -95,7 +91,7 @@ final class Segment implements AutoCloseable {
             if (!torn) {
                 throw new DamagedJournalException(file.name() + ": not a journal of this format");
             }
-            // The loss of power came before the first record.
+            // Power failed before the first record was written.
             file.truncate(0);
             file.write(MAGIC, 0);
             file.sync();
@@ -112,13 +108,12 @@ final class Segment implements AutoCloseable {
         clearRest(damage);
     }
 
-    /** Says that a committed record is not there. */
     DamagedJournalException missing(long committed, String damage) {
         return new DamagedJournalException(file.name() + ": record " + (last + 1) + " at byte " + end + " is " + damage
                 + ", but " + committed + " records are committed");
     }
 
-    /** Behind the records nothing may stand that could be taken for one later. */
+    /** Clears the bytes after the last record, so that they cannot be mistaken for a record later. */
     private void clearRest(String damage) throws IOException {
         byte[] chunk = new byte[ZEROS];
         for (long at = end; at < size; at += chunk.length) {
@@ -154,7 +149,7 @@ final class Segment implements AutoCloseable {
         }
     }
 
-    /** Takes the record at {@code position} into the index; otherwise says what is wrong with it. */
+    /** Indexes the record at {@code position}. Returns a description of the damage, or an empty string. */
     private String accept(long position, long size) throws IOException {
         if (position + HEADER_BYTES > size) {
             return "missing";
@@ -181,12 +176,12 @@ final class Segment implements AutoCloseable {
         return "";
     }
 
-    /** Whether so many bytes of records fit into what is reserved. */
+    /** Whether records of this size fit into the preallocated space. */
     boolean fits(long bytes) {
         return end + bytes <= size;
     }
 
-    /** Appends the records after the last one and makes them durable; all of them or, after an exception, an unknown part. */
+    /** Appends and syncs the records. After an exception, an unknown part of them is written. */
     void append(List<LogRecord> records) throws IOException {
         int total = records.stream()
                 .mapToInt(r -> HEADER_BYTES + r.payload().length)

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  *
  * @param index of the last entry it contains
  * @param term of that entry
- * @param roster who votes after that entry
+ * @param roster the voters after that entry
  * @param state the bytes written by the listener; must not be modified
  */
 @SuppressWarnings("ArrayRecordComponent") // identity is all that is ever compared
@@ -33,7 +33,7 @@ public record Snapshot(long index, long term, Roster roster, byte[] state) {
         return out.array();
     }
 
-    /** Reads what {@link #toBytes} has written; {@code from} begins every message. */
+    /** Parses the output of {@link #toBytes}; {@code from} prefixes error messages. */
     public static Snapshot parse(byte[] bytes, String from) throws IOException {
         boolean whole = bytes.length > MAGIC.length + 4;
         if (whole && !Arrays.equals(MAGIC, Arrays.copyOf(bytes, MAGIC.length))) {
@@ -53,7 +53,7 @@ public record Snapshot(long index, long term, Roster roster, byte[] state) {
         return part;
     }
 
-    /** The stored snapshot, if there is one. What is left of one that was not finished is removed. */
+    /** Loads the stored snapshot, if any, and deletes an unfinished one. */
     static Optional<Snapshot> load(JournalFiles files) throws IOException {
         files.delete(NEW);
         if (!files.names().contains(FILE)) {
@@ -66,7 +66,7 @@ public record Snapshot(long index, long term, Roster roster, byte[] state) {
         }
     }
 
-    /** Stores it durably in the place of the one before: afterwards, whatever happens, there is the one or the other. */
+    /** Replaces the stored snapshot atomically and durably. */
     void store(JournalFiles files) throws IOException {
         files.delete(NEW);
         try (LogFile file = files.open(NEW)) {
