@@ -31,7 +31,7 @@ import java.util.Set;
 
 /** Collects findings from the blocks of one note that apply to a hop. */
 final class DocumentFindings {
-    /** These name other releases, and versions of other software, as a matter of course. */
+    /** These statements routinely name other releases and versions of other software. */
     private static final Set<StatementKind> REMARKS = EnumSet.of(
             StatementKind.MINIMUM_VERSION,
             StatementKind.STEPPING_STONE,
@@ -43,7 +43,7 @@ final class DocumentFindings {
     private static final Set<String> TEXT =
             Set.of("", "text", "txt", "plain", "plaintext", "none", "markdown", "md", "rst");
 
-    /** Many times what the longest note for all hops of a product holds. */
+    /** Many times the findings of the longest real note that covers all hops of a product. */
     static final int MAX_FINDINGS = 10_000;
 
     private static final int SAME_SENTENCE = 8;
@@ -119,7 +119,7 @@ final class DocumentFindings {
         return relations.contains(Relation.HOP) || relations.equals(EnumSet.of(Relation.GENERAL));
     }
 
-    /** Whether there is more to find than anybody could look through; the rest was not read. */
+    /** Whether a limit on findings or review passages was reached, so that the rest was not read. */
     boolean tooMany() {
         return findings.size() >= MAX_FINDINGS || review.full();
     }
@@ -248,7 +248,7 @@ final class DocumentFindings {
     }
 
     /**
-     * Takes the statements of a sentence that are about the hop, and lists the sentence unless they explain it.
+     * Records a sentence's statements about the hop, and adds the sentence to the review list unless they explain it.
      *
      * @return why it was listed
      */
@@ -295,7 +295,7 @@ final class DocumentFindings {
                 && !Words.of(Tokenizer.of(statement.sentence())).has(WordClass.LIMIT, WordClass.FAILURE);
     }
 
-    /** Under the heading of another release, only a ban that names a release on the way matters. */
+    /** Under the heading of another release, only a ban that names a release within the hop matters. */
     private void elsewhere(Block block) {
         for (Sentence sentence : Sentence.of(block)) {
             if (sentence.text().contains("olling")) {
@@ -403,7 +403,7 @@ final class DocumentFindings {
                 Optional.empty());
     }
 
-    /** "See", "read", "check" with a link: a person must. */
+    /** Reports a link that an operator must read: one that comes with "see", "read" or "check". */
     private void link(Sentence sentence) {
         Optional<int[]> place = RequiredLinks.mustRead(sentence);
         place.ifPresent(at -> findings.add(at(

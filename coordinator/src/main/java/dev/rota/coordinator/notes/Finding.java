@@ -11,11 +11,11 @@ import java.util.Optional;
  * @param file the note
  * @param firstLine first line it was read from, counted from 1
  * @param lastLine last line it was read from
- * @param headings the headings it stands under, outermost first
+ * @param headings the enclosing headings, outermost first
  * @param quote words of those lines, white space folded, at most {@value Quotes#MAX_LENGTH} characters
  * @param rule the name of the rule that found it
- * @param conditions what it depends on, as written; empty when it holds for everybody
- * @param timing when it is to be done, if the note says so
+ * @param conditions its conditions, as written; empty if it is unconditional
+ * @param timing when it is due, if the note says so
  * @param optional whether the note leaves it to the reader
  * @param sql the statements, for a change of a database
  * @param action what to do, for an action or advice
@@ -33,7 +33,6 @@ public record Finding(
         boolean optional,
         Optional<SqlBlock> sql,
         Optional<OperatorAction> action) {
-    /** Copies the lists. */
     public Finding {
         headings = List.copyOf(headings);
         conditions = List.copyOf(conditions);
@@ -67,12 +66,11 @@ public record Finding(
                 Optional.empty());
     }
 
-    /** What was found. */
     public enum Kind {
         BAN("ban"),
         CONDITIONAL_BAN("conditional-ban"),
         PERMISSION("permission"),
-        /** A step may be taken while old nodes run; that is no permission for the upgrade. */
+        /** A step may run while old nodes run. This does not permit a soft upgrade. */
         STEP_PERMISSION("step-permission"),
         NO_CHANGE("no-change"),
         DATABASE_CHANGE("database-change"),
@@ -97,13 +95,13 @@ public record Finding(
             this.label = label;
         }
 
-        /** The word in reports. */
+        /** The name in reports. */
         public String label() {
             return label;
         }
     }
 
-    /** When something is to be done. */
+    /** When a step is due. */
     public enum Timing {
         BEFORE("before"),
         WHILE_RUNNING("while-running"),
@@ -115,13 +113,13 @@ public record Finding(
             this.label = label;
         }
 
-        /** The word in reports. */
+        /** The name in reports. */
         public String label() {
             return label;
         }
     }
 
-    /** Whether a person would take both for one: the same kind, from the same words. */
+    /** Whether both have the same kind, location and quote. */
     boolean saysTheSameAs(Finding other) {
         return kind == other.kind
                 && firstLine == other.firstLine
@@ -129,7 +127,7 @@ public record Finding(
                 && quote.equals(other.quote);
     }
 
-    /** Where it is, for a person. */
+    /** The file and lines, for display. */
     public String place() {
         return file + ":" + firstLine + (lastLine > firstLine ? "-" + lastLine : "");
     }

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * A hop covered by release notes, with its location.
  *
- * @param from the releases it starts from; nothing when the notes do not say and no earlier release is known
- * @param to the release it leads to
+ * @param from the source releases; empty if the notes name none and no earlier release is known
+ * @param to the target release
  * @param firstLine first line of the notes for it, counted from 1
  * @param lastLine last line of the notes for it
  */

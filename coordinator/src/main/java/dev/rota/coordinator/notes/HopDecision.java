@@ -11,14 +11,13 @@ import java.util.Set;
  * The mode for a hop according to its notes and product rules, independent of any cluster.
  *
  * @param code the rule that decided, as in the decision table
- * @param sentence why, for an operator
- * @param evidence the lines that decided, or the best there are
+ * @param sentence the reason, for an operator
+ * @param evidence the decisive finding, or else the best available
  */
 public record HopDecision(Mode mode, String code, String sentence, Optional<Finding> evidence, NotesReading reading) {
     private static final Set<Kind> PATH = Set.of(Kind.PATH_BAN, Kind.STEPPING_STONE);
     private static final Set<Kind> STOPS = Set.of(Kind.BAN, Kind.STOP_STEP, Kind.CONDITIONAL_BAN);
 
-    /** Decides. */
     public static HopDecision of(ProductRules rules, VersionHop hop, ParsedNotes notes, Assumptions assumptions) {
         NotesReading reading = new NotesReader(rules.phrases()).read(notes, hop, assumptions);
         if (hop.to().compareTo(hop.from()) < 0) {

@@ -28,7 +28,7 @@ public final class HopFinder {
 
     private HopFinder() {}
 
-    /** The hops, ordered by the release they lead to, then as the notes come. */
+    /** The hops, ordered by target release, then by their order in the notes. */
     public static List<FoundHop> find(List<Document> documents) {
         List<FoundHop> found = new ArrayList<>();
         for (Document document : documents) {
@@ -95,7 +95,7 @@ public final class HopFinder {
         return false;
     }
 
-    /** The hops that notes tell of, without those that are only in a list of links. */
+    /** The hops that the notes describe, except those that appear only in a list of links. */
     public static List<FoundHop> told(List<Document> documents) {
         return find(
                 documents.stream().filter(d -> !isList(listed(d), sections(d))).toList());

@@ -25,12 +25,12 @@ final class HopKindMatcher {
 
     private HopKindMatcher() {}
 
-    /** Whether a hop is of the kind a sentence speaks of; nothing when it speaks of none. */
+    /** Whether a hop is of the kind that a sentence names; empty if it names none. */
     static Optional<Boolean> named(Words words, VersionHop hop) {
         boolean patch = hop.from().sameSeries(hop.to(), 2) && hop.to().parts().size() > 2;
         boolean patches = names(words, PATCH);
         boolean majors = names(words, Set.of("major"));
-        // A ban for the next release holds for later ones too, unless it says what alone is possible.
+        // A ban for the next release also applies to later ones, unless it states the only possible path.
         if (aboutSkipping(words) || (aboutNeighbours(words) && words.has(Set.of("only")))) {
             return Optional.of(skips(words, hop) == aboutSkipping(words));
         }

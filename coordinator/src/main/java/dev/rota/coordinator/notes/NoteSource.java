@@ -25,7 +25,6 @@ public interface NoteSource {
         return analyse(List.of("empty"), notes -> notes.equals(ParsedNotes.of(List.of())));
     }
 
-    /** Notes that are in memory. */
     static NoteSource of(List<Note> notes) {
         ParsedNotes parsed = ParsedNotes.of(notes);
         return new NoteSource() {

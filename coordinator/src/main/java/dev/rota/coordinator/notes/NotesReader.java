@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Analyses a product's release notes for a hop. The result is deterministic. */
 public final class NotesReader {
-    /** Findings of all notes, after which no further note is read. */
+    /** The total number of findings after which no further note is read. */
     private static final int MAX_TOTAL = 2 * DocumentFindings.MAX_FINDINGS;
 
     private final RecipePhrases phrases;
@@ -38,7 +38,7 @@ public final class NotesReader {
         return read(ParsedNotes.of(notes), hop, assumptions);
     }
 
-    /** Reads notes that have been taken apart before. */
+    /** Reads notes that are already parsed. */
     public NotesReading read(ParsedNotes notes, VersionHop hop, Assumptions assumptions) {
         List<String> problems = notes.problems();
         VerdictBuilder verdicts = new VerdictBuilder(hop, assumptions, phrases.schemaChangesNeedPermission());

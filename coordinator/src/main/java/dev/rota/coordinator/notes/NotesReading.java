@@ -11,7 +11,6 @@ import java.util.List;
  */
 public record NotesReading(
         NotesVerdict verdict, List<Finding> findings, List<String> problems, List<ReviewPassage> review) {
-    /** Copies the lists. */
     public NotesReading {
         findings = List.copyOf(findings);
         problems = List.copyOf(problems);

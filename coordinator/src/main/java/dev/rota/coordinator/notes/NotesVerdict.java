@@ -9,18 +9,16 @@ import java.util.Optional;
  * @param reasons all evaluated reasons, the decisive one first
  */
 public record NotesVerdict(Outcome outcome, List<Reason> reasons) {
-    /** Copies the reasons. */
     public NotesVerdict {
         reasons = List.copyOf(reasons);
     }
 
-    /** The answer. */
     public enum Outcome {
         /** A statement allows a soft upgrade and none forbids it. */
         SOFT("soft"),
         /** A statement forbids it. */
         FULL_STOP("full-stop"),
-        /** It depends on something unknown, or the notes contradict themselves or cannot be read: counts as a ban. */
+        /** A condition is unknown, or the notes are contradictory or unreadable. Counts as a ban. */
         UNCLEAR("unclear"),
         /** The notes say nothing about it. */
         SILENT("silent");
@@ -31,17 +29,17 @@ public record NotesVerdict(Outcome outcome, List<Reason> reasons) {
             this.label = label;
         }
 
-        /** The word in reports. */
+        /** The name in reports. */
         public String label() {
             return label;
         }
     }
 
     /**
-     * One reason.
+     * One reason for the verdict.
      *
-     * @param decided this made the outcome what it is
-     * @param finding the lines, when there are any
+     * @param decided whether it determined the outcome
+     * @param finding the supporting finding, if any
      */
     public record Reason(String sentence, boolean decided, Optional<Finding> finding) {}
 
@@ -54,7 +52,7 @@ public record NotesVerdict(Outcome outcome, List<Reason> reasons) {
         };
     }
 
-    /** Whether a soft upgrade is out of the question. */
+    /** Whether a soft upgrade is ruled out. */
     public boolean forbidsSoft() {
         return outcome == Outcome.FULL_STOP || outcome == Outcome.UNCLEAR;
     }

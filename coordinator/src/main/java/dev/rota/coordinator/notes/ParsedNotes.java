@@ -25,14 +25,12 @@ import java.util.stream.Collectors;
 public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unreadable, List<Skipped> skippedFiles) {
     private static final int MAX_REASON = 160;
 
-    /** Copies the lists. */
     public ParsedNotes {
         documents = List.copyOf(documents);
         unreadable = List.copyOf(unreadable);
         skippedFiles = List.copyOf(skippedFiles);
     }
 
-    /** Notes of which no file was skipped. */
     public ParsedNotes(List<Document> documents, List<Note.Unreadable> unreadable) {
         this(documents, unreadable, List.of());
     }
@@ -44,13 +42,11 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
      * @param reason a phrase that follows the path, such as "includes a.adoc, which was not read"
      */
     public record Skipped(String path, int line, String reason) {
-        /** The place and the reason. */
         public String sentence() {
             return path + (line > 0 ? ":" + line : "") + " " + reason;
         }
     }
 
-    /** Takes notes apart. */
     public static ParsedNotes of(List<Note> notes) {
         List<Document> documents = new ArrayList<>();
         List<Note.Unreadable> unreadable = new ArrayList<>();
@@ -71,8 +67,8 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
     }
 
     /**
-     * The notes of a collection that matter for a hop. Besides those about it, these are notes about other releases
-     * that have general text, or that mention a release series on the way and so may announce a ban.
+     * Selects the notes that matter for a hop. This includes notes about other releases that have general text, or that mention a release
+     * series within the hop and so may announce a ban.
      */
     public ParsedNotes concerning(VersionHop hop) {
         List<Document> kept = new ArrayList<>();
@@ -108,7 +104,7 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         return skipped;
     }
 
-    /** What is wrong with them. */
+    /** Describes the unreadable and damaged notes. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
         unreadable.forEach(bad -> problems.add(bad.path() + " " + bad.problem()));

@@ -7,21 +7,21 @@ import java.util.SortedSet;
 
 /** The product properties that the mode decision needs besides its notes. */
 public interface ProductRules {
-    /** What the recipe adds to the rules of reading. */
+    /** The recipe's additions to the phrase rules. */
     RecipePhrases phrases();
 
     /** Whether the product runs as a cluster at all. */
     boolean clustered();
 
     /**
-     * What the product's own procedure does when the notes are silent.
+     * The mode that the product's own procedure uses when the notes are silent.
      *
      * @param stops whether a step in the notes stops the server
      */
     Mode whenSilent(Version from, Version to, boolean stops);
 
     /**
-     * Why a hop is more than one step for a soft upgrade, or nothing when it is one.
+     * Why a hop is too large for one soft upgrade; empty if it is not.
      *
      * @param known the releases the notes name
      */

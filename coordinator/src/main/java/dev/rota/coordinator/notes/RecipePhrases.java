@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * A recipe's additions to the general rules for reading notes.
  *
- * @param names the names of the product in its notes, in lower case: what follows them is a release of it
+ * @param names the product's names in its notes, in lower case; a version after one is a release of the product
  * @param bans patterns of words that forbid a soft upgrade
  * @param permissions patterns of words that allow one
  * @param schemaChangesNeedPermission whether a change of the schema must be said to be compatible with old nodes, because the
@@ -17,7 +17,6 @@ import java.util.TreeSet;
  */
 public record RecipePhrases(
         Set<String> names, List<String> bans, List<String> permissions, boolean schemaChangesNeedPermission) {
-    /** Copies the collections. */
     public RecipePhrases {
         names = Collections.unmodifiableSet(new TreeSet<>(names));
         bans = List.copyOf(bans);

@@ -11,10 +11,10 @@ import java.util.List;
 
 /** Collects what an operator should read, and merges neighbouring sentences of a section into passages. */
 final class ReviewList {
-    /** Above any sentence: nothing is known about a note that was not read. */
+    /** Higher than any sentence's score, because an unread note may say anything. */
     private static final int UNREAD = 100;
 
-    /** Lines between two sentences of one passage. */
+    /** The maximum number of lines between two sentences of one passage. */
     private static final int MAX_GAP = 6;
 
     /** A passage fits on a screen. */
@@ -52,7 +52,7 @@ final class ReviewList {
         unread.add(new ReviewPassage(file, line, line, why, ReviewPassage.SKIPPED_NOTE, UNREAD));
     }
 
-    /** Says that no note is about the hop. */
+    /** Records that no note covers the hop. */
     void missing(String why) {
         unread.add(new ReviewPassage("", 0, 0, why, ReviewPassage.MISSING_NOTES, UNREAD));
     }
@@ -95,7 +95,7 @@ final class ReviewList {
                 && (second.lastLine() - first.firstLine() < MAX_LINES || second.firstLine() <= first.lastLine());
     }
 
-    /** The more suspicious one speaks for both. */
+    /** Merges two passages, keeping the quote of the more suspicious one. */
     private static ReviewPassage merged(ReviewPassage first, ReviewPassage second) {
         ReviewPassage top = second.suspicion() > first.suspicion() ? second : first;
         return new ReviewPassage(

@@ -36,7 +36,7 @@ public record ReviewSelection(
     private static final int SHORT_CHARS = 3_000;
     private static final int MAX_PASSAGE_CHARS = 8_000;
 
-    /** Of all texts together, so that they fit in a response. */
+    /** The limit for all texts together, so that they fit in a response. */
     private static final int MAX_CHARS = 500_000;
 
     private static final Set<Finding.Kind> NEVER_HIDDEN =

@@ -21,7 +21,7 @@ final class Sections {
     enum Relation {
         /** It is about the hop. */
         HOP,
-        /** It is about the release the hop stays in; sentences that name a release on the way count. */
+        /** It is about the release that the hop stays in. Only sentences that name a release within the hop count. */
         PARTLY,
         /** It is about all hops. */
         GENERAL,

@@ -60,7 +60,7 @@ final class Timings {
     private final Map<Integer, Boolean> optional = new TreeMap<>();
     private Optional<Timing> last = Optional.empty();
 
-    /** Takes note of what a sentence says about the steps around it. */
+    /** Records what a sentence says about the surrounding steps. */
     void read(Sentence sentence) {
         String text = sentence.text().toLowerCase(Locale.ROOT);
         if (any(text, OPTIONAL)) {

@@ -48,7 +48,7 @@ final class VerdictBuilder {
     private final List<Reason> passed = new ArrayList<>();
     private final List<Reason> others = new ArrayList<>();
     private final Map<Integer, Unit> units = new TreeMap<>();
-    /** A permission speaks of just this kind of step. */
+    /** Whether a permission names this specific kind of hop. */
     private boolean meant;
 
     private boolean permittedForHop;
@@ -86,7 +86,7 @@ final class VerdictBuilder {
         return true;
     }
 
-    /** A sentence that leaves the change of a section to the reader. */
+    /** Detects a sentence that makes its section's change optional. */
     void sentence(Sentence sentence) {
         String text = sentence.text().toLowerCase(Locale.ROOT);
         if (text.contains("optional") && (text.contains("entirely optional") || text.contains("is optional"))) {
@@ -94,7 +94,7 @@ final class VerdictBuilder {
         }
     }
 
-    /** Statements of SQL are a change of the schema as well. */
+    /** SQL statements also count as a schema change. */
     void statements(Finding finding, Block block, Relation relation) {
         boolean shown = finding.sql()
                 .map(sql -> sql.statements().stream().anyMatch(s -> s.effect() != SqlStatement.Effect.READ))
@@ -292,7 +292,7 @@ final class VerdictBuilder {
     }
 
     NotesVerdict verdict(List<String> problems) {
-        // What is said about just this kind of step beats what is said about all.
+        // A statement about this specific kind of hop overrides a general one.
         if (!meant) {
             bans.addAll(generalBans);
             unclear.addAll(generalUnclear);
@@ -343,7 +343,7 @@ final class VerdictBuilder {
                 .toList();
     }
 
-    /** Two rules may find the same words; a person wants to read them once. */
+    /** Removes duplicates, because two rules may match the same words. */
     private static List<Reason> once(List<Reason> reasons) {
         List<Reason> kept = new ArrayList<>();
         Set<String> seen = new TreeSet<>();

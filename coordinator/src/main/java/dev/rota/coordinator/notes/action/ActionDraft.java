@@ -57,7 +57,7 @@ final class ActionDraft {
     /** Adds a sentence that calls for the action. */
     void add(Wording w, Cue cue, List<String> ownConditions) {
         conditions.retainAll(ownConditions);
-        // A vague sentence gives way to one that says what the action is about.
+        // A sentence with a specific topic replaces a vague title.
         boolean vague = topic == Topic.OTHER || topic == Topic.COMMAND;
         if (vague && cue.topic() != Topic.OTHER && cue.topic() != Topic.COMMAND) {
             title = w;
@@ -88,7 +88,7 @@ final class ActionDraft {
         }
     }
 
-    /** Puts the sentence before the first one in front, which that may refer to. */
+    /** Prepends the sentence that the first one may refer to. */
     void precede(Sentence sentence) {
         if (lines.size() == 1) {
             lines.add(0, Whitespace.fold(sentence.text()));

@@ -257,7 +257,7 @@ public final class ActionFinder {
         previous = current == null ? Set.of() : named;
     }
 
-    /** An entry that is marked as breaking, and a list under an instruction, are instructions wherever they stand. */
+    /** An entry marked as breaking, and a list under an instruction, count as instructions in any section. */
     private boolean isChangelog(List<Wording> block, boolean item, @Nullable Lead intro) {
         boolean marked = block.stream().anyMatch(w -> w.has(Signal.ALERT) && w.at(Signal.ALERT) <= 1);
         boolean instructed = intro != null
@@ -283,7 +283,7 @@ public final class ActionFinder {
         return cue.request() && ((beforeSql && w.introduces()) || (hasSql && vague && w.has(Signal.SCHEMA)));
     }
 
-    /** Files a cue, and returns the action that it became a part of, if it is binding. */
+    /** Records a cue. Returns the action that it joined, or null if it is not binding. */
     private @Nullable ActionDraft take(
             Wording w, Cue cue, Scope scope, List<Condition> conditions, Optional<Due> time) {
         if (scope == Scope.PARTLY && !namesRelease(w)) {
@@ -329,7 +329,7 @@ public final class ActionFinder {
                 && (cue.request() || !facts.spare(w));
     }
 
-    /** Whether a sentence names a release on the way. */
+    /** Whether a sentence names a release within the hop. */
     private boolean namesRelease(Wording w) {
         return w.tokens().stream()
                 .filter(t -> t.word().contains("."))

@@ -19,7 +19,6 @@ public record FoundAction(
         int lastLine,
         List<String> conditions,
         boolean binding) {
-    /** Copies the list. */
     public FoundAction {
         conditions = List.copyOf(conditions);
     }

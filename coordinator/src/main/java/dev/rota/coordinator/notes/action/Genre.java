@@ -6,13 +6,13 @@ import dev.rota.coordinator.notes.scope.Heading;
 import java.util.List;
 import java.util.Set;
 
-/** What a section is written for. "Add option X" is an order in instructions, and a commit's subject in a changelog. */
+/** The purpose of a section. "Add option X" is a command in instructions, but a commit subject in a changelog. */
 enum Genre {
     INSTRUCTIONS,
     CHANGELOG,
     /** Questions, troubleshooting, examples, optional steps and rollback. */
     ASIDE,
-    /** The headings do not tell: lists are read as a changelog, and paragraphs as instructions. */
+    /** The headings are inconclusive: lists are read as a changelog, and paragraphs as instructions. */
     UNKNOWN;
 
     private static final Set<String> ASIDES = Lexicon.set("faq|faqs|troubleshooting|optional|example|examples"
@@ -29,7 +29,7 @@ enum Genre {
                     + "|options|steps|instructions|procedure|guide|other|and|to|for|the|of|before|after|you|pre|post|new|what"
                     + "|action|actions|deprecations|deprecated|warning|manual|miscellaneous|version|backward|backwards|security");
 
-    /** The innermost heading that tells decides, and the file's name counts as the outermost. */
+    /** The innermost conclusive heading decides. The file name counts as the outermost heading. */
     static Genre of(String path, List<String> headings) {
         Genre genre = within(UNKNOWN, words(path.replace('_', ' ').replace('.', ' ')));
         for (int i = 0; i < headings.size(); i++) {
@@ -38,7 +38,7 @@ enum Genre {
             if (genre == ASIDE || (i > 0 && !release && any(words, ASIDES) && !any(words, URGENT))) {
                 return ASIDE;
             }
-            // The heading of a release may go on to advertise its contents.
+            // A release heading may also advertise the release's contents.
             boolean advertises = release && words.size() > 6 && !UPGRADE.contains(words.get(0));
             genre = advertises ? genre : release && words.get(0).equals("from") ? INSTRUCTIONS : within(genre, words);
         }

@@ -10,7 +10,6 @@ import java.util.List;
  * @param commands the commands to run, if the action consists of nothing else
  */
 public record OperatorAction(Topic topic, Due due, String summary, List<String> lines, List<String> commands) {
-    /** Copies the lists. */
     public OperatorAction {
         lines = List.copyOf(lines);
         commands = List.copyOf(commands);

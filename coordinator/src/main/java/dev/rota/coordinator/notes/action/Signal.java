@@ -67,7 +67,7 @@ enum Signal {
             "rebuild*|recreate|regenerate ..4 index|indexes|indices",
             "index|indexes|indices ..6 rebuilt|recreated|regenerated|rebuild"),
 
-    /** The reader is free to leave it. */
+    /** The action is optional. */
     OPTIONAL(
             "optional|optionally|alternatively|recommend|recommends|suggest|suggests|encourage*|consider|advisable",
             "is|are ..1 recommended|advised|suggested",
@@ -127,7 +127,7 @@ enum Signal {
     PROXY("nginx|apache|haproxy|caddy|traefik|proxy|balancer", "web server"),
     NETWORK("dns|subdomain|subdomains|firewall", "open|opened ..3 port|ports", "port|ports ..4 open|opened|reachable"),
     SCHEMA("sql|schema|schemas|table|tables|column|columns|index|indexes|query|queries|statements"),
-    /** It concerns those who program against the product. */
+    /** It concerns developers who use the product's interfaces. */
     INTERFACE("api|apis|endpoint|endpoints|hook|hooks|callback|callbacks|sdk|metric|metrics|function|functions");
 
     private final String patterns;

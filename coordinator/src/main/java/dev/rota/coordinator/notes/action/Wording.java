@@ -82,7 +82,7 @@ final class Wording {
         return false;
     }
 
-    /** The token at which a signal first occurs; behind the last token if it does not. */
+    /** The position of a signal's first token; the token count if it does not occur. */
     int at(Signal signal) {
         return signals.getOrDefault(signal, tokens.size());
     }
@@ -180,7 +180,7 @@ final class Wording {
         return sentence.text().endsWith(":") || sentence.text().endsWith(":**");
     }
 
-    /** The token at which its request starts; behind the last token if it has none. */
+    /** The position at which the request starts; the token count if there is none. */
     int request() {
         return IntStream.of(at(Signal.OBLIGATION), at(Signal.REMINDER), at(Signal.NECESSITY))
                 .reduce(imperative().orElse(tokens.size()), Math::min);

@@ -98,7 +98,7 @@ public record Assumptions(Map<String, String> values) {
             "least",
             "and");
 
-    /** Keys and values in lower case. */
+    /** Converts keys and values to lower case. */
     public Assumptions {
         Map<String, String> lower = new TreeMap<>();
         values.forEach((k, v) -> lower.put(
@@ -106,7 +106,6 @@ public record Assumptions(Map<String, String> values) {
         values = Collections.unmodifiableMap(lower);
     }
 
-    /** Nothing is known. */
     public static Assumptions none() {
         return new Assumptions(Map.of());
     }
@@ -126,7 +125,7 @@ public record Assumptions(Map<String, String> values) {
         }
     }
 
-    /** Whether a condition holds, as far as is known. Whether there is a cluster is always known: nobody else asks. */
+    /** Evaluates a condition. A condition that there is a cluster is always decided, because notes are only analysed for clusters. */
     public Truth of(Condition condition) {
         Truth truth = plain(condition.words());
         return condition.unless() ? truth.not() : truth;

@@ -45,7 +45,7 @@ final class BackReference {
 
     private BackReference() {}
 
-    /** Whether a sentence takes back a gradual upgrade, or nodes next to each other, that the one before names. */
+    /** Whether a sentence denies the rolling upgrade or mixed versions that the previous sentence names. */
     static boolean denies(Sentence sentence, Words words, Sentence previous) {
         Words before = Words.of(Tokenizer.of(previous));
         boolean introduced = !sentence.block().equals(previous.block());
@@ -75,7 +75,7 @@ final class BackReference {
                 && (RollingUpgradeWording.isNamed(item.tokens()) || MixedVersionWording.pair(item));
     }
 
-    /** Compares each cell with its header. Where the columns cannot be told apart, the row counts as one cell. */
+    /** Compares each cell with its header. If the column counts differ, the row counts as one cell. */
     private static boolean deniesInTable(Sentence row, Words words, Sentence header, Words titles) {
         String[] cells = row.text().split("\\|", -1);
         String[] headers = header.text().split("\\|", -1);

@@ -206,20 +206,20 @@ final class BanSignals {
                 || mixtureHarms(words, releases)
                 || (!words.has(OUTSIDER, PLATFORM) && !words.has(Set.of("longer")) && words.match(BROKEN_WIRE))
                 || (!words.has(SETTING, PLATFORM) && !words.has(NEWS_OF) && needsFullStop(words, occasion));
-        // That nodes may be mixed does not bring lost data back, so no permission lifts this.
+        // Permission to mix versions does not prevent data loss, so no permission lifts this.
         return found && !words.match(REASSURED)
                 ? Optional.of(lost ? Certainty.POSSIBLE : Certainty.CAVEAT)
                 : Optional.empty();
     }
 
-    /** Spares most sentences the search for phrases. */
+    /** A cheap filter that skips phrase matching for most sentences. */
     private static boolean hasTopic(Words words) {
         return words.has(NODE, ROLE, CLUSTER, VERSION, UPGRADE, FORMAT, COMPATIBILITY, STOP, ALL, OLD, NEED)
                 || words.has(MIXED, OUTAGE)
                 || words.has(Set.of("rolling", "only", "have", "possible"));
     }
 
-    /** Two releases meet, and something bad follows. */
+    /** Whether the sentence says that mixing two releases causes harm. */
     private static boolean mixtureHarms(Words words, long releases) {
         boolean members = words.has(NODE, ROLE, CLUSTER);
         boolean instructed = words.within(0, 1, INSTRUCTING) && !words.is(1, DENIAL);
@@ -296,7 +296,7 @@ final class BanSignals {
         return false;
     }
 
-    /** What the cluster holds does not survive the upgrade. */
+    /** Whether the sentence says that the cluster's data does not survive the upgrade. */
     private static boolean losesData(Words words) {
         boolean obliged = words.match(OBLIGED) || words.has(DENIAL) || words.has(Set.of("only"));
         return !words.has(SETTING, OUTSIDER, DOWNGRADE)

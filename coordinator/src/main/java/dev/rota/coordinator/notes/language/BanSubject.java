@@ -107,7 +107,7 @@ final class BanSubject {
 
     private BanSubject() {}
 
-    /** What is left of a ban that a phrase matched. */
+    /** The certainty of a ban that a phrase matched, given its subject. */
     static Certainty ofMatch(Words words, Hit hit, SectionKind section) {
         if (hit.entry().rule().equals(Statement.RECIPE_BAN)) {
             return Certainty.SURE;
@@ -144,7 +144,7 @@ final class BanSubject {
         return words.has(NODE, CLUSTER) && !words.has(OUTSIDER) && words.match(MIXTURE_WITHDRAWN);
     }
 
-    /** What is left of a suspicion. */
+    /** The certainty of a suspected ban, given its subject. */
     static Certainty ofSuspicion(Words words, SectionKind section) {
         if (withdrawsMixing(words)) {
             return Certainty.POSSIBLE;
@@ -201,7 +201,7 @@ final class BanSubject {
                 && words.tokens().stream().noneMatch(t -> t.word().indexOf('.') > 0);
     }
 
-    /** What needs the stop is a downgrade, an optional change, a single server or a later release. */
+    /** Whether the stop is needed for a downgrade, an optional change, a single server or a later release. */
     private static boolean anotherOccasion(Words words) {
         int verb = words.word(0).equals("to") ? 1 : 0;
         String word = words.word(verb);
@@ -249,7 +249,7 @@ final class BanSubject {
                 && words.match(COMPLETED);
     }
 
-    /** In a changelog, a failure is one that was repaired, unless it is said to lie ahead. */
+    /** In a changelog, a failure is a fixed bug unless it is described as a future one. */
     private static boolean describesABug(Words words) {
         boolean title = words.match(BUG_TITLE)
                 && !words.has(UPGRADE, COMPATIBILITY, VERSION)

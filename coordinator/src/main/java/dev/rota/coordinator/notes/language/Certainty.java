@@ -2,9 +2,9 @@ package dev.rota.coordinator.notes.language;
 
 /** How much a statement weighs, in descending order. */
 public enum Certainty {
-    /** It is said outright. */
+    /** Stated explicitly. */
     SURE,
-    /** It is said with may or might, or in words that no phrase matches. A ban makes the verdict unclear. */
+    /** Stated with "may" or "might", or in words that no phrase matches. A ban makes the verdict unclear. */
     POSSIBLE,
     /** It may only qualify a permission. A ban makes the verdict unclear unless the notes permit a soft upgrade. */
     CAVEAT,

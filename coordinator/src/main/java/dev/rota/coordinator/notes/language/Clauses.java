@@ -63,7 +63,7 @@ final class Clauses {
             "must", "need", "needs", "have", "should", "will", "can", "are", "may", "require", "requires", "cannot");
     private static final int MAX_ONLY = 6;
 
-    /** A condition; {@code from} to before {@code to} are its words, {@code unless} when it exempts. */
+    /** A conditional clause from token {@code from} to {@code to}, exclusive. {@code unless} marks an exemption. */
     record Clause(int from, int to, boolean unless) {
         boolean holds(int token) {
             return token >= from && token < to;
@@ -129,7 +129,7 @@ final class Clauses {
         return comma > 0 ? comma : tokens.size();
     }
 
-    /** What follows the comma is what depends on the condition: it has a subject, or a verb before the next comma. */
+    /** Whether the main clause follows the comma: it has a subject, or a verb before the next comma. */
     private static boolean fixed(List<Token> tokens, int from, int comma, int next) {
         return comma > from
                 && (SUBJECTS.contains(tokens.get(comma).word())
@@ -145,7 +145,7 @@ final class Clauses {
         return -1;
     }
 
-    /** {@code users of MySQL must}: it is about them only. */
+    /** {@code users of MySQL must}: the statement applies only to them. */
     private static void who(List<Token> tokens, int at, List<Clause> found) {
         for (int i = at + 2; i < Math.min(tokens.size(), at + 10); i++) {
             Token token = tokens.get(i);

@@ -10,7 +10,6 @@ import java.util.List;
  * @param unless whether the statement holds when the condition does not
  */
 public record Condition(String text, List<String> words, boolean unless) {
-    /** Copies the words. */
     public Condition {
         words = List.copyOf(words);
     }

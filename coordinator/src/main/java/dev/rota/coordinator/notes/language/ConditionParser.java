@@ -14,15 +14,15 @@ final class ConditionParser {
     private final Set<String> names;
 
     /**
-     * For the notes of a product.
+     * Creates a parser for the notes of a product.
      *
-     * @param names its names, which condition nothing
+     * @param names the product names, which are not conditions
      */
     ConditionParser(Set<String> names) {
         this.names = names;
     }
 
-    /** The conditions on what is said at a token: all clauses it is not inside of. */
+    /** The conditions on the statement at a token: all clauses that do not contain the token. */
     List<Condition> around(Sentence sentence, List<Token> tokens, List<Clause> clauses, int token) {
         List<Condition> found = new ArrayList<>();
         for (Clause clause : clauses) {

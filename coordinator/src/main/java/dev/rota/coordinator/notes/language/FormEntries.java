@@ -18,7 +18,7 @@ final class FormEntries {
     private FormEntries() {}
 
     /**
-     * What a line says that asks and answers; nothing for any other.
+     * The statement of a question-and-answer line; empty for any other line.
      *
      * @param asked whether it has a question mark
      */

@@ -101,7 +101,7 @@ final class FullStopWording {
         return obliged && whole && (together || words.match(TAKEN_DOWN)) && !words.match(PARTIAL);
     }
 
-    /** Whether the service is said to be gone for the time of the upgrade; this spans conditional clauses. */
+    /** Whether the service is said to be down during the upgrade. The match may span conditional clauses. */
     static boolean downMeanwhile(Words words) {
         return words.match(DOWN_MEANWHILE);
     }

@@ -29,7 +29,7 @@ public final class HopStatements {
     /** The rule of a ban because the installed release is too old. */
     public static final String FLOOR = "version-floor";
 
-    /** After so many sentences, "otherwise" no longer refers to a floor. */
+    /** The number of sentences after which "otherwise" no longer refers to a floor. */
     private static final int FORGOTTEN = 3;
 
     private static final Set<String> BELOW_THE_FLOOR = Set.of("otherwise", "else", "below");
@@ -79,7 +79,7 @@ public final class HopStatements {
     /** Sentences since the last floor that is met. */
     private int sinceFloor = FORGOTTEN;
 
-    /** The most that a ban weighs if it continues the previous sentence. */
+    /** The maximum certainty of a ban that continues the previous sentence. */
     private Certainty carried = Certainty.SURE;
     /** The block that offers a full stop as one of several ways. */
     private Optional<Block> choice = Optional.empty();
@@ -87,9 +87,9 @@ public final class HopStatements {
     private boolean rollingFollows;
 
     /**
-     * For one note.
+     * Creates a reader for one note.
      *
-     * @param headings those of its sections that concern the hop
+     * @param headings the headings of its sections that concern the hop
      */
     public HopStatements(SentenceReader reader, VersionHop hop, List<String> headings) {
         this.bothProcedures = headings.stream()
@@ -106,7 +106,7 @@ public final class HopStatements {
         return block.kind() == BlockKind.HEADING && !StopProcedure.continuesAt(Words.of(Tokenizer.of(block.text())));
     }
 
-    /** Looks at the block after the one that is about to be read: it may offer a way without a stop. */
+    /** Checks whether the next block offers a rolling alternative to the block about to be read. */
     public void lookAhead(Block block, Optional<Block> next) {
         rollingFollows = next.filter(b -> b.unit() == block.unit() && b.kind() != BlockKind.CODE)
                 .filter(BanSubject::offersRolling)
@@ -169,7 +169,7 @@ public final class HopStatements {
         return later ? Optional.of(Statement.ban("rolling-not-yet", sentence, Certainty.CAVEAT)) : Optional.empty();
     }
 
-    /** The most that a ban in a sentence weighs. "The solution is to stop all nodes" is about what precedes it. */
+    /** The maximum certainty of a ban in a sentence. "The solution is to stop all nodes" refers to the preceding text. */
     private Certainty limit(Sentence sentence, Words words, List<Mention> mentions, Optional<Sentence> before) {
         boolean continues = carried != Certainty.SURE
                 && mentions.isEmpty()
@@ -277,7 +277,7 @@ public final class HopStatements {
         return words.has(BELOW_THE_FLOOR) || (older && (words.match(OLDER_SOURCE) || words.within(0, 2, OLD)));
     }
 
-    /** What the sentence forbids is for older releases, and what it permits no longer depends on the release. */
+    /** Applies a floor that is met: the sentence's bans concern older releases, and its permissions lose their release condition. */
     private static List<Statement> met(List<Statement> found, Sentence sentence, Words words, VersionFloor floor) {
         List<Statement> kept = new ArrayList<>();
         for (Statement statement : found) {

@@ -34,7 +34,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Detects wording about two releases that meet, and whether it says that they clash. */
+/** Detects wording about mixed releases, and whether it calls them incompatible. */
 final class MixedVersionWording {
     private static final Set<String> PAIRS = Set.of("both", "two");
     private static final Set<String> STAND_INS = Set.of("one", "ones", "code", "software", "binary", "binaries");
@@ -55,7 +55,7 @@ final class MixedVersionWording {
             "start",
             "started");
 
-    /** Denied, these say that a mixture is not allowed. */
+    /** When negated, these words forbid mixed versions. */
     private static final Set<String> TOLERATING = Set.of(
             "support",
             "supported",
@@ -163,8 +163,8 @@ final class MixedVersionWording {
     }
 
     /**
-     * Whether what is old or new are nodes that meet others. "In earlier releases" and "a 2.3 cluster" are no mixture,
-     * unless the sentence is about an upgrade or about the other release too.
+     * Whether "old" or "new" describes nodes of a mixed cluster. "In earlier releases" and "a 2.3 cluster" imply no mixed versions, unless
+     * the sentence is also about an upgrade or the other release.
      */
     private static boolean ageIsOfNodes(Words words) {
         return words.has(UPGRADE, UPDATE, TOGETHER, MIXED, COMPATIBILITY)
@@ -192,7 +192,7 @@ final class MixedVersionWording {
         return false;
     }
 
-    /** What is denied is that nodes run or exchange anything. */
+    /** Whether the sentence denies that nodes run or communicate. */
     private static boolean denies(Words words) {
         if (words.has(BARRING) || (words.has(DENIAL) && together(words))) {
             return true;
@@ -285,7 +285,7 @@ final class MixedVersionWording {
         return before.has(NODE, ROLE, CLUSTER, FORMAT) && aged(words) && deniedBefore(words, EXCHANGE);
     }
 
-    /** Whether a clause supposes that releases are mixed, as every rolling upgrade does. */
+    /** Whether a clause presupposes mixed releases, as every rolling upgrade does. */
     static boolean isMeant(Words words) {
         return pair(words) || (aged(words) && words.has(NODE, ROLE) && ageIsOfNodes(words));
     }

@@ -42,7 +42,7 @@ final class PossibleBanDetector {
                 .reduce(Certainty::atLeast);
     }
 
-    /** A condition that every rolling upgrade meets, such as "while old and new nodes run side by side". */
+    /** A condition that every rolling upgrade meets, such as "while old and new nodes run together". */
     static boolean supposed(List<Token> all, Clause clause) {
         Words words = Words.of(all.subList(clause.from(), clause.to()));
         boolean release = words.tokens().stream()

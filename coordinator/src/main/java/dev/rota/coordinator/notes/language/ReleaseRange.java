@@ -64,22 +64,22 @@ public record ReleaseRange(String text, Version low, Version high) {
         return new ReleaseRange(version.text(), version, released(version.text(), high));
     }
 
-    /** From here to the end of another range. */
+    /** The range from the start of this one to the end of another. */
     public ReleaseRange to(ReleaseRange other) {
         return new ReleaseRange(text + " - " + other.text, low, other.high);
     }
 
-    /** From here on. */
+    /** This range and all later releases. */
     public ReleaseRange andLater() {
         return new ReleaseRange(text + "+", low, released(low.text(), Collections.nCopies(PARTS, OPEN)));
     }
 
-    /** Everything up to here. */
+    /** This range and all earlier releases. */
     public ReleaseRange andEarlier() {
         return new ReleaseRange("<=" + text, released("0", List.of(0)), high);
     }
 
-    /** Everything before this. */
+    /** All releases before this range. */
     ReleaseRange exclusivelyEarlier() {
         List<Integer> last = new ArrayList<>(low.parts());
         while (last.size() > 1 && last.get(last.size() - 1) == 0) {
@@ -104,7 +104,6 @@ public record ReleaseRange(String text, Version low, Version high) {
         return low.text().equals(text.startsWith("v") ? text.substring(1) : text);
     }
 
-    /** Whether a release is one of these. */
     public boolean contains(Version version) {
         return low.compareTo(version) <= 0 && version.compareTo(high) <= 0;
     }

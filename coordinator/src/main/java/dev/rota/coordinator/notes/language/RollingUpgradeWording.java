@@ -66,7 +66,7 @@ public final class RollingUpgradeWording {
             "inconsistent");
     private static final Set<String> RELIEF =
             Set.of("no", "not", "without", "avoid", "avoids", "fix", "fixes", "prevent");
-    /** Denied, these say that all is well. */
+    /** When negated, these words say that the upgrade is harmless. */
     static final Set<String> HARM = Set.of(
             "fail",
             "break",
@@ -130,7 +130,7 @@ public final class RollingUpgradeWording {
                 : Optional.empty();
     }
 
-    /** Whether no comma parts the name of a gradual upgrade from a denial. */
+    /** Whether a rolling upgrade is named and denied with no comma in between. */
     private static boolean deniedInItsClause(List<Token> tokens) {
         boolean named = false;
         boolean denied = false;
@@ -187,7 +187,7 @@ public final class RollingUpgradeWording {
         return near.has(DOWNGRADE) && !near.has(UPGRADE, UPDATE) && !near.has(Set.of("and", "or", "nor"));
     }
 
-    /** Whether trouble is told of. */
+    /** Whether the tokens report a problem. */
     static boolean isTroubled(List<Token> tokens) {
         for (int i = 0; i < tokens.size(); i++) {
             if (troubled(tokens, i)) {
@@ -197,12 +197,12 @@ public final class RollingUpgradeWording {
         return false;
     }
 
-    /** Trouble that is not denied. */
+    /** Whether the token names a problem that is not negated. */
     private static boolean troubled(List<Token> tokens, int at) {
         return TROUBLE.contains(tokens.get(at).word()) && !relieved(tokens, at) && !namesAPrecaution(tokens, at);
     }
 
-    /** All that is denied is trouble: "we know of no problems". */
+    /** Whether a problem is negated: "we know of no problems". */
     private static boolean relieved(List<Token> tokens) {
         for (int i = 0; i < tokens.size(); i++) {
             if (TROUBLE.contains(tokens.get(i).word()) && relieved(tokens, i)) {

@@ -101,9 +101,9 @@ public final class SentenceReader {
     private final ConditionParser conditions;
 
     /**
-     * A reader.
+     * Creates a reader.
      *
-     * @param names the names of the product, in lower case: what follows them is a release of it
+     * @param names the product's names, in lower case; a version after one is a release of the product
      */
     public SentenceReader(PhraseBook book, Set<String> names) {
         this.book = book;
@@ -111,12 +111,11 @@ public final class SentenceReader {
         this.conditions = new ConditionParser(this.names);
     }
 
-    /** A reader of the general rules. */
+    /** The phrase book of the general rules. */
     public static PhraseBook general() {
         return GeneralPhrases.book();
     }
 
-    /** Follows a new procedure. */
     StopProcedure procedure() {
         return new StopProcedure(names);
     }
@@ -139,12 +138,12 @@ public final class SentenceReader {
         return releases;
     }
 
-    /** What a sentence says on its own, from left to right; nothing twice. */
+    /** The distinct statements of a sentence without context, from left to right. */
     public List<Statement> read(Sentence sentence) {
         return read(sentence, Words.of(Tokenizer.of(sentence)), Optional.empty(), SectionKind.OTHER);
     }
 
-    /** What a sentence says after another one, which it may refer to. */
+    /** The statements of a sentence that may refer to the previous one. */
     List<Statement> read(Sentence sentence, Words words, Optional<Sentence> before, SectionKind section) {
         List<Token> tokens = words.tokens();
         if (tokens.isEmpty()) {
@@ -247,7 +246,7 @@ public final class SentenceReader {
         return marked && token.word().length() > 2 && token.word().chars().allMatch(Character::isDigit);
     }
 
-    /** A question says nothing; its answer may stand anywhere. */
+    /** A question about a rolling upgrade is only a suspected ban, because its answer may be anywhere. */
     private List<Statement> question(Sentence sentence, List<Token> tokens) {
         return ASKING.contains(tokens.get(0).word()) && RollingUpgradeWording.isNamed(tokens)
                 ? List.of(suspicion(sentence, tokens, List.of(), List.of()))
@@ -407,7 +406,7 @@ public final class SentenceReader {
                 && within(tokens, hit.from() - BEFORE - 1, hit.from() + 1, CLIENTS);
     }
 
-    /** "It is not true that ..." and "outside of" make a ban none. */
+    /** "It is not true that ..." and "outside of" cancel a ban. */
     private static boolean denied(List<Token> tokens, Hit hit) {
         boolean outside = within(tokens, hit.from(), hit.to() + 6, Set.of("outside"));
         boolean noLonger = within(tokens, hit.from() - 3, hit.from(), Set.of("longer", "previously", "formerly"));
@@ -417,7 +416,9 @@ public final class SentenceReader {
         return outside || noLonger || harmless || untroubled || deniedOnce(tokens, hit);
     }
 
-    /** A ban in words without a "not" is none behind one, or around one: "nothing prevents", "need not have the same version". */
+    /**
+     * A negation before or inside a ban phrase that has none of its own cancels it: "nothing prevents", "need not have the same version".
+     */
     private static boolean deniedOnce(List<Token> tokens, Hit hit) {
         boolean plain = NEGATIONS.stream().noneMatch(hit.entry().phrase()::names);
         return plain && (negated(tokens, hit) || within(tokens, hit.from(), hit.to(), Set.of("not", "never")));
@@ -452,7 +453,7 @@ public final class SentenceReader {
         return excepted || offered || brief || feature ? Optional.empty() : Optional.of(StatementKind.DEMANDS_STOP);
     }
 
-    /** "Not before all nodes are stopped", "do not forget to stop them": what is denied is to do without. */
+    /** "Not before all nodes are stopped", "do not forget to stop them": the negation insists on the stop. */
     private static boolean insisted(List<Token> tokens, Hit hit) {
         for (int i = hit.from() - 1; i >= Math.max(0, hit.from() - 2 * BEFORE); i--) {
             if (NEGATIONS.contains(tokens.get(i).word())) {
@@ -465,7 +466,7 @@ public final class SentenceReader {
         return false;
     }
 
-    /** A stop that is the condition for going on: until, unless, only if. */
+    /** Whether a stop is a precondition for continuing: "until", "unless", "only if". */
     private static boolean asked(List<Token> tokens, List<Clause> clauses, Hit hit) {
         return FLIPPED.contains(hit.entry().says())
                 && within(tokens, hit.from(), hit.to(), STOPPED)
@@ -475,7 +476,7 @@ public final class SentenceReader {
                                 || ((tokens.get(c.from()).is("until") || c.unless()) && barred(tokens, c)));
     }
 
-    /** Whether something must not be, or fails, outside of the clause. */
+    /** Whether the text outside the clause has a prohibition or a failure. */
     private static boolean barred(List<Token> tokens, Clause clause) {
         return within(tokens, 0, clause.from(), NEGATIONS) || within(tokens, clause.to(), tokens.size(), BARRED);
     }

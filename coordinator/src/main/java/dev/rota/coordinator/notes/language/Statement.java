@@ -28,7 +28,7 @@ public record Statement(
         List<Condition> conditions,
         Certainty certainty,
         List<NamedRelease> releases) {
-    /** The rule of a ban that a recipe's own phrase found. The recipe's author knows best, so it is taken as it is. */
+    /** The rule of a ban matched by a recipe's own phrase. The recipe's author is trusted, so the ban is taken as written. */
     public static final String RECIPE_BAN = "recipe-ban";
 
     private static final int MAX_PAIRS = 8;
@@ -36,7 +36,6 @@ public record Statement(
     private static final PhraseBook EXAMPLE =
             PhraseBook.of("major|minor version*|release*|upgrad* ..8 e|e.g|eg|example|such");
 
-    /** Copies the lists. */
     public Statement {
         conditions = List.copyOf(conditions);
         releases = List.copyOf(releases);
@@ -79,7 +78,7 @@ public record Statement(
         return certainty != Certainty.SURE;
     }
 
-    /** Whether the sentence is about a hop, by the releases it names; one that names none is. */
+    /** Whether the releases that the sentence names concern a hop; true if it names none. */
     public boolean isAbout(VersionHop hop) {
         if (releases.isEmpty() || (forbids() && exemplifies(hop))) {
             return true;
@@ -149,7 +148,7 @@ public record Statement(
                 && releases.stream().allMatch(r -> r.range().low().compareTo(hop.end()) <= 0);
     }
 
-    /** Whether all releases it names are single ones behind the hop, and only by the way: it neither starts with one nor leads from one. */
+    /** Whether it names only single releases that precede the hop, and only in passing: none is its topic or an upgrade's source. */
     public boolean looksBack(VersionHop hop) {
         Words words = Words.of(Tokenizer.of(sentence));
         boolean history = words.has(Set.of("was", "were", "had"))
@@ -171,12 +170,11 @@ public record Statement(
                                 r.from() || r.to() || r.topic() || !r.range().single());
     }
 
-    /** The same, said with less certainty. */
+    /** A copy whose certainty is at most {@code limit}. */
     public Statement atMost(Certainty limit) {
         return new Statement(says, rule, sentence, start, end, conditions, certainty.atMost(limit), releases);
     }
 
-    /** The same under other conditions. */
     Statement under(List<Condition> others) {
         return new Statement(says, rule, sentence, start, end, others, certainty, releases);
     }

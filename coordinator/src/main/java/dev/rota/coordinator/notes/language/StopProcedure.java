@@ -46,7 +46,7 @@ final class StopProcedure {
         this.names = names;
     }
 
-    /** Whether a heading is a step, so that the procedure goes on below it. */
+    /** Whether a heading is a step, so that the procedure continues below it. */
     static boolean continuesAt(Words heading) {
         String first = heading.word(0);
         boolean numbered = first.length() == 1 && Character.isDigit(first.charAt(0));

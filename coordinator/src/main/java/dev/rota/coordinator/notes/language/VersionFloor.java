@@ -43,7 +43,6 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
     private static final PhraseBook NO_DOWNTIME = PhraseBook.of("upgrad* ..4 without|no ..1 downtime|interruption");
     private static final int REACH = 12;
 
-    /** Copies the list. */
     VersionFloor {
         oldest = List.copyOf(oldest);
     }
@@ -134,7 +133,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
                 || (running && (beforehand || gradual));
     }
 
-    /** Something is denied, fails or stops in the part of the sentence that a position is in. */
+    /** Whether the clause around a position has a denial, a failure or a stop. */
     private static boolean objects(Words words, int at) {
         int from = at;
         while (from > 0 && !words.tokens().get(from).stop()) {

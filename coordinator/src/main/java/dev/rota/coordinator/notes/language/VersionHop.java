@@ -4,7 +4,7 @@ import dev.rota.contract.Version;
 
 /** The source and target versions for which notes are analysed. */
 public record VersionHop(Version from, Version to) {
-    /** Whether a release, with its patch releases, is passed or reached on the way. */
+    /** Whether the hop passes or reaches a release, including its patch releases. */
     public boolean reaches(ReleaseRange range) {
         return range.low().compareTo(from) > 0 && range.low().compareTo(end()) <= 0;
     }

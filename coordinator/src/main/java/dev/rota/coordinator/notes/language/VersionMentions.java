@@ -100,7 +100,7 @@ final class VersionMentions {
             "cassandra",
             "memcached");
 
-    /** Behind these words stands what the nodes use. */
+    /** These words precede software that the nodes use. */
     private static final Set<String> USING = Set.of(
             "use", "uses", "used", "using", "with", "on", "via", "by", "for", "running", "run", "runs", "against", "if",
             "when");
@@ -206,8 +206,8 @@ final class VersionMentions {
     }
 
     /**
-     * Whether a match speaks of the servers of other software: "all replicas of PostgreSQL". What the nodes use, or what stands on the other
-     * side of a comma, makes them no servers of it.
+     * Whether a match is about the servers of other software: "all replicas of PostgreSQL". Software that the nodes use, or that is named
+     * across a comma, does not count.
      */
     static boolean ofOthers(List<Token> tokens, PhraseBook.Hit hit, Set<String> names) {
         int first = hit.from() == 0 || tokens.get(hit.from()).comma() ? hit.from() : hit.from() - 1;
@@ -303,7 +303,7 @@ final class VersionMentions {
                 topic);
     }
 
-    /** Where "from", "to" or a comparison stands shortly before a position and after another, or -1. */
+    /** The position of "from", "to" or a comparison shortly before {@code at} and later than {@code after}, or -1. */
     private static int direction(List<Token> tokens, int at, int after) {
         for (int i = at - 1; i > after && i >= at - 4; i--) {
             if (DIRECTIONS.contains(word(tokens, i))) {

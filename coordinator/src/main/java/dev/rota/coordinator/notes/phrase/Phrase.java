@@ -56,7 +56,7 @@ public final class Phrase {
         return new Phrase(text);
     }
 
-    /** The words one of which every match starts with. */
+    /** The words that a match can start with. */
     List<String> firstWords() {
         List<String> words = new ArrayList<>();
         for (Element element : elements) {
@@ -69,7 +69,7 @@ public final class Phrase {
         return words;
     }
 
-    /** Which of the words from a token on stand behind a colon or semicolon, as bits. */
+    /** A bit mask of the tokens from {@code start} on that follow a colon or semicolon. */
     static long stops(List<Token> tokens, int start) {
         long stops = 0;
         for (int i = 1; i < REACH && start + i < tokens.size(); i++) {
@@ -79,9 +79,9 @@ public final class Phrase {
     }
 
     /**
-     * The position after the match that starts at a token, the shortest one, or -1.
+     * The end of the shortest match that starts at a token, or -1.
      *
-     * @param stops what {@link #stops} says about that token
+     * @param stops the result of {@link #stops} for that token
      */
     int match(List<Token> tokens, int start, long stops) {
         long positions = 1;
@@ -122,7 +122,7 @@ public final class Phrase {
         return names("not");
     }
 
-    /** Whether a word is one of its own. */
+    /** Whether the pattern contains the word. */
     public boolean names(String word) {
         return elements.stream().anyMatch(e -> e.words().contains(word));
     }

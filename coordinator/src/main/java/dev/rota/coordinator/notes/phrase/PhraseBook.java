@@ -15,10 +15,9 @@ public final class PhraseBook {
     /** A phrase and what it says. */
     public record Entry(String rule, StatementKind says, Phrase phrase) {}
 
-    /** A phrase found in a sentence, from one token to before another. */
+    /** A phrase match; {@code to} is exclusive. */
     public record Hit(Entry entry, int from, int to) {}
 
-    /** An empty book. */
     public PhraseBook() {}
 
     /** A book for asking only whether one of these phrases occurs. */
@@ -71,7 +70,7 @@ public final class PhraseBook {
         return hits;
     }
 
-    /** Words that may be continued are found by their first three letters. */
+    /** Prefix patterns are indexed by their first three letters. */
     private static String start(String word) {
         return word.length() <= START ? word : word.substring(0, START);
     }

@@ -4,11 +4,11 @@ package dev.rota.coordinator.notes.phrase;
 public enum StatementKind {
     /** Nodes of two releases must not run together, or the service has to stop. */
     FORBIDS,
-    /** Something has to happen that stops the service; said in the positive, so that a "not" before it turns it into a permission. */
+    /** A required action stops the service. Phrased positively, so a preceding "not" turns it into a permission. */
     DEMANDS_STOP,
     /** The upgrade may be rolling, or no downtime is needed. */
     ALLOWS,
-    /** Old nodes can live with what the new release changes. */
+    /** Old nodes tolerate the new release's changes. */
     COMPATIBLE,
     /** A change does not lock tables. */
     NON_LOCKING,
@@ -18,7 +18,7 @@ public enum StatementKind {
     LOCKS,
     /** The migration or start takes long. */
     TAKES_LONG,
-    /** Nothing changes, nothing is to be done. */
+    /** Nothing changes and no action is needed. */
     NO_CHANGE,
     /** A step may be done while old nodes run. */
     ALLOWS_STEP,
@@ -26,11 +26,11 @@ public enum StatementKind {
     STOPS,
     /** Something cannot be undone. */
     ONE_WAY,
-    /** A release has to be installed on the way. */
+    /** An intermediate release must be installed. */
     STEPPING_STONE,
-    /** A jump that is not possible. */
+    /** A direct upgrade path is unsupported. */
     FORBIDS_PATH,
-    /** A version of something else is needed. */
+    /** A minimum version of other software is required. */
     MINIMUM_VERSION,
     /** A configuration has to be edited. */
     CONFIGURATION,

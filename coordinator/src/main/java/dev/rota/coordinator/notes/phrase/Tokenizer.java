@@ -124,7 +124,7 @@ public final class Tokenizer {
         at = found < 0 ? at + 1 : found + 1;
     }
 
-    /** Never looks further than a link or code span is long, so that unclosed ones cost little. */
+    /** Limits the search to the maximum length of a link or code span, so that unclosed ones are cheap. */
     private int find(String mark, int from) {
         int limit = Math.min(end, from + MAX_SPAN);
         char first = mark.charAt(0);
@@ -214,7 +214,7 @@ public final class Tokenizer {
         return "'\u2019\u2018\u00b4\u02bc\u2032`".indexOf(c) >= 0;
     }
 
-    /** Soft hyphens and what else has no width. */
+    /** Soft hyphens and zero-width characters. */
     private static boolean invisible(char c) {
         return c == '\u00ad' || (c >= '\u200b' && c <= '\u200d') || c == '\u2060' || c == '\ufeff';
     }

@@ -10,7 +10,7 @@ public enum WordClass {
     /** A member of a cluster, in any product. */
     NODE("node nodes server servers member members instance instances machine machines host hosts replica replicas"
             + " broker brokers peer peers pod pods"),
-    /** What a product calls the members that have one job. */
+    /** Product-specific names for members with a particular role. */
     ROLE("worker workers daemon daemons processes controller controllers coordinator coordinators master"
             + " masters slave slaves leader leaders follower followers primary primaries secondary secondaries"
             + " standby standbys manager managers scheduler schedulers gateway gateways router routers container"
@@ -23,7 +23,7 @@ public enum WordClass {
     MIXED("mix mixed mixing mixture different differing differ heterogeneous mismatch* skew cross multi"),
     TOGETHER("together alongside coexist* simultaneous* concurrently parallel lockstep interoper*"),
     UPGRADE("upgrad* rollout rollouts"),
-    /** Often another word for an upgrade, and as often not. */
+    /** Words that only sometimes mean an upgrade. */
     UPDATE("update updates updated updating migrat* deploy deploying deployed install installing transition*"),
     DOWNGRADE("downgrad* rollback rollbacks revert reverted reverting"),
     STOP("stop stops stopped stopping shutdown shutdowns shut shutting halt halted halting offline terminate"
@@ -50,7 +50,7 @@ public enum WordClass {
             + " corrupt* drop drops dropped discard* inconsisten* undefined malfunction* misbehav* hang hangs"
             + " deadlock* diverg* unreadable unusable unavailable unsafe disagree* kicked evicted expelled stall"
             + " stalls stuck brain wrong incorrect untested errors exceptions"),
-    /** Narrows what is said. */
+    /** Words that restrict a statement. */
     LIMIT("only unless except until least otherwise however but"),
     WARNING("warning important caution attention danger careful beware notice"),
     /** Software that talks to the product or extends it, and its interfaces. */

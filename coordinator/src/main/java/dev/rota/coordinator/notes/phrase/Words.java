@@ -20,17 +20,14 @@ public final class Words {
         this.all = any;
     }
 
-    /** Classifies tokens. */
     public static Words of(List<Token> tokens) {
         return new Words(tokens);
     }
 
-    /** The tokens. */
     public List<Token> tokens() {
         return tokens;
     }
 
-    /** How many words there are. */
     public int size() {
         return classes.length;
     }
@@ -55,7 +52,7 @@ public final class Words {
         return within(at, at + 1, types);
     }
 
-    /** Whether a word from one position to before another is of one of the classes. */
+    /** Whether a word in the half-open range is of one of the classes. */
     public boolean within(int from, int to, WordClass... types) {
         long bits = bits(types);
         for (int i = Math.max(0, from); i < Math.min(classes.length, to); i++) {
@@ -66,7 +63,7 @@ public final class Words {
         return false;
     }
 
-    /** Whether a word from one position to before another is one of these. */
+    /** Whether a word in the half-open range is one of these. */
     public boolean within(int from, int to, Set<String> words) {
         for (int i = Math.max(0, from); i < Math.min(classes.length, to); i++) {
             if (words.contains(tokens.get(i).word())) {

@@ -17,7 +17,7 @@ public final class Legibility {
     private static final Set<String> FOREIGN = words(
             "der das und nicht kein keine ist sind alle werden muss ein eine le les des est pas"
                     + " sont une sans tous avant el los las es que para todos antes não uma il di che tutti è het een niet inte ikke och nie jest");
-    /** The remains of a wrong decoding. */
+    /** Artifacts of decoding with the wrong charset. */
     private static final List<String> GARBLED =
             List.of("\ufffd", "\u00e2\u20ac", "\u00e2\u0080", "\u00c2\u00b4", "n?t ", "n???t ");
     /** Checkboxes, crosses and strikethrough. */

@@ -21,7 +21,7 @@ public record Suspicion(String topic, int score) {
 
     private static final int ROUTINE = 2;
 
-    /** Of text that the rules cannot read, and that may therefore say anything. */
+    /** The rating of text that the rules cannot read, and that may therefore say anything. */
     public static final Suspicion UNREADABLE = new Suspicion("unreadable", 2 * NOTABLE);
 
     /**
@@ -57,7 +57,7 @@ public record Suspicion(String topic, int score) {
         return signals.stream().mapToInt(signal -> signal.weight).sum();
     }
 
-    /** The same for a sentence that a rule took for a ban without settling it, which is always notable. */
+    /** Raises the rating for a possible ban that no rule settled. Such a sentence is always notable. */
     public Suspicion raised(Certainty ban) {
         int bonus = ban == Certainty.DISMISSED ? 0 : NOTABLE;
         return new Suspicion(topic.isEmpty() ? "upgrading" : topic, Math.max(score, NOTABLE) + bonus);

@@ -17,7 +17,7 @@ final class Codenames {
 
     private static final String SOURCE = "upgrading from ";
 
-    /** The series that stand beside each name that a heading upgrades from. */
+    /** The series mentioned next to each codename that a heading upgrades from. */
     private final Map<String, Set<String>> series = new TreeMap<>();
 
     Codenames(List<Block> blocks) {

@@ -40,12 +40,12 @@ public record Heading(
         MENTIONED
     }
 
-    /** Reads a heading or the label of a table row; nothing when it names no release. */
+    /** Reads a heading or the label of a table row; empty if it names no release. */
     public static Optional<Heading> of(String heading) {
         return HeadingParser.parse(heading).filter(parsed -> parsed.certainty() != Certainty.FOREIGN);
     }
 
-    /** Whether only where it starts is named. */
+    /** Whether only the source release is named. */
     public boolean open() {
         return form == Form.SOURCE || form == Form.SINCE;
     }
@@ -61,7 +61,7 @@ public record Heading(
         return hop.reaches(to) || between || (!to.single() && overlaps(hop));
     }
 
-    /** Whether some of it may be: the hop stays inside the release it is about. */
+    /** Whether part of the text may apply, because the hop stays inside the heading's release. */
     public boolean isPartlyFor(VersionHop hop) {
         return !open() && to.contains(hop.from()) && to.contains(hop.to());
     }
@@ -71,7 +71,6 @@ public record Heading(
         return from.filter(hop::leaves).isPresent();
     }
 
-    /** The same releases with another certainty. */
     Heading with(Certainty other) {
         return new Heading(from, to, form, other, name, dated);
     }

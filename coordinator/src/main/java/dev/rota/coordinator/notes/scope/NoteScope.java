@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * another release excludes it: excluding a ban by mistake would permit a soft upgrade.
  */
 public final class NoteScope {
-    /** So many releases under one name, or in one style, make a history of releases. */
+    /** The number of releases under one name, or in one style, that make a release history. */
     private static final int HISTORY = 3;
 
     private static final Set<String> UNRELEASED = Set.of("unreleased", "changes", "main", "master");
@@ -51,7 +51,7 @@ public final class NoteScope {
     private final boolean sourceNamed;
     private final Optional<Version> latestPassed;
     private final long releases;
-    /** Whether a label certainly names a release on the way. */
+    /** Whether a label certainly names a release within the hop. */
     private final boolean ownSection;
 
     /** Whether the hop's target has a section, so that unreleased changes come after it. */
@@ -59,7 +59,6 @@ public final class NoteScope {
 
     private final Optional<Heading> name;
 
-    /** Weighs the labels of a note for a hop. */
     public NoteScope(Document document, VersionHop hop) {
         this.document = document;
         this.hop = hop;
@@ -144,7 +143,7 @@ public final class NoteScope {
         return certain(label) || hop.reaches(heading.to());
     }
 
-    /** Whether every release that a label certainly names is on the way. */
+    /** Whether every release that a label certainly names is within the hop. */
     public boolean namesOnlyHop() {
         return labels.stream()
                 .filter(this::certain)
@@ -190,7 +189,7 @@ public final class NoteScope {
         return releases;
     }
 
-    /** Whether some text other than headings stands under no release. */
+    /** Whether any text other than headings is under no release label. */
     public boolean hasGeneralText() {
         return IntStream.range(0, document.blocks().size())
                 .anyMatch(i -> document.blocks().get(i).kind() != BlockKind.HEADING && of(i) == Match.NONE);

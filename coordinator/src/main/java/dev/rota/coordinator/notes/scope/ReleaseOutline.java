@@ -63,7 +63,6 @@ public final class ReleaseOutline {
     private boolean sourceTable;
     private boolean foreignTable;
 
-    /** Finds the labels of a note. */
     public ReleaseOutline(Document document) {
         this.document = document;
         this.codenames = new Codenames(document.blocks());

@@ -12,7 +12,7 @@ public enum Database {
     POSTGRESQL("postgresql", "postgresql", "postgres", "pgsql", "psql", "pg", "postgre"),
     SQLITE("sqlite", "sqlite", "sqlite3", "lite"),
     MSSQL("mssql", "mssql", "sqlserver", "sqlcmd", "tsql"),
-    /** Not said. */
+    /** Not specified. */
     ANY("any");
 
     private final String label;
@@ -23,7 +23,7 @@ public enum Database {
         this.names = " " + String.join(" ", names) + " ";
     }
 
-    /** The word in reports and assumptions. */
+    /** The name in reports and assumptions. */
     public String label() {
         return label;
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 public enum Schema {
     OLD("old"),
     NEW("new"),
-    /** Not said, or both. */
+    /** Not specified, or both. */
     ANY("any");
 
     private final String label;
@@ -16,7 +16,7 @@ public enum Schema {
         this.label = label;
     }
 
-    /** The word in reports. */
+    /** The name in reports. */
     public String label() {
         return label;
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * A code block of a note that holds SQL, for one database and schema. A block that is for several is listed once for each.
  *
  * @param firstLine first line of the code, without the fence
- * @param headings the headings it stands under, outermost first
+ * @param headings the enclosing headings, outermost first
  */
 public record SqlBlock(
         int firstLine,
@@ -16,13 +16,12 @@ public record SqlBlock(
         Database database,
         Schema schema,
         List<SqlStatement> statements) {
-    /** Copies the lists. */
     public SqlBlock {
         headings = List.copyOf(headings);
         statements = List.copyOf(statements);
     }
 
-    /** Why it cannot be run as it is written, or nothing when it could be. */
+    /** Why it cannot run as written; empty if it can. */
     public Optional<String> problem() {
         return statements.stream()
                 .flatMap(s -> s.problem().map(p -> "line " + s.firstLine() + ": " + p).stream())

@@ -88,7 +88,7 @@ final class SqlChecks {
         return VERBS.contains(word(words(text), 0));
     }
 
-    /** Whether a text that nobody calls SQL is some. */
+    /** Whether a text that is not labelled as SQL certainly is SQL. */
     static boolean isSurelySql(String text) {
         List<String> words = words(text);
         String second = word(words, 1);

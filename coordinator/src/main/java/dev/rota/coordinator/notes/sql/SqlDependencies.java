@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Decides which statements must keep their order. Looks at words, not at a grammar, and errs on the side of a dependency. */
+/** Decides which statements must keep their order. Uses words rather than a grammar, and errs on the side of a dependency. */
 public final class SqlDependencies {
     private static final Set<String> BEFORE_NAME = Set.of(
             "table",

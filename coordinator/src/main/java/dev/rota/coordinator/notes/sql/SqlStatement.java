@@ -12,15 +12,15 @@ import java.util.Optional;
 public record SqlStatement(String text, int firstLine, int lastLine, Effect effect, Optional<String> problem) {
     /** When a statement may run while nodes take turns. */
     public enum Effect {
-        /** Adds: before the first node. */
+        /** Additive: runs before the first node. */
         EXPAND("expand"),
-        /** Takes away or tightens: after the last node. */
+        /** Removes or tightens: runs after the last node. */
         CONTRACT("contract"),
         /** Changes rows. */
         DATA("data"),
         /** Only reads. */
         READ("read"),
-        /** Sessions, procedures, what is not known. */
+        /** Session commands, procedures and unknown statements. */
         OTHER("other");
 
         private final String label;
@@ -29,7 +29,7 @@ public record SqlStatement(String text, int firstLine, int lastLine, Effect effe
             this.label = label;
         }
 
-        /** The word in reports. */
+        /** The name in reports. */
         public String label() {
             return label;
         }

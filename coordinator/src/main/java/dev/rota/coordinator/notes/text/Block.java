@@ -47,7 +47,7 @@ public final class Block {
     /**
      * Makes a block.
      *
-     * @param headings the headings it stands under, outermost first
+     * @param headings the enclosing headings, outermost first
      * @param info the language of a code block or the title of a heading, otherwise empty
      * @param unit blocks with the same number belong together: a section, or one cell of a table
      * @param pieces in the order of the text, at least one; prose is stripped of white space at both ends of each piece
@@ -76,12 +76,11 @@ public final class Block {
         return new Block(kind, headings, info, unit, kept.isEmpty() ? pieces.subList(0, 1) : kept, visible);
     }
 
-    /** What it is. */
     public BlockKind kind() {
         return kind;
     }
 
-    /** The headings it stands under, outermost first; of a heading: those above it. */
+    /** The enclosing headings, outermost first. A heading does not include itself. */
     public List<String> headings() {
         return headings;
     }

@@ -15,7 +15,7 @@ final class DocBook {
         return SECTIONS.contains(element.normalName());
     }
 
-    /** The name in HTML of an element inside so many sections. */
+    /** The HTML name of an element at the given section depth. */
     static String htmlName(Element element, int sections) {
         Element parent = element.parentElement();
         return switch (element.normalName()) {

@@ -20,7 +20,6 @@ public record Document(
         List<Include> includes,
         Optional<String> damage,
         boolean chosen) {
-    /** Copies the lists. */
     public Document {
         blocks = List.copyOf(blocks);
         includes = List.copyOf(includes);
@@ -38,7 +37,7 @@ public record Document(
      */
     public record Include(LineSpan place, String target) {}
 
-    /** How a note is written. */
+    /** The markup format of a note. */
     public enum Format {
         MARKDOWN("markdown"),
         MDX("MDX"),

@@ -347,7 +347,7 @@ final class HtmlReader {
         }
     }
 
-    /** Whether a range stands in the source, rather than being implied by the parser. */
+    /** Whether a range exists in the source, rather than being implied by the parser. */
     private static boolean written(Range range) {
         return range.isTracked() && range.endPos() > range.startPos();
     }

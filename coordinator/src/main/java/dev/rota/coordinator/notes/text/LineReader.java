@@ -55,12 +55,11 @@ final class LineReader {
         this.paragraphKind = prose;
     }
 
-    /** Reads a whole text. */
     static void read(Outline out, List<LineSpan> lines, boolean plain) {
         new LineReader(out, lines, BlockKind.PARAGRAPH, 0, new Levels(plain)).run();
     }
 
-    /** Reads the inside of something: a table cell, an admonition. Headings in it are paragraphs. */
+    /** Reads nested content, such as a table cell or an admonition. Headings in it are paragraphs. */
     static void readInside(Outline out, List<LineSpan> lines, BlockKind prose, int depth) {
         new LineReader(out, lines, prose, depth + 1, new Levels(false)).run();
     }

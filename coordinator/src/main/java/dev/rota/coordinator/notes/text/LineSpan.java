@@ -8,7 +8,6 @@ package dev.rota.coordinator.notes.text;
  * @param end offset after its last character
  */
 public record LineSpan(int line, int start, int end) {
-    /** How many characters. */
     public int length() {
         return end - start;
     }
@@ -32,12 +31,11 @@ public record LineSpan(int line, int start, int end) {
         return new LineSpan(line, start, to);
     }
 
-    /** From some character on, at most to the end. */
+    /** Drops up to this many leading characters. */
     public LineSpan from(int characters) {
         return new LineSpan(line, Math.min(end, start + characters), end);
     }
 
-    /** Its text. */
     public String in(String source) {
         return source.substring(start, end);
     }

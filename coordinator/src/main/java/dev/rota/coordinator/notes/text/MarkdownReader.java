@@ -61,7 +61,7 @@ final class MarkdownReader {
         reader.walk(parser.parse(reader.extensions.from(firstLine)));
     }
 
-    /** Depth first without recursion: nesting is the author's. */
+    /** Walks depth first without recursion, because the input controls the nesting depth. */
     private void walk(Node root) {
         Node node = root;
         while (node != null) {
@@ -77,7 +77,7 @@ final class MarkdownReader {
         }
     }
 
-    /** Takes a block with text of its own; containers are walked into. */
+    /** Adds a block that has text of its own. Returns false for a container to descend into. */
     private boolean leaf(Node node) {
         List<LineSpan> pieces = pieces(node);
         if (pieces.isEmpty()) {

@@ -6,7 +6,7 @@ public sealed interface Note permits SourceText, Note.Unreadable {
     String path();
 
     /**
-     * A file nothing can be read from; what it would have said is unknown.
+     * An unreadable file, whose content is unknown.
      *
      * @param problem what is wrong with it, for an operator
      */

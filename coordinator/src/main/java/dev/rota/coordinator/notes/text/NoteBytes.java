@@ -8,12 +8,11 @@ import java.nio.charset.StandardCharsets;
 
 /** Strictly decodes a note as UTF-8, or as UTF-16 with a byte order mark. */
 public final class NoteBytes {
-    /** Larger files are no notes; the largest real one is under one megabyte. */
+    /** Larger files are rejected. The largest real note is under one megabyte. */
     public static final int MAX_BYTES = 32 << 20;
 
     private NoteBytes() {}
 
-    /** Decodes a file. */
     public static Note decode(String path, byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
             return new Note.Unreadable(path, "is larger than " + (MAX_BYTES >> 20) + " MiB");

@@ -12,13 +12,13 @@ import java.util.Set;
  * @param end position after its last character
  */
 public record Sentence(Block block, int start, int end) {
-    /** A longer one is cut: no rule looks that far, and the time to read stays proportional to the text. */
+    /** Longer sentences are split: no rule reaches that far, and reading time stays linear. */
     static final int MAX_LENGTH = 4_000;
 
     private static final Set<String> ABBREVIATIONS =
             Set.of("e.g", "v", "i.e", "etc", "vs", "incl", "resp", "approx", "cf", "no", "ver", "min", "max");
 
-    /** What follows a question and belongs to it. */
+    /** Answers that stay in the same sentence as their question. */
     private static final List<String> ANSWERS = List.of("No", "Yes", "Unfortunately", "Never");
 
     /** Its text, lines joined with spaces. */
@@ -62,7 +62,7 @@ public record Sentence(Block block, int start, int end) {
         }
     }
 
-    /** Where the sentence ends that has its last mark here, closing brackets included, or 0. */
+    /** The end of the sentence whose final punctuation is at this position, including closing brackets, or 0. */
     private static int end(String text, int i) {
         char c = text.charAt(i);
         if (c != '.' && c != '!' && c != '?') {

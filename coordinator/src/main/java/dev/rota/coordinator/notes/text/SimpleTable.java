@@ -14,7 +14,7 @@ final class SimpleTable {
     private final List<LineSpan> labels = new ArrayList<>();
     private final List<LineSpan> rest = new ArrayList<>();
 
-    /** A table under its first line. */
+    /** Starts a table from its first border line. */
     SimpleTable(Outline out, LineSpan rule) {
         this.out = out;
         this.source = out.source();
@@ -28,7 +28,7 @@ final class SimpleTable {
         this.second = at;
     }
 
-    /** Takes a line that is no rule. */
+    /** Adds a line that is not a border. */
     void line(LineSpan line) {
         int cut = Math.min(line.end(), line.start() + second);
         LineSpan label = new LineSpan(line.line(), line.start(), cut);

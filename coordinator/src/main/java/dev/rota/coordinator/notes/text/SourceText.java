@@ -14,7 +14,6 @@ public final class SourceText implements Note {
         this.starts = starts;
     }
 
-    /** Finds the lines of a text. */
     public static SourceText of(String path, String text) {
         int lines = 1;
         for (int next = next(text, 0); next > 0; next = next(text, next)) {
@@ -44,7 +43,6 @@ public final class SourceText implements Note {
         return path;
     }
 
-    /** The whole text. */
     public String text() {
         return text;
     }
