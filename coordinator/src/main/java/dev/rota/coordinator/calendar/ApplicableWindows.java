@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 /**
  * The windows that constrain a plan.
  *
- * @param free it keeps to none
- * @param windows that are about it, and open at some time
- * @param missing why there is none; empty: there is one
+ * @param free whether the plan is bound to no window
+ * @param windows the windows that apply to the plan and open at some time
+ * @param missing why no window applies; empty if one does
  */
 record ApplicableWindows(boolean free, List<Window> windows, String missing) {
     private static final ApplicableWindows FREE = new ApplicableWindows(true, List.of(), "");
@@ -58,7 +58,7 @@ record ApplicableWindows(boolean free, List<Window> windows, String missing) {
         return new ApplicableWindows(false, List.of(), why);
     }
 
-    /** When they are open, what touches as one; all the time where it keeps to none. */
+    /** The merged openings of the windows; one endless opening if the plan is bound to no window. */
     LookaheadIterator<Opening> openings(Instant from) {
         return free
                 ? LookaheadIterator.of(List.of(new Opening(from, Instant.MAX)))
@@ -66,12 +66,12 @@ record ApplicableWindows(boolean free, List<Window> windows, String missing) {
                         windows.stream().map(w -> Openings.ahead(w, from)).toList()));
     }
 
-    /** That it is not the time now. */
+    /** The message for windows that are closed now. */
     String closed() {
         return windows.size() == 1 ? "window " + names() + " is closed" : "none of the windows " + names() + " is open";
     }
 
-    /** That it will never be the time. */
+    /** The message for windows that will never open. */
     String never() {
         if (!missing.isEmpty()) {
             return missing;

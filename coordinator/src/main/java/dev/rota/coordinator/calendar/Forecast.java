@@ -7,19 +7,18 @@ import java.util.List;
 /**
  * The predicted schedule of a plan's segments, assuming upper duration estimates and no operator waits.
  *
- * @param slots in order; what cannot be placed is left out
- * @param alarm why it cannot all be done in the coming openings; empty: it can
+ * @param slots in order, without the segments that cannot be placed
+ * @param alarm why the plan does not fit into the coming openings; empty if it fits
  */
 public record Forecast(List<Slot> slots, String alarm) {
-    /** Copies the slots. */
     public Forecast {
         slots = List.copyOf(slots);
     }
 
     /**
-     * When a stretch would run.
+     * The predicted time of a segment.
      *
-     * @param to when it would be over, without the time for a way back
+     * @param to its end, excluding the time reserved for a rollback
      */
     public record Slot(PlanSegment stretch, Instant from, Instant to) {}
 }

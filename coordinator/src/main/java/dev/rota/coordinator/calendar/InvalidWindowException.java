@@ -8,7 +8,7 @@ final class InvalidWindowException extends Exception {
         super(sentence);
     }
 
-    /** In one sentence, with the value and the next step. */
+    /** One sentence with the invalid value and the remedy. */
     String sentence() {
         return String.valueOf(getMessage());
     }

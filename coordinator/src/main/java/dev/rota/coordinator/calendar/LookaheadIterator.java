@@ -9,10 +9,10 @@ abstract class LookaheadIterator<T> implements Iterator<T> {
     private @Nullable T next;
     private boolean over;
 
-    /** The one after the last that was found; null: there is none, and none will be asked for again. */
+    /** Computes the next element. Returns null at the end and is not called again. */
     abstract @Nullable T find();
 
-    /** What {@link #next} will return; null: nothing. */
+    /** The element that {@link #next} will return; null at the end. */
     final @Nullable T peek() {
         if (next == null && !over) {
             next = find();
@@ -36,7 +36,6 @@ abstract class LookaheadIterator<T> implements Iterator<T> {
         return found;
     }
 
-    /** The same one by one. */
     static <T> LookaheadIterator<T> of(Iterable<T> all) {
         Iterator<T> each = all.iterator();
         return new LookaheadIterator<>() {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Merges adjacent and overlapping openings. The input must be ordered by start. */
 final class MergedOpenings extends LookaheadIterator<Opening> {
-    /** What is open longer than that is handed on in pieces that touch: it may never close. */
+    /** Longer openings are returned in adjacent pieces, because they may never close. */
     static final Duration LONGEST = Duration.ofDays(366);
 
     private final LookaheadIterator<Opening> all;

@@ -10,12 +10,10 @@ import java.time.Instant;
  * @param to the first instant after it
  */
 public record Opening(Instant from, Instant to) {
-    /** Whether that instant is in it. */
     public boolean covers(Instant t) {
         return !t.isBefore(from) && t.isBefore(to);
     }
 
-    /** As time that passes. */
     public Duration length() {
         return Duration.between(from, to);
     }

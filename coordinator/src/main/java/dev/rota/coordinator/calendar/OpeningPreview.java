@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** Lists the next openings of each window and the parts that freezes leave usable. */
 public final class OpeningPreview {
-    /** So many openings are looked at beyond those that are asked for, in case freezes take them all away. */
+    /** How many openings are examined beyond the requested number, in case freezes cover them all. */
     private static final int LOOKED_AT_MORE = 400;
 
     private final List<Freeze> freezes;
@@ -27,13 +27,12 @@ public final class OpeningPreview {
     }
 
     /**
-     * An opening, or what is left of one.
+     * An opening, or the part that freezes leave of it.
      *
-     * @param freezes that cut into it, by name; some of them may be about a part of what the window is about, and leave it as it is
-     * @param frozen nothing is left of it: its times are those it would have had
+     * @param freezes the names of overlapping freezes; one that covers only part of the window's scope does not shorten the opening
+     * @param frozen whether it is entirely frozen; it then keeps its original times
      */
     public record Piece(Window window, Opening opening, List<String> freezes, boolean frozen) {
-        /** Copies the names. */
         public Piece {
             freezes = List.copyOf(freezes);
         }
@@ -42,10 +41,10 @@ public final class OpeningPreview {
     private record Head(Window window, Opening opening, Iterator<Opening> rest) {}
 
     /**
-     * The next openings, by their beginning.
+     * The next openings, ordered by start.
      *
-     * @param cluster the only one that matters; empty: all
-     * @param count how many at most; those nothing is left of do not count
+     * @param cluster the only cluster to consider; empty for all
+     * @param count the maximum number, not counting entirely frozen openings
      */
     public static List<Piece> of(
             Collection<Window> windows, Collection<Freeze> freezes, Optional<String> cluster, Instant from, int count) {
@@ -106,7 +105,7 @@ public final class OpeningPreview {
                 : left.stream().map(o -> new Piece(w, o, names, false)).toList();
     }
 
-    /** A freeze is about all that the window is about, and leaves nothing to do. */
+    /** Whether the freeze's scope includes the window's entire scope. */
     private boolean covers(Scope freeze, Scope window) {
         return covers(freeze.clusters(), cluster.<Set<String>>map(Set::of).orElse(window.clusters()))
                 && covers(freeze.operations(), window.operations())
@@ -117,7 +116,7 @@ public final class OpeningPreview {
         return freeze.isEmpty() || (!window.isEmpty() && freeze.containsAll(window));
     }
 
-    /** A freeze is about something the window is about. */
+    /** Whether the freeze's scope overlaps the window's. */
     private boolean touches(Scope freeze, Scope window) {
         return touches(freeze.clusters(), cluster.<Set<String>>map(Set::of).orElse(window.clusters()))
                 && touches(freeze.operations(), window.operations())

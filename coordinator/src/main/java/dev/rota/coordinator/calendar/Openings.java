@@ -20,9 +20,9 @@ public final class Openings {
     private Openings() {}
 
     /**
-     * What is wrong with a window, in one sentence that goes on from its name; empty: nothing.
+     * Why a window is invalid, as a sentence to follow its name; empty if it is valid.
      *
-     * <p>It is read as of when it was added, so that one whose last opening is over has not become wrong.
+     * <p>The window is validated as of the time it was added, so it stays valid after its last opening.
      */
     public static Optional<String> problem(Window w) {
         try {
@@ -44,8 +44,8 @@ public final class Openings {
     }
 
     /**
-     * Its openings that end after {@code from}, oldest first, merged where they touch or overlap; worked out one by one, without end where
-     * the rule has none. Nothing where the window is broken.
+     * Lazily computes the merged openings that end after {@code from}, in order. The iterator may be endless, and is empty for an invalid
+     * window.
      */
     public static Iterator<Opening> after(Window w, Instant from) {
         return ahead(w, from);
@@ -83,7 +83,7 @@ public final class Openings {
                 whole = true;
             }
             Opening next = all.peek();
-            // What began before `first` may reach into the opening it begins with.
+            // An occurrence that starts before `first` may extend into the first opening found.
             if (whole || next == null || next.from().isAfter(first.plus(longest))) {
                 return all;
             }

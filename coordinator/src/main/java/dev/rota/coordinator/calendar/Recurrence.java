@@ -32,7 +32,7 @@ final class Recurrence {
         this.last = last;
     }
 
-    /** Reads what follows {@code RRULE:}. */
+    /** Parses the text after {@code RRULE:}. */
     static Recurrence read(String rule) throws InvalidWindowException {
         RecurrenceParts text = RecurrenceParts.read(rule);
         RecurrenceEnd last = RecurrenceEnd.read(text, text.parts().get(RecurrenceParts.UNTIL));
@@ -51,11 +51,11 @@ final class Recurrence {
     }
 
     /**
-     * What it names, in order.
+     * The rule's occurrences, in order.
      *
-     * @param start what comes before does not count, and it has the time of day for a rule that says none
-     * @param from what comes before is left out
-     * @param end it is over then
+     * @param start the start of the series, which also supplies the time of day if the rule has none
+     * @param from earlier occurrences are omitted
+     * @param end the time at which the iteration stops
      */
     LookaheadIterator<LocalDateTime> starts(LocalDateTime start, LocalDateTime from, ZoneId zone, LocalDateTime end) {
         return new LookaheadIterator<>() {
@@ -87,7 +87,7 @@ final class Recurrence {
         };
     }
 
-    /** The same day in a year of the rule that is over before the one it begins in. */
+    /** The same day in an earlier year, a multiple of the rule's interval before the start. */
     private LocalDateTime yearBefore(LocalDateTime start) {
         LocalDateTime before = start.minusYears(rule.getInterval());
         while (before.getDayOfMonth() != start.getDayOfMonth()) {

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The UNTIL limit of a recurrence rule.
  *
- * @param at itself one
- * @param utc it is an instant, not a local time
+ * @param at the limit, inclusive
+ * @param utc whether {@code at} is in UTC rather than local time
  */
 record RecurrenceEnd(LocalDateTime at, boolean utc) {
     private static final RecurrenceEnd NONE = new RecurrenceEnd(LocalDateTime.MAX, false);
     private static final int DATE = 8;
     private static final int TIME = 15;
-    /** A local time may be that far from the same one in UTC, and be moved by a day where a zone has skipped one. */
+    /** Bounds the difference between a local time and UTC, including the shift where a zone has skipped a day. */
     private static final int DAYS_APART = 3;
 
-    /** {@code 20271231}: all of that day; {@code 20271231T235959}, {@code 20271231T235959Z}; null: there is no last one. */
+    /** Parses {@code 20271231} (the whole day), {@code 20271231T235959} or {@code 20271231T235959Z}. Null means no limit. */
     static RecurrenceEnd read(RecurrenceParts rule, @Nullable String until) throws InvalidWindowException {
         if (until == null) {
             return NONE;
@@ -49,12 +49,11 @@ record RecurrenceEnd(LocalDateTime at, boolean utc) {
         }
     }
 
-    /** Whether that start still counts. */
     boolean admits(LocalDateTime start, ZoneId zone) {
         return utc ? !start.atZone(zone).toInstant().isAfter(at.toInstant(ZoneOffset.UTC)) : !start.isAfter(at);
     }
 
-    /** Whether none that follows counts any more. */
+    /** Whether this start and all later ones are certainly past the limit. */
     boolean over(LocalDateTime start) {
         return start.minusDays(DAYS_APART).isAfter(at);
     }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** The parsed parts of an RFC 5545 RRULE. Ambiguous rules are rejected with a suggested alternative. */
 record RecurrenceParts(String text, SortedMap<String, String> parts) {
-    /** Characters of a rule. */
+    /** The maximum length of a rule, in characters. */
     static final int MAX_LENGTH = 500;
 
     static final String UNTIL = "UNTIL";
@@ -21,7 +21,7 @@ record RecurrenceParts(String text, SortedMap<String, String> parts) {
     private static final String BYMONTHDAY = "BYMONTHDAY";
     private static final String BYSETPOS = "BYSETPOS";
     private static final String YEARLY = "YEARLY";
-    /** What is more is better written as a longer window; it also bounds what is worked out at a time. */
+    /** More starts are better written as a longer window. The limit also bounds the expansion work. */
     private static final int MAX_STARTS_A_DAY = 24;
 
     private static final Set<String> CHOOSING =
@@ -33,7 +33,7 @@ record RecurrenceParts(String text, SortedMap<String, String> parts) {
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
     }
 
-    /** Reads what follows {@code RRULE:}. */
+    /** Parses the text after {@code RRULE:}. */
     static RecurrenceParts read(String text) throws InvalidWindowException {
         if (text.length() > MAX_LENGTH) {
             throw new InvalidWindowException(
@@ -101,24 +101,23 @@ record RecurrenceParts(String text, SortedMap<String, String> parts) {
         return YEARLY.equals(parts.get("FREQ"));
     }
 
-    /** It chooses by place among all that a year has. */
+    /** Whether the rule selects by position among a year's occurrences. */
     boolean placesOfYear() {
         return yearly() && has(BYSETPOS);
     }
 
-    /** It means days of every month, and does not say so. */
+    /** Whether a yearly rule names days of the month but no month, which implies every month. */
     boolean everyMonth() {
         return yearly() && has(BYMONTHDAY) && !has(BYMONTH);
     }
 
-    /** The same parts without some. */
     String without(String... names) {
         Set<String> left = new TreeSet<>(parts.keySet());
         left.removeAll(List.of(names));
         return left.stream().map(name -> name + "=" + parts.get(name)).collect(Collectors.joining(";"));
     }
 
-    /** For the operator who wrote it. */
+    /** The error to show to the rule's author. */
     InvalidWindowException unreadable(String why) {
         return unreadable(text, why);
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Places each plan segment in the earliest opening where it fits. */
 final class SegmentScheduler {
-    /** More are not looked at: a plan that needs them is as good as never done. */
+    /** Bounds the search. A plan that needs more openings is treated as never finishing. */
     private static final int MAX_OPENINGS = 400;
 
     private final Plan plan;
@@ -52,7 +52,7 @@ final class SegmentScheduler {
         return new Forecast(slots, "");
     }
 
-    /** The first instant from which all of it fits into an opening. */
+    /** The earliest instant from which the whole duration fits into an opening. */
     private Optional<Instant> room(Duration needs) {
         for (Opening o = open.peek();
                 o != null && passed < MAX_OPENINGS && o.from().isBefore(end);
@@ -68,7 +68,7 @@ final class SegmentScheduler {
         return Optional.empty();
     }
 
-    /** Now, or when the freezes in force are over: what touches nothing waits for no window. */
+    /** Now, or the end of the current freezes. A segment that disrupts nothing needs no window. */
     private Instant thawed() {
         Instant start = now;
         for (Freeze f : freezes) {

@@ -18,17 +18,16 @@ import java.util.TreeSet;
  * admits nothing, but forecasts assume that it ends now.
  */
 public final class Timetable {
-    /** How far one looks ahead. */
+    /** The scheduling horizon. */
     static final Duration AHEAD = Duration.ofDays(731);
 
     private final Calendar calendar;
 
-    /** Of that calendar. */
     public Timetable(Calendar calendar) {
         this.calendar = calendar;
     }
 
-    /** What it lets a rollout of the plan do now. {@link CalendarAdmission#FREE} where no window binds it and no freeze is ahead. */
+    /** What the calendar allows a rollout of the plan now. {@link CalendarAdmission#FREE} if no window binds it and no freeze is ahead. */
     public CalendarAdmission admission(Plan plan, Instant now) {
         if (calendar.globalPause().isPresent()) {
             return CalendarAdmission.closed(
@@ -55,7 +54,7 @@ public final class Timetable {
                 : CalendarAdmission.closed(CalendarAdmission.NO_WINDOW, bound.never(), next);
     }
 
-    /** When that answer changes next by the passing of time alone; empty: never. */
+    /** When the admission next changes with time alone; empty if never. */
     public Optional<Instant> changes(Plan plan, Instant now) {
         if (calendar.globalPause().isPresent()) {
             return Optional.empty();
@@ -78,8 +77,8 @@ public final class Timetable {
     }
 
     /**
-     * The next openings for the plan that end after {@code from}, freezes cut out, oldest first. One that no window binds has the time
-     * between freezes, for two years.
+     * The plan's next openings that end after {@code from}, in order, with freezes subtracted. For a plan without a window, these are the
+     * gaps between freezes for two years.
      */
     public List<Opening> openings(Plan plan, Instant from, int count) {
         Instant end = from.plus(AHEAD);
@@ -92,7 +91,7 @@ public final class Timetable {
         return List.copyOf(found);
     }
 
-    /** When the stretches of the plan from that batch on would run. */
+    /** Predicts when the plan's segments run, starting at a batch. */
     public Forecast forecast(Plan plan, int fromBatch, Instant now) {
         ApplicableWindows bound = ApplicableWindows.of(calendar, plan);
         return new SegmentScheduler(plan, bound, free(bound, plan, now), freezes(plan), now).from(fromBatch);

@@ -36,7 +36,7 @@ final class UnfrozenOpenings extends LookaheadIterator<Opening> {
         return null;
     }
 
-    /** Up to the next freeze; empty where nothing is left. What follows it begins where it ends. */
+    /** The first unfrozen part of an opening; of zero length if there is none. The remainder starts at its end. */
     private Opening first(Opening whole) {
         Instant from = whole.from();
         for (Opening f : frozen) {

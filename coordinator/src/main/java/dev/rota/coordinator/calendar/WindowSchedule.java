@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class WindowSchedule {
     private static final Duration SHORTEST = Duration.ofMinutes(1);
     private static final Duration LONGEST = Duration.ofDays(31);
-    /** A year before is a slip. */
+    /** An earlier start is assumed to be a typo. */
     private static final LocalDateTime FIRST = LocalDateTime.of(1970, 1, 1, 0, 0);
-    /** Nothing is looked for beyond. */
+    /** The search horizon. */
     private static final LocalDateTime END = LocalDateTime.of(3000, 1, 1, 0, 0);
-    /** How far a start may be moved, where a zone has skipped a day. */
+    /** How far a start can shift where a zone has skipped a day. */
     private static final Duration MOVED = Duration.ofDays(1);
 
     private final Window window;
@@ -65,7 +65,7 @@ final class WindowSchedule {
         }
     }
 
-    /** A rule that begins again before the window has closed keeps it open. */
+    /** Rejects a window that never closes because its rule recurs before each opening ends. */
     private void requirePauses() throws InvalidWindowException {
         if (rule.isEmpty()) {
             return;
@@ -104,8 +104,8 @@ final class WindowSchedule {
     }
 
     /**
-     * A start that was to be left out, and is not, since the window begins at another time that day: most likely a slip. Days on which it
-     * does not begin at all may be named, as lists of holidays do.
+     * Rejects an excluded start whose time matches no start on that day, which is probably a typo. Days without any start may be excluded,
+     * as holiday lists do.
      */
     void requireExceptions() throws InvalidWindowException {
         if (except.isEmpty()) {
@@ -128,7 +128,7 @@ final class WindowSchedule {
         }
     }
 
-    /** In local time, from then on; dates may come before the rule begins. */
+    /** The local starts from {@code from} on. Added dates may precede the rule's start. */
     private LookaheadIterator<LocalDateTime> local(LocalDateTime from, SortedSet<LocalDateTime> without) {
         return new LocalStarts(ruled(from), dates.tailSet(from), without);
     }

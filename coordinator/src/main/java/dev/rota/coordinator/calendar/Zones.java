@@ -29,7 +29,7 @@ final class Zones {
                         .orElse("use an IANA name such as Europe/Berlin or UTC"));
     }
 
-    /** The one whose name differs only in case and spaces, or ends with it. */
+    /** Suggests a zone whose name equals or ends with the given one, ignoring case and spaces. */
     private static Optional<String> meant(String name) {
         String wanted = name.strip().replace(' ', '_').toLowerCase(Locale.ROOT);
         return KNOWN.stream()

@@ -13,20 +13,19 @@ import java.util.Optional;
 /**
  * A node whose turn is delayed only by blockers.
  *
- * @param since when they began to
- * @param until when the rollout is held if they still do
+ * @param since when the blocking began
+ * @param until when the rollout is held if the blocking continues
  * @param said one line per blocker
  */
 public record BlockedNode(String node, Instant since, Instant until, List<String> said) {
-    /** The code while they block, and of the hold that comes of it. */
+    /** The code of both the wait and the resulting hold. */
     public static final String CODE = HoldCode.BLOCKED.name();
 
-    /** Copies the list. */
     public BlockedNode {
         said = List.copyOf(said);
     }
 
-    /** Of a rollout; empty while no node is blocked, or a person is asked for something. */
+    /** The rollout's blocked node; empty if there is none or the rollout is waiting for an operator. */
     public static Optional<BlockedNode> of(RolloutState s) {
         boolean moves = s.status() instanceof RolloutStatus.Running || s.status() instanceof RolloutStatus.Stopping;
         return s.nodes().entrySet().stream()

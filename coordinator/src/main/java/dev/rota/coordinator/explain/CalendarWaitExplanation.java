@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** Explains why a rollout waits for the calendar and how it can continue. */
 final class CalendarWaitExplanation {
-    /** What time alone does not end. */
+    /** The waits that do not end with time alone. */
     private static final Set<String> NEEDS_A_PERSON = Set.of(
             CalendarAdmission.STALE_PLAN,
             CalendarAdmission.ALL_HELD,

@@ -18,7 +18,7 @@ public final class FailedRollback {
 
     private FailedRollback() {}
 
-    /** What has failed on the node, and the way to the backups. */
+    /** Describes the node's failure and how to restore the backups. */
     public static Optional<String> advice(RolloutState s, String node) {
         Plan plan = s.plan();
         boolean planned = plan.operation() instanceof Operation.Rollback
@@ -42,7 +42,7 @@ public final class FailedRollback {
                 });
     }
 
-    /** The way on from an aborted rollback that had begun to exchange releases or data for those of the backups. */
+    /** Explains how to repeat an aborted rollback that had started to install releases or restore backups. */
     public static Optional<String> unfinishedRestore(RolloutState s) {
         Plan plan = s.plan();
         return plan.rollbackOf()

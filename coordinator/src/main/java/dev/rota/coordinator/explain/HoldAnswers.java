@@ -74,7 +74,7 @@ public final class HoldAnswers {
                 "rota rollouts abort " + s.id() + " --force --reason TEXT");
     }
 
-    /** Why there is no way back, one line a node; for the evidence. */
+    /** Why each node cannot be rolled back, as lines of evidence. */
     static List<String> rollbackObstacles(RolloutState s) {
         return WindowCloseRules.stuck(s).keySet().stream()
                 .filter(n -> !s.rollbacks().containsKey(n))
@@ -84,7 +84,7 @@ public final class HoldAnswers {
                 .toList();
     }
 
-    /** What comes after every answer that lets it go on. */
+    /** Describes the pending pause or abort, which follows any answer that continues the rollout. */
     static String asked(RolloutStatus.Stopping st) {
         return st.by() + " requested " + (st.abort() ? "an abort" : "a pause") + " at " + st.at()
                 + "; it takes effect at the next safe point after the hold is resolved";
@@ -102,7 +102,7 @@ public final class HoldAnswers {
                 .collect(Collectors.joining("; "));
     }
 
-    /** What a node had before its turn. */
+    /** Names the release or modules that a node had before its turn. */
     static String before(RolloutState s, String node) {
         return s.plan().reload().isPresent()
                 ? "the previous modules"
@@ -129,7 +129,7 @@ public final class HoldAnswers {
         return s.rollbacks().values().stream().anyMatch(NodeRollback::all);
     }
 
-    /** Those that are upgraded and in service. */
+    /** The nodes that are upgraded, in service and not stuck. */
     private static List<String> othersToGoBack(RolloutState s) {
         return s.facts().upgraded().stream()
                 .filter(n -> !s.facts().outOfService().contains(n)

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class ReloadAnswers {
     private ReloadAnswers() {}
 
-    /** For the rollout with that id; none once it is forgotten. */
+    /** The answers for the reload with this id; none once it is evicted. */
     public static List<Answer> of(CoordinatorState s, String reload) {
         return s.rollout(reload)
                 .filter(r -> r.plan().reload().isPresent())
@@ -47,7 +47,7 @@ public final class ReloadAnswers {
         return answers;
     }
 
-    /** The same in one line. */
+    /** The answers as one line. */
     public static String advice(CoordinatorState s, String reload) {
         return of(s, reload).stream()
                 .map(a -> a.effect() + ": '" + a.command() + "'")

@@ -38,12 +38,12 @@ public final class RolloutDescriptions {
         return r.startedBy() + " started " + does(r.plan()) + (whole ? ", as a full stop" : ", node by node");
     }
 
-    /** When it goes on, for the end of a sentence. */
+    /** A sentence suffix with the start of the next opening. */
     public static String next(Optional<Instant> next) {
         return next.map(t -> "; the next opening starts at " + t).orElse("");
     }
 
-    /** A node's turn is over; {@code was} still knows how far the hop had come. */
+    /** Describes a node's completed turn. The previous state {@code was} supplies the hop's progress. */
     public static String done(RolloutState was, RolloutState r, String node) {
         if (r.rollbacks().containsKey(node)) {
             return node + " was rolled back and is serving with " + HoldAnswers.before(was, node);

@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 /**
  * An alarm for a rollout that has missed its own deadlines without being held.
  *
- * @param since when it should have moved at the latest
- * @param node the node that should have
- * @param subject what should have ended, for an operator
+ * @param since the missed deadline
+ * @param node the overdue node
+ * @param subject the overdue work, described for an operator
  */
 public record Stall(Instant since, Optional<String> node, Optional<Phase> phase, String subject) {
 
-    /** How long a rollout may stand still beyond its own deadlines before that is an alarm: a change of leader takes less. */
+    /** The grace period after a deadline before the alarm is raised. It is longer than a leader change. */
     public static final Duration BOUND = Duration.ofMinutes(5);
 
-    /** What stands still in this state; empty while it moves, or waits for a person, or has ended. */
+    /** The rollout's stall; empty while it makes progress, waits for an operator or has ended. */
     public static Optional<Stall> of(RolloutState s, Instant now) {
         boolean moves = s.status() instanceof RolloutStatus.Running || s.status() instanceof RolloutStatus.Stopping;
         if (!moves) {
@@ -70,7 +70,7 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
                 : Optional.empty();
     }
 
-    /** From its beginning to its end, if it fails as long as it may first and then holds without a break. */
+    /** A gate's maximum duration: it fails for as long as allowed, then passes for the whole stability period. */
     private static Duration longest(Plan plan, GatePurpose purpose) {
         Duration whole = GateHandler.longestFailure(plan, purpose).plus(GateHandler.stable(plan, purpose));
         return purpose == GatePurpose.VERIFY ? plan.gate().initial().plus(whole) : whole;
@@ -82,7 +82,7 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
                 .orElse(s.startedAt());
     }
 
-    /** What probably keeps it; {@code connected} tells whether a node's agent is connected now. */
+    /** The probable cause; {@code connected} tells whether a node's agent is connected now. */
     public String cause(RolloutState s, Predicate<String> connected) {
         TreeSet<String> silent = new TreeSet<>(s.nodes().keySet());
         silent.removeIf(connected);

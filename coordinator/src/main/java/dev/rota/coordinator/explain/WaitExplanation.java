@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /**
  * Explains a rollout's wait: its cause, start time and evidence, and the commands that resolve it.
  *
- * @param code stable word; empty when nothing is wrong
+ * @param code a stable code; empty if nothing is wrong
  * @param evidence oldest first
  */
 public record WaitExplanation(
@@ -52,10 +52,10 @@ public record WaitExplanation(
     /** The code of a rollout that waits for an agent that does not answer. */
     public static final String AGENT_SILENT = HoldCode.AGENT_SILENT.name();
 
-    /** Something a person may answer, and the command that does it. */
+    /** An operator's possible answer and its command. */
     public record Answer(String name, String effect, String command) {}
 
-    /** Explains a rollout that no calendar is about. */
+    /** Explains a rollout without considering the calendar. */
     public static WaitExplanation explain(RolloutState s, Predicate<String> connected, Instant now) {
         return explain(s, Calendar.empty(), connected, now);
     }
@@ -74,7 +74,7 @@ public record WaitExplanation(
                 .orElse(why);
     }
 
-    /** The same for a rollout whose recipe may have changed. */
+    /** Explains a rollout whose recipe may have changed. */
     public static WaitExplanation explain(
             RolloutState s, Calendar calendar, Predicate<String> connected, Instant now, RecipeStatus recipe) {
         return recipe.applyTo(s, explain(s, calendar, connected, now));
@@ -172,7 +172,7 @@ public record WaitExplanation(
                 .orElseGet(() -> simple(s, "the next step to start", Optional.empty()));
     }
 
-    /** An abort of a rollout that is held does not wait for what other nodes are doing. */
+    /** Aborting a held rollout does not wait for the steps running on other nodes. */
     private static String inProgress(RolloutState s) {
         String steps = s.nodes().entrySet().stream()
                 .flatMap(e -> (e.getValue() instanceof NodeState.Working w
@@ -208,7 +208,7 @@ public record WaitExplanation(
         return recipe.answers(s, answers(s));
     }
 
-    /** What a person may answer now. */
+    /** The answers available to an operator now. */
     public static List<Answer> answers(RolloutState s) {
         String id = s.id();
         String check = CanaryPause.of(s).isPresent() ? "check the canaries, then " : "";
@@ -243,7 +243,7 @@ public record WaitExplanation(
         return List.of();
     }
 
-    /** What a person would have to repair by hand. */
+    /** Describes the effect of an abort, including what an operator must repair manually. */
     private static String leftAsIs(RolloutState s) {
         NodeFacts f = s.facts();
         List<String> left = new ArrayList<>();
@@ -262,13 +262,13 @@ public record WaitExplanation(
         return new Answer("abort", effect, "rota rollouts abort " + s.id());
     }
 
-    /** What a rollout waits for that a person must confirm. */
+    /** Names the manual steps that await confirmation. */
     public static String manual(RolloutStatus.Unconfirmed u) {
         return "manual " + (u.open().size() == 1 ? "step " : "steps ") + String.join(", ", u.open())
                 + " must be confirmed";
     }
 
-    /** The same, with the title of the first step. */
+    /** Also includes the title of the first step. */
     public static String manual(RolloutState s, RolloutStatus.Unconfirmed u) {
         int more = u.open().size() - 1;
         return manual(u)
@@ -339,7 +339,7 @@ public record WaitExplanation(
                 + attempt(s, node, w) + " fails if there is no result by " + w.deadline();
     }
 
-    /** What to tell people when the agent that works on a node's step does not answer. */
+    /** The notification text for an agent that stops responding during a step. */
     public static String silence(RolloutState s, String node, NodeState.Working w) {
         return RolloutDescriptions.does(s.plan()) + " is waiting for " + silent(s, node, w);
     }

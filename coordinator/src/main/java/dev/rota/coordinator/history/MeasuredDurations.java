@@ -23,14 +23,14 @@ import java.util.function.BiFunction;
 
 /** Derives phase durations from retained rollouts. */
 public final class MeasuredDurations {
-    /** So many of the newest runs of a phase are looked at; in a larger cluster one for each node, since some are slower. */
+    /** The number of recent samples per phase. A larger cluster uses one per node, because some nodes are slower. */
     private static final int NEWEST = 9;
 
     private static final long TENTH_MS = 100;
 
     private MeasuredDurations() {}
 
-    /** What rollouts do to the nodes: the same phase takes another time in each. */
+    /** The kind of work. The same phase takes a different time in each kind. */
     public enum What {
         /** The product is upgraded or restarted. */
         PRODUCT,
@@ -39,7 +39,6 @@ public final class MeasuredDurations {
         /** The packages of the operating systems are updated while the product is stopped. */
         PACKAGES;
 
-        /** What a plan does. */
         public static What of(Plan plan) {
             return of(plan.operation().kind());
         }
@@ -53,7 +52,7 @@ public final class MeasuredDurations {
             };
         }
 
-        /** Nodes stop and start alike whatever is installed in between. */
+        /** Whether a plan's phase is a valid sample. Stopping and starting take the same time whatever is installed in between. */
         private boolean counts(Plan plan, Phase phase) {
             What other = of(plan);
             return this == other || (this != MODULES && other != MODULES && !Patch.PHASES.contains(phase));
@@ -61,25 +60,24 @@ public final class MeasuredDurations {
     }
 
     /**
-     * How long the newest runs of a phase took.
+     * The recent durations of a phase.
      *
-     * @param runs the shortest first; at least one
-     * @param own they were run in the cluster itself; else in others with its product
+     * @param runs in ascending order; at least one
+     * @param own whether they were measured in this cluster, rather than in others with the same product
      */
     public record Took(List<Duration> runs, boolean own) {
-        /** Copies the list. */
         public Took {
             runs = List.copyOf(runs);
         }
 
-        /** As long as it takes as a rule. */
+        /** The typical duration. */
         public Duration median() {
             return runs.get(runs.size() / 2);
         }
 
         /**
-         * As long as it may well take, in whole tenths of a second: the slowest run and a margin. With nine runs or more that is a
-         * quarter of it; the fewer there are the less they say about the next one, so that it grows to as much again for one or two.
+         * An upper estimate, rounded up to a tenth of a second: the slowest sample plus a margin. The margin is 25% with nine or more
+         * samples. Fewer samples predict less, so it grows to 100% for one or two.
          */
         public Duration most() {
             Duration slowest = runs.get(runs.size() - 1);
@@ -90,9 +88,9 @@ public final class MeasuredDurations {
     }
 
     /**
-     * By phase: in the cluster where it has been run there, else in others with its product.
+     * The samples of each phase, from this cluster or else from others with the same product.
      *
-     * @param what only what such rollouts do counts
+     * @param what the kind of rollouts to sample
      */
     public static SortedMap<Phase, Took> times(CoordinatorState s, Inventory.Cluster cluster, What what) {
         return of(s, cluster, what, MeasuredDurations::took);
@@ -105,7 +103,7 @@ public final class MeasuredDurations {
         return medians;
     }
 
-    /** What phases may well take by {@link #times}, and a node to become well. */
+    /** Upper estimates for the phases in {@link #times}, and for the time a node takes to become healthy. */
     public static DurationBounds longest(CoordinatorState s, Inventory.Cluster cluster, What what) {
         SortedMap<Phase, Duration> phases = new TreeMap<>();
         times(s, cluster, what).forEach((phase, took) -> phases.put(phase, took.most()));
@@ -149,7 +147,7 @@ public final class MeasuredDurations {
                 .filter(t -> step.gate().isEmpty() && forward(step) && !t.isNegative());
     }
 
-    /** What a health gate took beyond what it had to wait. */
+    /** The time that a health gate took beyond its initial delay and stability period. */
     private static Optional<Duration> settled(RolloutState r, StepRecord step) {
         if (step.gate().filter(g -> g == GatePurpose.VERIFY).isEmpty() || !forward(step)) {
             return Optional.empty();
@@ -164,7 +162,7 @@ public final class MeasuredDurations {
         return !step.back() && !step.undo() && step.outcome() == StepReport.Outcome.DONE;
     }
 
-    /** In milliseconds, as plans are kept. */
+    /** Truncates to milliseconds, the precision of stored plans. */
     private static List<Duration> newest(List<Duration> all, int count) {
         return all.subList(Math.max(0, all.size() - count), all.size()).stream()
                 .map(took -> Duration.ofMillis(took.toMillis()))

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Applies a recipe's hazards, and what rehearsals have found, to upgrades that were planned before they were known. The engine uses only the plan. */
+/** Applies recipe hazards and rehearsal findings to upgrades planned before they were known. The engine uses only the plan. */
 public final class MissedHazards {
-    /** Takes every plan at its word. */
+    /** Knows no hazards beyond those in the plans. */
     public static final MissedHazards NONE = new MissedHazards(Optional.empty(), Rehearsals.NONE);
 
     private final List<Hazard> hazards;

@@ -25,20 +25,20 @@ import java.util.TreeSet;
  *
  * @param apart modules that differ between nodes, by the reload that can be completed or rolled back
  * @param unproven changed modules whose running code is unverified, by node
- * @param at when the last rollout of the cluster ended; empty: none has since its first reload
+ * @param at when the cluster's last rollout ended; empty if none has ended since its first reload
  */
 public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unproven, Optional<Instant> at) {
 
     /**
-     * Modules of which nodes run different versions.
+     * Modules whose versions differ between nodes.
      *
      * @param reload the id of its rollout
-     * @param runs by module and node: the digest of what runs, where that is known
+     * @param runs the digest of the running code by module and node, where known
      */
     public record Apart(String reload, SortedMap<String, SortedMap<String, String>> runs) {
         private static final int SHOWN = 5;
 
-        /** What differs, with nodes and digests; the first few modules of many. */
+        /** Describes the first few differing modules, with nodes and digests. */
         public String sentence() {
             List<String> modules = new ArrayList<>();
             runs.forEach((module, byNode) ->
@@ -51,21 +51,20 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
     }
 
     /**
-     * Modules that may run as they were although their files are new, or the other way round.
+     * Modules whose running code may not match their files.
      *
-     * @param reload the id of the rollout that can be completed or taken back
-     * @param phase the last one that was begun and may have changed them
-     * @param since when that was
+     * @param reload the id of the rollout that can be completed or rolled back
+     * @param phase the last started phase that may have changed them
+     * @param since the time of that phase
      */
     public record Unproven(List<String> modules, String reload, Phase phase, Instant since) {}
 
-    /** Copies the collections. */
     public ReloadHistory {
         apart = List.copyOf(apart);
         unproven = ImmutableSorted.copyOf(unproven);
     }
 
-    /** Of a cluster. While a rollout is in progress nothing counts as left apart. */
+    /** Derives a cluster's reload history. No module counts as inconsistent while a rollout is in progress. */
     public static ReloadHistory of(CoordinatorState s, String cluster) {
         Reading reading = new Reading();
         s.inOrder().stream()
@@ -75,7 +74,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
         return reading.left();
     }
 
-    /** The reloads that somebody may still want to complete or to take back. */
+    /** The reloads that an operator may still complete or roll back. */
     public SortedSet<String> open() {
         SortedSet<String> open = new TreeSet<>();
         apart.forEach(a -> open.add(a.reload()));
@@ -93,7 +92,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
 
         private record Loaded(String digest, String by) {}
 
-        /** The newest reload of which something runs, or else the last that had to do with the module. */
+        /** The newest reload whose code runs on some node, or else the last reload that involved the module. */
         String reload() {
             return loaded.stream()
                     .filter(l -> runs.containsValue(l.digest()))
@@ -125,7 +124,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
             }
         }
 
-        /** Another release has other files. */
+        /** Forgets a node's modules, because installing another release replaces their files. */
         private void forget(String node) {
             modules.values().forEach(m -> m.runs.remove(node));
             unproven.remove(node);
@@ -157,7 +156,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
             }
         }
 
-        /** What the node has said itself, or else what the plan had it run. */
+        /** The digest that the node reported, or else the planned one. */
         private static String runs(RolloutState r, String node, Reload.Change c) {
             boolean back = r.rollbacks().containsKey(node);
             return r.history().stream()

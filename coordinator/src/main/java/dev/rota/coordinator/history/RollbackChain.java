@@ -33,7 +33,7 @@ final class RollbackChain {
         this.after = ofCluster.stream().skip(before.size() + 1L).toList();
     }
 
-    /** Later rollouts, oldest first, without {@link #attempts} and {@link #completedRestore completed restores}, and without those that were rolled back. */
+    /** Later rollouts, oldest first, except {@link #attempts}, {@link #completedRestore completed restores} and rolled-back ones. */
     List<RolloutState> later() {
         Set<String> attempts = attempts().stream().map(RolloutState::id).collect(Collectors.toSet());
         List<RolloutState> later = new ArrayList<>();
@@ -53,8 +53,8 @@ final class RollbackChain {
     }
 
     /**
-     * A restore that succeeded, at once or in a later attempt, leaves whole data of the installed release, as if the product had written it.
-     * It may have replaced modules, so it still stands in the way of rolling back a reload.
+     * A restore that succeeded, at once or in a later attempt, leaves consistent data of the installed release. It may have replaced
+     * modules, so it still prevents rolling back a reload.
      */
     private boolean completedRestore(RolloutState r) {
         return state.plan().reload().isEmpty()
@@ -74,7 +74,7 @@ final class RollbackChain {
                 .findFirst();
     }
 
-    /** Ways back from it that were given up, and ended rollouts that took those back in turn; oldest first. */
+    /** The unsuccessful rollbacks of this rollout, and the ended rollouts that rolled those back in turn; oldest first. */
     List<RolloutState> attempts() {
         List<RolloutState> attempts = new ArrayList<>();
         for (RolloutState r : after) {
@@ -86,7 +86,7 @@ final class RollbackChain {
         return attempts;
     }
 
-    /** Ids of its hops that an attempt has wholly taken back, each with all hops after it. */
+    /** The ids of the hops that an attempt has fully rolled back, each together with all later hops. */
     Set<String> hopsRolledBack() {
         List<RolloutState> attempts = attempts();
         return attempts.stream()
@@ -98,12 +98,12 @@ final class RollbackChain {
                 .collect(Collectors.toSet());
     }
 
-    /** The rollout on whose account the data was not that of the release this one began from. */
+    /** The earlier rollout that left the data inconsistent with the release that this one started from. */
     Optional<String> halfChangedBy() {
         return earlierAttempt().or(this::brokenOff).map(RolloutState::id);
     }
 
-    /** One at the same way back: what it has restored is of the release to go back to. */
+    /** An earlier attempt at the same rollback. The data that it restored belongs to the rollback's target release. */
     private Optional<RolloutState> earlierAttempt() {
         return before.stream()
                 .filter(RolloutHistory::changesDataInItsHop)
@@ -112,7 +112,7 @@ final class RollbackChain {
                         && r.plan().rollbackOf().equals(state.plan().rollbackOf()));
     }
 
-    /** None if somebody has brought the product up since. */
+    /** An earlier rollout that left a data change unfinished; empty if the product has been started since. */
     private Optional<RolloutState> brokenOff() {
         List<String> nodes =
                 state.plan().members().stream().map(Plan.Member::node).toList();
@@ -126,7 +126,7 @@ final class RollbackChain {
                 .filter(RollbackChain::leftDataUnfinished);
     }
 
-    /** Of the steps of its last hop that change data, one has begun, and one is not done. */
+    /** Whether the last hop has started a data-changing step and left one unfinished. */
     private static boolean leftDataUnfinished(RolloutState r) {
         return RolloutHistory.changesDataInItsHop(r)
                 && IntStream.range(r.batch(), r.plan().endOf(r.hop()))

@@ -54,12 +54,12 @@ public final class RolloutHistory {
         this.state = state;
     }
 
-    /** Of a rollout, going by its plan alone. */
+    /** Summarizes a rollout, using only the hazards known to its plan. */
     public static RolloutSummary of(CoordinatorState all, RolloutState state) {
         return of(all, state, MissedHazards.NONE);
     }
 
-    /** Of a rollout, for a plan that takes it back. */
+    /** Summarizes a rollout for planning its rollback. */
     public static RolloutSummary of(CoordinatorState all, RolloutState state, MissedHazards missed) {
         RollbackChain succession = new RollbackChain(all, state);
         Set<String> takenBack = succession.hopsRolledBack();
@@ -93,7 +93,7 @@ public final class RolloutHistory {
                 bypassed(state));
     }
 
-    /** Corrects a hop by the data record: backups of replaced machines are gone, and a finalize phase counts even if its rollout is evicted. */
+    /** Corrects a hop by the data record: replaced machines lose their backups, and an evicted rollout's finalize phase counts. */
     private static RolloutSummary.Done recorded(CoordinatorState all, RolloutState state, RolloutSummary.Done done) {
         if (!state.status().ended()) {
             return done;
@@ -181,12 +181,12 @@ public final class RolloutHistory {
                 done.converted());
     }
 
-    /** Whether it has begun to migrate or restore in the hop it has got to. */
+    /** Whether the rollout has started to change data in its current hop. */
     static boolean changesDataInItsHop(RolloutState state) {
         return new RolloutHistory(state).phases(state.hop()).stream().anyMatch(CHANGES_DATA::contains);
     }
 
-    /** It has changed modules that the other reload has changed, and was not taken back itself. */
+    /** Whether {@code r} changed any of the modules of {@code other} and was not rolled back. */
     private static boolean loadsTheSame(CoordinatorState all, RolloutState r, RolloutState other) {
         List<String> names = other.plan().reload().map(Reload::names).orElse(List.of());
         return r.plan()
@@ -201,7 +201,7 @@ public final class RolloutHistory {
                                 && b.plan().rollbackOf().equals(Optional.of(r.id())));
     }
 
-    /** The nodes whose modules a reload has changed, or may have, and that did not go back in it. */
+    /** The nodes whose modules a reload has or may have changed, except those that it rolled back. */
     public static SortedSet<String> loaded(RolloutState reload) {
         SortedSet<String> nodes = new TreeSet<>();
         reload.plan().reload().map(r -> r.changes().keySet()).orElse(new TreeSet<>()).stream()
@@ -213,8 +213,8 @@ public final class RolloutHistory {
     }
 
     /**
-     * Of the nodes that are stopped, those to which nothing else was done, by the release they have: since the rollout that stopped them began,
-     * none of their cluster has got another release or other data.
+     * The releases of stopped nodes that are otherwise unchanged: no node of their cluster has changed release or data since the rollout
+     * that stopped them began.
      */
     public static SortedMap<String, Version> untouched(CoordinatorState all, Collection<Compensation> leftOver) {
         SortedMap<String, Version> untouched = new TreeMap<>();
@@ -253,7 +253,7 @@ public final class RolloutHistory {
         return startable;
     }
 
-    /** It has ended with every node on the release and with the data it had before; whether all serve is seen when a plan is made. */
+    /** Whether the rollout ended with every node's release and data unchanged. Planning checks whether the nodes are serving. */
     static boolean leftAllAsItWas(RolloutState r) {
         SortedMap<String, Version> left = left(r);
         return r.status().ended()
@@ -307,7 +307,7 @@ public final class RolloutHistory {
         return hop.firstBatch() == 0 ? state.plan().member(node).version() : hop.from();
     }
 
-    /** The backups of a node that the cluster's rollouts have made, newest first; not those of data that was half changed. */
+    /** A node's backups from the cluster's rollouts, newest first, except backups of half-changed data. */
     public static List<SavedBackup> saved(CoordinatorState all, String cluster, String node) {
         List<SavedBackup> saved = new ArrayList<>();
         for (RolloutState r : all.inOrder()) {
@@ -334,12 +334,12 @@ public final class RolloutHistory {
         return saved;
     }
 
-    /** How the rollout could be taken back from where it is now, to where it began. */
+    /** Whether the rollout can be rolled back from its current state to its start. */
     public static Reversibility fromHere(RolloutState state) {
         return fromHere(state, MissedHazards.NONE);
     }
 
-    /** The same, with hazards that its plan did not know. */
+    /** Also considers hazards that were unknown at planning time. */
     public static Reversibility fromHere(RolloutState state, MissedHazards missed) {
         if (state.plan().reload().isPresent() && state.plan().rollbackOf().isEmpty()) {
             return loaded(state).isEmpty()
@@ -470,7 +470,7 @@ public final class RolloutHistory {
         return sentence(state, MissedHazards.NONE);
     }
 
-    /** The same, with hazards that its plan did not know. */
+    /** Also considers hazards that were unknown at planning time. */
     public static String sentence(RolloutState state, MissedHazards missed) {
         return switch (state.plan().operation().kind()) {
             case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state, missed);
@@ -573,7 +573,7 @@ public final class RolloutHistory {
                 .filter(r -> r.gate().isEmpty() && r.batch() >= hop.firstBatch() && r.batch() < end);
     }
 
-    /** What has failed, or is in progress, may have had its effect all the same. */
+    /** Includes failed and running phases, which may also have had an effect. */
     private Set<Phase> phases(PlannedHop hop) {
         Set<Phase> phases = EnumSet.noneOf(Phase.class);
         ended(hop).filter(r -> r.outcome() != StepReport.Outcome.REFUSED).forEach(r -> phases.add(r.phase()));
@@ -629,7 +629,7 @@ public final class RolloutHistory {
         return all;
     }
 
-    /** What was confirmed before the hop changed anything, nodes of the old release have lived with. */
+    /** The manual steps confirmed after the hop's first change. Earlier ones are omitted, because the old release has run with them. */
     private List<ManualStep> byHand(PlannedHop hop) {
         int end = state.plan().endOf(hop);
         Optional<Integer> changed = ended(hop)

@@ -10,13 +10,13 @@ import java.util.TreeMap;
 /**
  * Splits a rollout's duration into product time, waiting time and overhead.
  *
- * @param productMs inside the product's own commands and waiting for the product; of lanes side by side only the longest counts
+ * @param productMs time in the product's commands and waiting for the product; of parallel lanes only the longest counts
  * @param heldMs time spent waiting for an operator
  * @param overheadMs all the rest since the start
  */
 public record TimeBreakdown(long productMs, long heldMs, long overheadMs) {
 
-    /** The division at this moment, or at the end of a rollout that has ended. */
+    /** The breakdown up to now, or up to the end of an ended rollout. */
     public static TimeBreakdown of(RolloutState s, Instant now) {
         long elapsed = Duration.between(s.startedAt(), endedAt(s, now)).toMillis();
         Map<Integer, Map<String, Long>> lanes = new TreeMap<>();

@@ -106,7 +106,7 @@ final class CalendarEntries {
         return CoordinatorStateMachine.accepted(frozen, e.requestId(), f.name());
     }
 
-    /** The freeze alone; what others, and windows, say besides is for the leader to find out. */
+    /** Applies only this freeze. The leader evaluates other freezes and the windows later. */
     private static CalendarAdmission cut(RolloutState r, Freeze f) {
         CalendarAdmission now = r.admission();
         if (f.covers(f.at())) {
@@ -120,7 +120,7 @@ final class CalendarEntries {
         return sooner ? CalendarAdmission.until(f.from(), Optional.empty()) : now;
     }
 
-    /** An event of each rollout in progress, as if the leader had read that. */
+    /** Sends an admission event to each active rollout, as if the leader had evaluated the calendar. */
     private static CoordinatorState admitting(
             CoordinatorState before, Instant at, Function<RolloutState, CalendarAdmission> admission) {
         CoordinatorState s = before;

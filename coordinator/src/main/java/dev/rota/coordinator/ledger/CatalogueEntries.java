@@ -61,7 +61,10 @@ final class CatalogueEntries {
                         r.key());
     }
 
-    /** Rollouts with a hop to the release still before them ask a person when they come to it; those that wait in the midst of it, at once. */
+    /**
+     * Adds a manual step before each pending hop to the withdrawn release. A rollout waiting for the calendar within that hop gets it at
+     * once.
+     */
     private static CoordinatorState asking(CoordinatorState s, Release r, Entry.ReleaseWithdrawn e) {
         SortedMap<String, RolloutState> rollouts = new TreeMap<>(s.rollouts());
         rollouts.replaceAll((id, x) -> x.status().ended() || !x.plan().product().equals(r.product())
@@ -75,7 +78,7 @@ final class CatalogueEntries {
         return s.withRollouts(rollouts, s.rolloutOrder());
     }
 
-    /** One that waits and has touched nothing has a plan that is stale now. */
+    /** Excludes a waiting rollout that has changed nothing, because its plan is now stale. */
     private static boolean waitsInTheMidst(RolloutState x) {
         return x.status() instanceof RolloutStatus.WaitingForCalendar
                 && x.rollbacks().isEmpty()
@@ -92,7 +95,7 @@ final class CatalogueEntries {
                 Optional.empty());
     }
 
-    /** The subject is the digest of the artifact, whose bytes may go now. */
+    /** The outcome's subject is the digest of the artifact, which may now be deleted. */
     static Outcome removed(CoordinatorState s, Entry.ReleaseRemoved e) {
         Optional<Release> known = s.release(e.product(), e.version());
         if (known.isEmpty()) {
@@ -126,7 +129,7 @@ final class CatalogueEntries {
         return CoordinatorStateMachine.accepted(with(s, e.product(), all), e.requestId(), e.product());
     }
 
-    /** Why a plan must not begin: a release it installs was withdrawn after it was made. */
+    /** Rejects a plan that installs a release withdrawn after planning. */
     static Optional<Outcome> withdrawn(CoordinatorState s, Plan plan) {
         return s.releasesOf(plan.product()).stream()
                 .filter(r -> installs(plan, r.version()))
@@ -136,7 +139,7 @@ final class CatalogueEntries {
                 .findFirst();
     }
 
-    /** What needs a release, for an operator: a rollout that goes on, or the newest plan of a cluster unless it was applied, and no node is on its way. */
+    /** Describes what still needs a release: an active rollout, or a cluster's newest plan that is unapplied or only partly applied. */
     private static Optional<String> need(CoordinatorState s, Release r) {
         Optional<String> rollout = s.inOrder().stream()
                 .filter(x -> !x.status().ended() && installs(r, x.plan()))
@@ -165,7 +168,7 @@ final class CatalogueEntries {
         return s.rollouts().values().stream().anyMatch(x -> x.plan().id().equals(plan.id()) && lets(x));
     }
 
-    /** Whether a rollout that has ended leaves no node half way to the plan's releases: it cannot be applied again. */
+    /** Whether a rollout has ended without leaving a node partly upgraded, so that its plan cannot be applied again. */
     private static boolean lets(RolloutState x) {
         if (x.status() instanceof RolloutStatus.Succeeded) {
             return true;

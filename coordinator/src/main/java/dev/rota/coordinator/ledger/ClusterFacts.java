@@ -14,14 +14,13 @@ import java.util.TreeMap;
  * The pending compensations and expected node states that outlive rollouts.
  *
  * @param leftOver pending compensations of finished rollouts, by cluster
- * @param recorded by node: what it should run
+ * @param recorded the expected state of each node
  * @param data by cluster; read it through {@link DataRecords}
  */
 public record ClusterFacts(
         SortedMap<String, List<Compensation>> leftOver,
         SortedMap<String, RecordedNode> recorded,
         SortedMap<String, ClusterData> data) {
-    /** Copies the collections. */
     public ClusterFacts {
         SortedMap<String, List<Compensation>> all = new TreeMap<>();
         leftOver.forEach((cluster, list) -> {
@@ -39,12 +38,11 @@ public record ClusterFacts(
         this(leftOver, recorded, new TreeMap<>());
     }
 
-    /** Nothing is known. */
     public static ClusterFacts none() {
         return new ClusterFacts(new TreeMap<>(), new TreeMap<>());
     }
 
-    /** What was left over in a cluster, oldest first. */
+    /** A cluster's pending compensations, oldest first. */
     public List<Compensation> leftOver(String cluster) {
         return leftOver.getOrDefault(cluster, List.of());
     }
@@ -55,7 +53,7 @@ public record ClusterFacts(
         return new ClusterFacts(changed, recorded, data);
     }
 
-    /** Without what is recorded of nodes that are in no cluster. */
+    /** Drops the records of nodes that are in no cluster. */
     ClusterFacts of(Inventory inventory) {
         SortedMap<String, RecordedNode> nodes = new TreeMap<>(recorded);
         nodes.keySet().removeIf(n -> inventory.clusterOf(n).isEmpty());

@@ -25,12 +25,12 @@ import java.util.function.Consumer;
  * @param rollouts by id
  * @param planOrder ids of plans, oldest first
  * @param rolloutOrder ids of rollouts, oldest first
- * @param requests what an operator's request led to, by request id: answers to a repeated request
+ * @param requests the subject of each operator request by request id, used to answer retries
  * @param requestOrder ids of remembered requests, oldest first
  * @param notes of each product, by path
  * @param coordinators where agents and operators reach each coordinator, {@code host:port} by name
- * @param clusterFacts what is known about clusters beyond their rollouts
- * @param calendar when what may be done
+ * @param clusterFacts cluster state that outlives rollouts
+ * @param calendar the windows, freezes and global pause
  * @param runs of scripts
  * @param registry the administrative state
  */
@@ -49,22 +49,21 @@ public record CoordinatorState(
         Calendar calendar,
         Runs runs,
         Registry registry) {
-    /** Plans kept; older ones are forgotten, a rollout keeps its own. */
+    /** The number of retained plans. Older ones are evicted, but a rollout keeps its own. */
     public static final int MAX_PLANS = 200;
-    /** Rollouts kept; older ended ones are forgotten. */
+    /** The number of retained rollouts. Older ended ones are evicted. */
     public static final int MAX_ROLLOUTS = 200;
     /** The plans of one cluster cover at most this many nodes together, and so do its rollouts. This bounds memory and snapshots. */
     public static final int MAX_NODES_RETAINED = 20_000;
-    /** Requests remembered for repetition. */
+    /** The number of request ids retained for deduplication. */
     public static final int MAX_REQUESTS = 1000;
-    /** Releases in the catalogue; one list of them must fit into one answer. */
+    /** The catalogue's release limit. The full list must fit into one response. */
     public static final int MAX_RELEASES = 5000;
-    /** Notes a product may have. */
+    /** The maximum number of notes per product. */
     public static final int MAX_NOTES = 2000;
-    /** Bytes the notes of a product may have together: all are read for a plan. */
+    /** The maximum total size of a product's notes, because planning reads all of them. */
     public static final long MAX_NOTES_BYTES = 128L << 20;
 
-    /** Copies the collections. */
     public CoordinatorState {
         releases = ImmutableSorted.copyOf(releases);
         plans = ImmutableSorted.copyOf(plans);
@@ -77,7 +76,7 @@ public record CoordinatorState(
         coordinators = ImmutableSorted.copyOf(coordinators);
     }
 
-    /** Before the first entry. */
+    /** The state before the first entry. */
     public static CoordinatorState empty() {
         return new CoordinatorState(
                 new Inventory(List.of()),
@@ -111,7 +110,6 @@ public record CoordinatorState(
         });
     }
 
-    /** The same state with other rollouts. */
     public CoordinatorState withRollouts(SortedMap<String, RolloutState> all, List<String> order) {
         return changed(d -> {
             d.rollouts = all;
@@ -134,22 +132,18 @@ public record CoordinatorState(
         return changed(d -> d.coordinators = all);
     }
 
-    /** The same state with other facts about clusters. */
     public CoordinatorState withClusterFacts(ClusterFacts facts) {
         return changed(d -> d.clusterFacts = facts);
     }
 
-    /** The same state with another calendar. */
     public CoordinatorState with(Calendar other) {
         return changed(d -> d.calendar = other);
     }
 
-    /** The same state with other runs of scripts. */
     public CoordinatorState with(Runs other) {
         return changed(d -> d.runs = other);
     }
 
-    /** The same state with another registry. */
     public CoordinatorState with(Registry other) {
         return changed(d -> d.registry = other);
     }
@@ -165,7 +159,6 @@ public record CoordinatorState(
         return notes.getOrDefault(product, List.of());
     }
 
-    /** The release of a product with that version. */
     public Optional<Release> release(String product, Version version) {
         return releasesOf(product).stream()
                 .filter(r -> r.version().equals(version))
@@ -187,7 +180,6 @@ public record CoordinatorState(
                 .findFirst();
     }
 
-    /** The rollout with that id. */
     public Optional<RolloutState> rollout(String id) {
         return Optional.ofNullable(rollouts.get(id));
     }
@@ -199,7 +191,7 @@ public record CoordinatorState(
                 .toList();
     }
 
-    /** A state that is being put together from another one. */
+    /** A mutable copy from which a changed state is built. */
     private static final class Draft {
         private Inventory inventory;
         private SortedMap<String, Release> releases;

@@ -27,16 +27,15 @@ import java.util.TreeMap;
 public final class CoordinatorStateMachine {
     private CoordinatorStateMachine() {}
 
-    /** What became of an entry. */
+    /** The result of deciding an entry. */
     public sealed interface Outcome {
-        /** The new state; {@code subject} is the id of what was made or changed. */
+        /** The new state; {@code subject} is the id of the created or changed object. */
         record Accepted(CoordinatorState state, String subject) implements Outcome {}
 
         /** Nothing changed. */
         record Rejected(RefusalCode code, String reason) implements Outcome {}
     }
 
-    /** Applies an entry. */
     public static Outcome apply(CoordinatorState s, Entry entry) {
         return repeated(s, entry.requestId()).orElseGet(() -> entry.accept(new Decider(s)));
     }
@@ -168,7 +167,7 @@ public final class CoordinatorStateMachine {
         }
     }
 
-    /** The answer to a request that was carried out already. */
+    /** The outcome for a retry of a request that was already applied. */
     private static Optional<Outcome> repeated(CoordinatorState s, String requestId) {
         return requestId.isEmpty()
                 ? Optional.empty()
@@ -290,7 +289,7 @@ public final class CoordinatorStateMachine {
                         "plan " + shortId(plan) + " cannot start: " + ((Transition.Rejected) t).reason());
     }
 
-    /** The plan was made for exactly these nodes of this product in these zones. */
+    /** Whether the inventory still has exactly the plan's nodes, product and zones. */
     private static boolean inventoryHolds(CoordinatorState s, Plan plan) {
         if (plan.upgradesRota()) {
             return s.inventory().nodeCount() == plan.members().size()
@@ -331,7 +330,7 @@ public final class CoordinatorStateMachine {
         return accepted(withRollout(s, ((Transition.Accepted) t).state()), e.requestId(), e.rolloutId());
     }
 
-    /** What a rollout that has ended did not undo stays on record with its cluster. */
+    /** Stores a rollout. Once it has ended, its pending compensations move to its cluster. */
     static CoordinatorState withRollout(CoordinatorState before, RolloutState changed) {
         boolean over = changed.status().ended();
         String cluster = changed.plan().cluster();
@@ -378,7 +377,7 @@ public final class CoordinatorStateMachine {
                 .or(() -> ended.stream().findFirst());
     }
 
-    /** The new state, which remembers the request. */
+    /** Accepts an entry and records its request id. */
     static Outcome accepted(CoordinatorState s, String requestId, String subject) {
         if (requestId.isEmpty()) {
             return new Outcome.Accepted(s, subject);

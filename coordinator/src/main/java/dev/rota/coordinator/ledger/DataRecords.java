@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Keeps each cluster's {@link ClusterData}. It is stored when a rollout starts or ends, from feature level 8. For a cluster without a stored
- * record it is derived from the rollouts in the history, and what they do not prove stays unknown.
+ * Keeps each cluster's {@link ClusterData}. It is stored when a rollout starts or ends, from feature level 8. For a cluster without a
+ * stored record it is derived from the rollouts in the history, and what they do not prove stays unknown.
  */
 public final class DataRecords {
     private DataRecords() {}

@@ -29,10 +29,10 @@ public final class Drift {
     private Drift() {}
 
     /**
-     * In what a node differs from what was recorded. A node that does not answer, or was seen before it was recorded, differs in nothing.
+     * Lists how a node differs from its record. Empty if the node does not respond or the observation predates the record.
      *
-     * @param recipeDigest of its agent's recipe; empty when that is not known
-     * @param down members that do not run: that this node does not list them is no news of it
+     * @param recipeDigest the digest of its agent's recipe; empty if unknown
+     * @param down stopped members, whose absence from this node's member list is not drift
      */
     public static List<String> of(RecordedNode recorded, NodeObservation o, String recipeDigest, Set<String> down) {
         List<String> all = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class Drift {
         return recorded.withMembers(List.of()).drifting(other, recorded.at());
     }
 
-    /** What is not known differs from nothing. */
+    /** An unknown (empty) value never counts as a difference. */
     private static boolean differ(String now, String recorded) {
         return !now.isEmpty() && !recorded.isEmpty() && !now.equals(recorded);
     }
@@ -91,7 +91,7 @@ public final class Drift {
         return sha256.substring(0, Math.min(12, sha256.length()));
     }
 
-    /** What a node runs, as it was seen now. */
+    /** Creates a node's record from an observation. */
     public static RecordedNode record(NodeObservation o, String recipeDigest, Instant now, String by, String reason) {
         return new RecordedNode(
                 o.version().orElseThrow(),
@@ -104,8 +104,8 @@ public final class Drift {
     }
 
     /**
-     * What is recorded once a rollout has ended: what it has proven. What it has left half done is not known any more, nor who the members are
-     * while a node is out.
+     * Records the node states that an ended rollout has verified. Drops the records of half-changed nodes, and the member lists while a
+     * node is out of service.
      */
     static ClusterFacts ended(ClusterFacts before, RolloutState r) {
         if (r.plan().upgradesRota()) {
@@ -143,14 +143,14 @@ public final class Drift {
         return new RecordedNode(hop.to(), hop.artifact().sha256(), r.plan().recipeDigest(), List.of(), at, r.id(), "");
     }
 
-    /** Every node that has passed its health gate was listed by all the others, and they by it. */
+    /** The health gate verified that each node and all the others list one another. */
     private static List<String> members(Plan plan) {
         return plan.membersCompared()
                 ? plan.members().stream().map(Plan.Member::member).sorted().toList()
                 : List.of();
     }
 
-    /** Why no plan can be made of these nodes: they are not what was recorded. */
+    /** The reason to refuse planning for nodes that have drifted. */
     public static Optional<String> refusal(String cluster, SortedMap<String, List<String>> drift) {
         List<String> all = new ArrayList<>();
         drift.forEach((node, what) -> what.forEach(w -> all.add(node + " " + w)));

@@ -75,7 +75,7 @@ public sealed interface Entry {
     /** Calls the visitor's method for this kind. */
     <R> R accept(Visitor<R> visitor);
 
-    /** Id of the operator's request that led to it; empty when no operator asked. */
+    /** The id of the operator's request that caused the entry; empty if there is none. */
     default String requestId() {
         return "";
     }
@@ -89,20 +89,18 @@ public sealed interface Entry {
     }
 
     /**
-     * What nodes should run. Saying it again does no harm, so it needs no request's id.
+     * Records the expected state of nodes. Idempotent, so it needs no request id.
      *
-     * @param inventory the clusters as they are in force
-     * @param nodes by name; what is recorded of others stays
+     * @param inventory the effective inventory
+     * @param nodes by name; the records of other nodes are kept
      * @param restored an operator has restored their data; the journal stores only the effect
      */
     record NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes, boolean restored)
             implements Entry {
-        /** Without a restore. */
         public NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes) {
             this(inventory, nodes, false);
         }
 
-        /** Copies the map. */
         public NodesRecorded {
             nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         }
@@ -114,14 +112,13 @@ public sealed interface Entry {
     }
 
     /**
-     * A person has undone what rollouts left over, and says so.
+     * An operator confirms having manually undone pending compensations.
      *
      * @param ids of compensations of the cluster
-     * @param reason what was done, in the person's words
+     * @param reason the operator's description of what was done
      */
     record ManuallyUndone(String requestId, String cluster, List<String> ids, String by, String reason)
             implements Entry {
-        /** Copies the list. */
         public ManuallyUndone {
             ids = List.copyOf(ids);
         }
@@ -161,7 +158,7 @@ public sealed interface Entry {
         }
     }
 
-    /** A release was taken out of the catalogue. */
+    /** A release was removed from the catalogue. */
     record ReleaseRemoved(String requestId, String product, Version version, String by, Instant at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -171,7 +168,6 @@ public sealed interface Entry {
 
     /** Notes of a product were added or replaced, by path; their bytes are stored already. */
     record NotesImported(String requestId, String product, List<NoteRef> notes) implements Entry {
-        /** Copies the list. */
         public NotesImported {
             notes = List.copyOf(notes);
         }
@@ -182,9 +178,8 @@ public sealed interface Entry {
         }
     }
 
-    /** Notes of a product were taken out of the catalogue. */
+    /** Notes of a product were removed from the catalogue. */
     record NotesRemoved(String requestId, String product, List<String> paths) implements Entry {
-        /** Copies the list. */
         public NotesRemoved {
             paths = List.copyOf(paths);
         }
@@ -195,7 +190,6 @@ public sealed interface Entry {
         }
     }
 
-    /** A plan was made. */
     record PlanMade(String requestId, Plan plan) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -204,10 +198,10 @@ public sealed interface Entry {
     }
 
     /**
-     * A plan is carried out.
+     * Starts a rollout of a plan.
      *
-     * @param known what is broken already
-     * @param admission what the calendar lets it do
+     * @param known the problems that existed before the rollout
+     * @param admission its initial calendar admission
      */
     record RolloutStarted(
             String requestId,
@@ -218,17 +212,14 @@ public sealed interface Entry {
             List<BaselineProblem> known,
             CalendarAdmission admission)
             implements Entry {
-        /** Copies the list. */
         public RolloutStarted {
             known = List.copyOf(known);
         }
 
-        /** Where nothing is broken, and the calendar says nothing. */
         public RolloutStarted(String requestId, String rolloutId, String planId, String by, Instant at) {
             this(requestId, rolloutId, planId, by, at, List.of());
         }
 
-        /** Where the calendar says nothing. */
         public RolloutStarted(
                 String requestId, String rolloutId, String planId, String by, Instant at, List<BaselineProblem> known) {
             this(requestId, rolloutId, planId, by, at, known, CalendarAdmission.FREE);
@@ -240,7 +231,7 @@ public sealed interface Entry {
         }
     }
 
-    /** A window was added, or another one takes its place. */
+    /** A window was added or replaced. */
     record WindowAdded(String requestId, Window window) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -248,7 +239,6 @@ public sealed interface Entry {
         }
     }
 
-    /** A window is no more. */
     record WindowRemoved(String requestId, String name, String by, Instant at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -256,7 +246,7 @@ public sealed interface Entry {
         }
     }
 
-    /** A freeze was added, or another one takes its place. */
+    /** A freeze was added or replaced. */
     record FreezeAdded(String requestId, Freeze freeze) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -264,7 +254,6 @@ public sealed interface Entry {
         }
     }
 
-    /** A freeze is no more. */
     record FreezeRemoved(String requestId, String name, String by, Instant at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -273,12 +262,11 @@ public sealed interface Entry {
     }
 
     /**
-     * Several changes of the calendar: all of them, or none.
+     * Several calendar changes, applied atomically.
      *
-     * @param changes windows and freezes that are added and removed, without ids of their own
+     * @param changes additions and removals of windows and freezes, without their own request ids
      */
     record CalendarChanged(String requestId, List<Entry> changes) implements Entry {
-        /** Copies the list. */
         public CalendarChanged {
             changes = List.copyOf(changes);
         }
@@ -289,7 +277,7 @@ public sealed interface Entry {
         }
     }
 
-    /** Everything stops at its next safe point. */
+    /** Starts the global pause: all work stops at its next safe point. */
     record AllHeld(String requestId, GlobalPause standstill) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -297,7 +285,7 @@ public sealed interface Entry {
         }
     }
 
-    /** Everything may go on. */
+    /** Ends the global pause. */
     record AllReleased(String requestId, String by, Instant at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -305,7 +293,7 @@ public sealed interface Entry {
         }
     }
 
-    /** A script begins to be carried out. */
+    /** Starts a script run. */
     record RunStarted(String requestId, Script script, String by, Instant at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -314,9 +302,9 @@ public sealed interface Entry {
     }
 
     /**
-     * Something happened to a run of a script.
+     * An event of a script run.
      *
-     * @param expectedRevision of the run when the entry was proposed; another one means rejection
+     * @param expectedRevision the run's revision when the entry was proposed; a mismatch rejects the entry
      */
     record RunChanged(String requestId, String runId, long expectedRevision, RunEvent event) implements Entry {
         @Override
@@ -326,23 +314,23 @@ public sealed interface Entry {
     }
 
     /**
-     * Somebody has something to say to people and programs outside. It changes nothing else.
+     * Triggers a notification and changes nothing else.
      *
-     * @param cluster it is about; empty: all
-     * @param silent the coordinator says it, about an agent that does not answer
+     * @param cluster the cluster concerned; empty for all
+     * @param silent present if the coordinator reports an unresponsive agent
      */
     record Announced(String requestId, String cluster, String text, Instant at, Optional<SilentAgent> silent)
             implements Entry {
         /** The start of the request id of the daily warning about certificates. */
         public static final String CERTIFICATE_EXPIRY = "certificate-expiry/";
 
-        /** The start of the request id of news about a rehearsal, which continues with {@code ID/EVENT}. */
+        /** The request id prefix of rehearsal notifications, followed by {@code ID/EVENT}. */
         public static final String REHEARSAL = "rehearsal/";
 
-        /** The start of the request id of news about releases or a release policy, which continues with {@code CODE/UNIQUE}. */
+        /** The request id prefix of notifications about releases or a release policy, followed by {@code CODE/UNIQUE}. */
         public static final String RELEASE = "release/";
 
-        /** What a person or a script has to say. */
+        /** An announcement by an operator or a script. */
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());
         }
@@ -353,13 +341,13 @@ public sealed interface Entry {
         }
     }
 
-    /** The agent of a node that carries out a step of a rollout. */
+    /** The unresponsive agent of a node that is running a rollout step. */
     record SilentAgent(String rolloutId, String node) {}
 
     /**
-     * Something happened to a rollout.
+     * An event of a rollout.
      *
-     * @param expectedRevision of the rollout when the entry was proposed; another one means rejection
+     * @param expectedRevision the rollout's revision when the entry was proposed; a mismatch rejects the entry
      */
     record RolloutChanged(String requestId, String rolloutId, long expectedRevision, Event event) implements Entry {
         @Override

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 public final class FailedVersions {
     private FailedVersions() {}
 
-    /** Those of a cluster; a rollout that brought it to the version since makes it a good one. */
+    /** A cluster's failed versions, except those that a later rollout installed successfully. */
     public static List<FailedVersion> of(CoordinatorState s, String cluster, String product) {
         Map<Version, FailedVersion> failed = new TreeMap<>();
         s.inOrder().stream()
@@ -29,14 +29,14 @@ public final class FailedVersions {
         return List.copyOf(failed.values());
     }
 
-    /** Whether a rollout is the reason why a version is remembered, and must be kept therefore. */
+    /** Whether a rollout is the evidence for a failed version and must therefore be retained. */
     static boolean remembers(CoordinatorState s, RolloutState r) {
         return failed(r)
                 .filter(f -> of(s, r.plan().cluster(), r.plan().product()).contains(f))
                 .isPresent();
     }
 
-    /** A rollout that ended before anything was taken back tells nothing about the version. */
+    /** A rollout that ended before any node was rolled back does not mark its version as failed. */
     private static Optional<FailedVersion> failed(RolloutState r) {
         if (r.status() instanceof RolloutStatus.Succeeded s && r.plan().operation() instanceof Operation.Rollback) {
             return r.plan()

@@ -21,7 +21,7 @@ public enum Finalization {
     /** It has run, in this rollout or a later one. */
     DONE;
 
-    /** Of the hop that a rollout has reached. */
+    /** The finalization state of the rollout's current hop. */
     public static Finalization of(CoordinatorState s, RolloutState r) {
         OperationKind kind = r.plan().operation().kind();
         if (!r.plan().safeguards().finalizes()

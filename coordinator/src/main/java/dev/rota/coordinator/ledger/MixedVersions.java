@@ -13,13 +13,13 @@ import java.util.Optional;
  */
 public record MixedVersions(Instant since, Duration limit) {
 
-    /** Of a rollout, ended ones included; empty when there is but one version. */
+    /** The timer of an active or ended rollout; empty if only one version runs. */
     public static Optional<MixedVersions> of(RolloutState s) {
         return s.mixedSince()
                 .map(since -> new MixedVersions(since, s.plan().options().mixedLimit()));
     }
 
-    /** Of a cluster, as its newest rollout has left it or sees it now. */
+    /** The timer of the cluster's newest rollout. */
     public static Optional<MixedVersions> of(CoordinatorState s, String cluster) {
         return s.inOrder().stream()
                 .filter(r -> r.plan().cluster().equals(cluster))
@@ -27,7 +27,10 @@ public record MixedVersions(Instant since, Duration limit) {
                 .flatMap(MixedVersions::of);
     }
 
-    /** The clock of a rollout that begins: that of the one before, or a new one, if its nodes run more than one version. */
+    /**
+     * The timer's start for a new rollout. With mixed versions, the previous timer continues or a new one starts. With one version, the
+     * previous timer continues only if members are absent.
+     */
     static Optional<Instant> atStart(CoordinatorState s, RolloutState fresh) {
         long versions =
                 fresh.plan().members().stream().map(m -> m.version()).distinct().count();
@@ -38,7 +41,6 @@ public record MixedVersions(Instant since, Duration limit) {
                 : of(s, fresh.plan().cluster()).map(MixedVersions::since).or(() -> Optional.of(fresh.startedAt()));
     }
 
-    /** Whether the limit is over. */
     public boolean tooLong(Instant now) {
         return now.isAfter(since.plus(limit));
     }
@@ -48,7 +50,6 @@ public record MixedVersions(Instant since, Duration limit) {
         return seconds % 3600 == 0 ? seconds / 3600 + "h" : seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s";
     }
 
-    /** For an operator. */
     public String sentence(Instant now) {
         return "the cluster has run two versions since " + since
                 + (tooLong(now) ? ", longer than the limit of " : "; the limit is ") + text(limit);

@@ -12,7 +12,7 @@ public final class NoteLimits {
 
     private NoteLimits() {}
 
-    /** Why a product cannot have these notes, if it cannot. */
+    /** Rejects notes that exceed a limit. */
     public static Optional<Outcome.Rejected> exceeded(String product, Collection<NoteRef> notes) {
         if (notes.size() > CoordinatorState.MAX_NOTES) {
             return Optional.of(new Outcome.Rejected(

@@ -15,9 +15,9 @@ public final class PendingCompensations {
     private PendingCompensations() {}
 
     /**
-     * Why the plan cannot be carried out now. Nodes that clients may not reach count against what a soft upgrade may take out of service,
-     * so they come back first; a full stop stops and proves all of them anyway, and a way back does so with those it takes back, as long as
-     * no more of them are out than may be.
+     * Why the plan cannot start now. Nodes left out of service count against a soft upgrade's unavailability limit, so they must be
+     * recovered first. A full stop restarts and verifies all nodes anyway. A rollback does so for its nodes, if no more are out than the
+     * limit allows.
      */
     public static Optional<String> refusal(CoordinatorState s, Plan plan) {
         List<Compensation> out = s.clusterFacts().leftOver(plan.cluster()).stream()

@@ -39,7 +39,7 @@ public final class ReleaseHistory {
                 .filter(r -> !upgraded(r));
     }
 
-    /** The longest time between an upgrade of all nodes to the release and the next change. It counts until {@code now} if none has followed. */
+    /** The longest time from an upgrade of all nodes to the release until the next change, or until {@code now} if none followed. */
     public Optional<Duration> longestRun(Version release, Optional<Instant> now) {
         List<Duration> runs = new ArrayList<>();
         for (int i = 0; i < changes.size(); i++) {

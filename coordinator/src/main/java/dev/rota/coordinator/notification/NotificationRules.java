@@ -26,7 +26,7 @@ import java.util.TreeSet;
 
 /** Derives notifications from a committed entry and its state change, with the same ids on every coordinator. */
 public final class NotificationRules {
-    /** Reasons to wait that a person who knows already that it waits need not be told: others say the same, or it is as expected. */
+    /** Wait reasons that need no further notification once the wait is known: they are expected, or reported elsewhere. */
     private static final Set<String> NO_NEWS = Set.of(
             CalendarAdmission.OUTSIDE_WINDOW,
             CalendarAdmission.TOO_SHORT,
@@ -42,13 +42,13 @@ public final class NotificationRules {
         this.at = at;
     }
 
-    /** What the entry has to tell, in the order of the ids; most have nothing. */
+    /** The entry's notifications, ordered by id. Most entries have none. */
     public static List<Notification> of(long index, Entry entry, CoordinatorState before, CoordinatorState after) {
         List<Notification> own = own(index, entry, before, after);
         if (own.isEmpty() || !own.get(0).rollout().isEmpty()) {
             return own;
         }
-        // What is decided for all may hold a rollout at once.
+        // A global change may hold a rollout immediately.
         NotificationRules told = new NotificationRules(index, own.get(0).at());
         told.all.addAll(own);
         for (RolloutState r : after.rollouts().values()) {
@@ -174,7 +174,7 @@ public final class NotificationRules {
         return List.of();
     }
 
-    /** One for all freezes that come, and one for all that go. */
+    /** Combines all added freezes into one notification, and all removed ones into another. */
     private static List<Notification> changed(long index, Entry.CalendarChanged e, CoordinatorState before) {
         SortedMap<NotificationKind, List<Notification>> byKind = new TreeMap<>();
         e.changes().stream()
@@ -246,7 +246,7 @@ public final class NotificationRules {
         }
     }
 
-    /** Its turn is over: it is back in service, or, where it never left, proven to be well. */
+    /** Whether the node's turn has just ended: it has returned to service, or was verified without leaving service. */
     private static boolean serves(RolloutState was, RolloutState r, String node) {
         boolean proven =
                 !was.facts().verified().contains(node) && r.facts().verified().contains(node);

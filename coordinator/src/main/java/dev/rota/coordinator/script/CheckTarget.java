@@ -5,20 +5,19 @@ import java.util.List;
 
 /** The URL or named command that a script checks. */
 public sealed interface CheckTarget {
-    /** How long it is asked again until the answer is good; zero: it is asked once. */
+    /** How long the check is retried until it passes; zero for a single attempt. */
     Duration within();
 
-    /** What is asked, in a few words. */
+    /** A short description of the target. */
     String what();
 
     /**
-     * An address is fetched.
+     * Fetches a URL.
      *
-     * @param status those that are accepted, such as {@code 200..299}; none: all that mean success
-     * @param contains must be in the answer; empty: anything will do
+     * @param status the accepted status codes, such as {@code 200..299}; empty for any success code
+     * @param contains text that the response must contain; empty for any
      */
     record Http(String url, List<String> status, String contains, Duration within) implements CheckTarget {
-        /** Copies the list. */
         public Http {
             status = List.copyOf(status);
         }
@@ -29,7 +28,7 @@ public sealed interface CheckTarget {
         }
     }
 
-    /** A command of the coordinators' configuration is run, by its name. */
+    /** Runs a named command from the coordinators' configuration. */
     record Command(String name, Duration within) implements CheckTarget {
         @Override
         public String what() {

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param by the operator who started or last resumed it
  * @param revision counts its changes
- * @param ends of the steps that are over, in order
+ * @param ends the results of the finished steps, in order
  */
 public record Run(
         String id,
@@ -23,12 +23,11 @@ public record Run(
         long revision,
         List<ScriptStepResult> ends,
         RunStatus status) {
-    /** Copies the list. */
     public Run {
         ends = List.copyOf(ends);
     }
 
-    /** At the beginning of its first step. */
+    /** A new run at its first step. */
     static Run start(String id, Script script, String by, Instant now) {
         return new Run(id, script, by, now, 0, List.of(), begin(script, 0, 1, now));
     }
@@ -44,27 +43,27 @@ public record Run(
         return new Working(attempt, script.steps().get(over).onlyIf().isPresent(), "", now);
     }
 
-    /** Nothing more will happen. */
+    /** Whether the run has reached a final status. */
     public boolean ended() {
         return status.endedAt().isPresent();
     }
 
-    /** The first step that is not over; empty once all are. */
+    /** The current step; empty once all have finished. */
     public Optional<Script.Step> step() {
         return ends.size() < script.steps().size() ? Optional.of(script.steps().get(ends.size())) : Optional.empty();
     }
 
-    /** Its number, counted from 1. */
+    /** The number of the current step, counted from 1. */
     public int number() {
         return ends.size() + 1;
     }
 
-    /** Its id, unlike that of any other step and attempt of any run; empty while it is not being done. */
+    /** The current attempt's id, unique across all runs; empty unless a step is executing. */
     public Optional<String> attempt() {
         return work().map(w -> "run/" + id + "/" + number() + "/" + w.attempt());
     }
 
-    /** What is being done; empty: nothing is. */
+    /** The executing step, including during an abort. */
     public Optional<Working> work() {
         if (status instanceof RunStatus.Aborting a) {
             return Optional.of(a.work());
@@ -72,13 +71,13 @@ public record Run(
         return status instanceof Working w ? Optional.of(w) : Optional.empty();
     }
 
-    /** Its step has not led to anything that goes on without it. */
+    /** Whether the current step is waiting for the window, or is executing and has started no rollout. */
     public boolean begins() {
         return status instanceof Waiting
                 || (status instanceof Working w && w.rollout().isEmpty());
     }
 
-    /** What a person must do now; empty: nothing. */
+    /** The manual task that awaits an operator, if any. */
     public Optional<Task.Manual> manualTask() {
         return status instanceof Working w
                         && !w.asking()
@@ -87,28 +86,28 @@ public record Run(
                 : Optional.empty();
     }
 
-    /** The same a change later. */
+    /** The next revision, with another status. */
     Run with(RunStatus changed) {
         return new Run(id, script, by, startedAt, revision + 1, ends, changed);
     }
 
-    /** The window has opened, and the step it has waited with begins. */
+    /** Starts the step that was waiting for the window. */
     Run opened(Waiting waited, Instant at) {
         return with(working(script, ends.size(), waited.attempt(), at));
     }
 
-    /** The step it has stopped at is tried again, perhaps as another script has it. */
+    /** Retries the failed step, possibly with an edited script. */
     Run resumed(Script now, int attempt, String who, Instant at) {
         return new Run(id, now, who, startedAt, revision + 1, ends, begin(now, ends.size(), attempt, at));
     }
 
-    /** The step is over, and the next one begins. */
+    /** Records the step's result and starts the next step. */
     Run after(ScriptStepResult end) {
         List<ScriptStepResult> all = with(end);
         return new Run(id, script, by, startedAt, revision + 1, all, begin(script, all.size(), 1, end.to()));
     }
 
-    /** The step is over, and no other begins. */
+    /** Records the step's result and ends the run as aborted. */
     Run last(ScriptStepResult end, RunStatus.Aborted aborted) {
         return new Run(id, script, by, startedAt, revision + 1, with(end), aborted);
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /** An input to the script run state machine, timestamped by the leader. */
 public sealed interface RunEvent {
-    /** When, by the leader's clock. */
+    /** The time by the leader's clock. */
     Instant at();
 
     /** The window is open. */
@@ -13,22 +13,22 @@ public sealed interface RunEvent {
     /** The condition of the step holds. */
     record ConditionHeld(Instant at) implements RunEvent {}
 
-    /** The step has led to a rollout. */
+    /** The step has started a rollout. */
     record RolloutBegun(String rollout, Instant at) implements RunEvent {}
 
     /**
-     * The step is over.
+     * The step has finished.
      *
-     * @param code stable word for why it is not done
+     * @param code a stable code for why it failed or was skipped
      */
     record TaskEnded(ScriptStepResult.Outcome outcome, String code, String said, Instant at) implements RunEvent {}
 
-    /** An operator runs the script again, which may have been changed from the step on that has failed. */
+    /** An operator reruns the script, which may be edited from the failed step on. */
     record Resumed(Script script, String by, Instant at) implements RunEvent {}
 
-    /** A person has done what only a person can do. */
+    /** An operator has confirmed a manual task. */
     record Confirmed(String by, Instant at) implements RunEvent {}
 
-    /** An operator ends it. */
+    /** An operator aborts the run. */
     record Aborted(String by, Instant at) implements RunEvent {}
 }

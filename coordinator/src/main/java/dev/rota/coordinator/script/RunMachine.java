@@ -16,20 +16,16 @@ public final class RunMachine {
 
     private RunMachine() {}
 
-    /** What an event makes of a run. */
+    /** The result of applying an event. */
     public sealed interface Move {
-        /** The run after it. */
+        /** The run after the event. */
         record To(Run run) implements Move {}
 
-        /**
-         * It does not fit.
-         *
-         * @param code stable word
-         */
+        /** The event is invalid in the run's state. */
         record Rejected(RefusalCode code, String reason) implements Move {}
     }
 
-    /** What the event makes of the run. */
+    /** Applies an event to a run. */
     public static Move next(Run run, RunEvent event) {
         if (run.status() instanceof Waiting w) {
             return waiting(run, w, event);
@@ -85,7 +81,7 @@ public final class RunMachine {
         return rejected(run, event);
     }
 
-    /** Also a rollout that begins at the same moment is known, so that it does not go on without anybody. */
+    /** Also records a rollout that starts concurrently with the abort, so that it is not orphaned. */
     private static Move aborting(Run run, Aborting a, RunEvent event) {
         if (event instanceof RunEvent.RolloutBegun e && begins(run, a.work())) {
             return new Move.To(run.with(new Aborting(begun(a.work(), e), a.by(), a.at())));

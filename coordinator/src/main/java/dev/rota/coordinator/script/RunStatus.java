@@ -11,29 +11,29 @@ public sealed interface RunStatus {
     }
 
     /**
-     * The first step that is not over begins when the window opens.
+     * The current step is waiting for the window to open.
      *
      * @param attempt counted from 1
      */
     record Waiting(int attempt, Instant since) implements RunStatus {}
 
     /**
-     * The first step that is not over is being done.
+     * The current step is executing.
      *
      * @param attempt counted from 1
-     * @param asking it is not known yet whether its condition holds
-     * @param rollout what it led to; empty: none, or none yet
+     * @param asking whether its condition is still being evaluated
+     * @param rollout the rollout that it started; empty if none
      * @param since when the attempt began, or when its condition was seen to hold
      */
     record Working(int attempt, boolean asking, String rollout, Instant since) implements RunStatus {}
 
-    /** A step has failed; it is tried again when the same script is run again. */
+    /** A step has failed. Rerunning the script retries it. */
     record Stopped(ScriptStepResult end) implements RunStatus {}
 
-    /** An operator has ended it; the rollout of its step has not ended yet, or may still begin. */
+    /** An operator has aborted the run, but the step's rollout has not ended or may still start. */
     record Aborting(Working work, String by, Instant at) implements RunStatus {}
 
-    /** Every step is over. */
+    /** All steps have finished. */
     record Succeeded(Instant at) implements RunStatus {
         @Override
         public Optional<Instant> endedAt() {

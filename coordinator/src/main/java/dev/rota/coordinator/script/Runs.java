@@ -9,35 +9,32 @@ import java.util.Optional;
  * The retained script runs and the counter for their ids.
  *
  * @param all oldest first
- * @param begun how many there have ever been: no id is used twice, since requests are remembered by it
+ * @param begun the number of runs ever started; ids are never reused, because request deduplication depends on them
  */
 public record Runs(List<Run> all, long begun) {
-    /** Runs kept; older ended ones are forgotten. */
+    /** The number of retained runs. Older ended ones are evicted. */
     public static final int MAX = 100;
-    /** Runs that may be in progress, or have stopped, at one time. */
+    /** The maximum number of runs that are in progress or stopped. */
     public static final int MAX_UNFINISHED = 20;
 
-    /** Copies the list. */
     public Runs {
         all = List.copyOf(all);
     }
 
-    /** Nothing was ever run. */
     public static Runs none() {
         return new Runs(List.of(), 0);
     }
 
-    /** The run with that id. */
     public Optional<Run> find(String id) {
         return all.stream().filter(r -> r.id().equals(id)).findFirst();
     }
 
-    /** The run of a script's name that has not ended. */
+    /** The unfinished run of the named script. */
     public Optional<Run> unfinished(String name) {
         return unfinished().stream().filter(r -> r.script().name().equals(name)).findFirst();
     }
 
-    /** The run with that id, or of the script with that name: the one that has not ended, or else the newest. */
+    /** Finds a run by id, or else by script name: the unfinished run, otherwise the newest. */
     public Optional<Run> named(String ref) {
         return find(ref)
                 .or(() -> unfinished(ref))
@@ -45,7 +42,7 @@ public record Runs(List<Run> all, long begun) {
                         all.stream().filter(r -> r.script().name().equals(ref)).reduce((a, b) -> b));
     }
 
-    /** The run that did what that script is to be run for; a script that is run for nothing in particular has none. */
+    /** The ended run with the script's name and {@code once} key; empty if the script has no such key. */
     public Optional<Run> done(Script script) {
         return all.stream()
                 .filter(r -> r.ended() && !script.once().isEmpty())
@@ -54,7 +51,6 @@ public record Runs(List<Run> all, long begun) {
                 .findFirst();
     }
 
-    /** Those that have not ended. */
     public List<Run> unfinished() {
         return all.stream().filter(r -> !r.ended()).toList();
     }
@@ -64,7 +60,7 @@ public record Runs(List<Run> all, long begun) {
         return name + "-" + (begun + 1);
     }
 
-    /** With one that begins; the oldest that has ended is forgotten for it when there are too many. */
+    /** Adds a new run, and evicts the oldest ended one if there are too many. */
     public Runs started(Script script, String by, Instant now) {
         List<Run> runs = new ArrayList<>(all);
         runs.add(Run.start(nextId(script.name()), script, by, now));
@@ -74,7 +70,7 @@ public record Runs(List<Run> all, long begun) {
         return new Runs(runs, begun + 1);
     }
 
-    /** With one that has changed. */
+    /** Replaces the run with the same id. */
     public Runs with(Run changed) {
         return new Runs(
                 all.stream().map(r -> r.id().equals(changed.id()) ? changed : r).toList(), begun);

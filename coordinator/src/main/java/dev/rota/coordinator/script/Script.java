@@ -14,26 +14,25 @@ import java.util.TreeSet;
  * @param window the window name or {@value #ANY_WINDOW}; empty to start immediately
  */
 public record Script(String name, String digest, String once, String window, List<Step> steps) {
-    /** Steps a script may have. */
+    /** The maximum number of steps in a script. */
     public static final int MAX_STEPS = 100;
 
-    /** Whichever window is about what is done. */
+    /** Selects any window that applies to the operation. */
     public static final String ANY_WINDOW = "any";
 
-    /** Copies the steps. */
     public Script {
         steps = List.copyOf(steps);
     }
 
     /**
-     * One thing to do.
+     * One step of a script.
      *
-     * @param title empty: it is named by what it does
-     * @param goesOn the run goes on when this has failed
-     * @param onlyIf it is left out when this does not hold
+     * @param title empty to use the task's name
+     * @param goesOn whether the run continues if this step fails
+     * @param onlyIf the step is skipped unless this check passes
      */
     public record Step(String title, Task task, boolean goesOn, Optional<CheckTarget> onlyIf) {
-        /** What it is called: its title, or else what it does. */
+        /** The title, or else the task's name. */
         public String name() {
             return title.isEmpty() ? task.name() : title;
         }
@@ -43,7 +42,7 @@ public record Script(String name, String digest, String once, String window, Lis
             return task instanceof Task.Operation o ? Optional.of(o) : Optional.empty();
         }
 
-        /** The same, bound to no window. */
+        /** A copy without a window. */
         public Step unbound() {
             return operation()
                     .map(o -> new Step(title, o.unbound(), goesOn, onlyIf))
@@ -51,12 +50,11 @@ public record Script(String name, String digest, String once, String window, Lis
         }
     }
 
-    /** The same under its digest. */
     public Script withDigest(String sha256) {
         return new Script(name, sha256, once, window, steps);
     }
 
-    /** The same, run for something in particular. */
+    /** A copy with the given {@code once} key. */
     public Script once(String occasion) {
         return new Script(name, digest, occasion, window, steps);
     }
@@ -68,7 +66,7 @@ public record Script(String name, String digest, String once, String window, Lis
         return clusters;
     }
 
-    /** Whether it updates the packages of operating systems. */
+    /** Whether the script updates operating system packages. */
     public boolean patches() {
         return steps.stream().flatMap(s -> s.operation().stream()).anyMatch(o -> o.kind() == OperationKind.PATCH);
     }
@@ -78,7 +76,7 @@ public record Script(String name, String digest, String once, String window, Lis
         return steps.stream().flatMap(s -> s.operation().stream()).findFirst();
     }
 
-    /** Whether it does the same as another one in its first {@code count} steps, in whatever window. */
+    /** Whether the first {@code count} steps equal those of another script, ignoring windows. */
     boolean beginsAs(Script other, int count) {
         return steps.size() >= count && tasks(count).equals(other.tasks(count));
     }
@@ -88,8 +86,8 @@ public record Script(String name, String digest, String once, String window, Lis
     }
 
     /**
-     * Whether that step, counted from 0, has to wait until the window opens. So does all that leads to the first operation. An operation
-     * waits by itself, and gets ready meanwhile; what comes after one, such as a check of what it did, does not wait.
+     * Whether the step, counted from 0, must wait for the window. All steps before the first operation do. An unconditional operation waits
+     * in its rollout, which prepares meanwhile. Steps after an operation do not wait.
      */
     public boolean waitsAt(int step) {
         Step s = steps.get(step);

@@ -6,15 +6,15 @@ import java.util.Optional;
 /**
  * The outcome of a script step.
  *
- * @param attempt counted from 1: the last one
- * @param code stable word for why it failed or was left out; empty: it is done
+ * @param attempt the last attempt, counted from 1
+ * @param code a stable code for why it failed or was skipped; empty on success
  * @param said a message for the operator; may be empty
- * @param rollout the rollout it led to; empty: none
+ * @param rollout the rollout that it started; empty if none
  * @param from when the attempt began
  */
 public record ScriptStepResult(
         int attempt, Outcome outcome, String code, String said, String rollout, Instant from, Instant to) {
-    /** What became of it. */
+    /** How the step ended. */
     public enum Outcome {
         DONE("done"),
         /** Its condition did not hold. */
@@ -27,12 +27,11 @@ public record ScriptStepResult(
             this.label = label;
         }
 
-        /** The word in reports and in the journal. */
+        /** The name in reports and in the journal. */
         public String label() {
             return label;
         }
 
-        /** The one with that word. */
         public static Optional<Outcome> of(String label) {
             for (Outcome o : values()) {
                 if (o.label.equals(label)) {

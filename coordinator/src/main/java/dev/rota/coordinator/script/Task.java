@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /** The work of a script step: an operation, manual task, check, announcement or pause. */
 public sealed interface Task {
-    /** Longest part of a text that names a step, in characters. */
+    /** The maximum length of the text used in a step's name, in characters. */
     int MAX_NAME = 60;
 
-    /** The word for it in scripts. */
+    /** The task's keyword in scripts. */
     String label();
 
-    /** What it does, in a few words. */
+    /** A short description. */
     String name();
 
     /** Makes a plan and applies it. */
@@ -28,12 +28,10 @@ public sealed interface Task {
             }
         }
 
-        /** The kind of operation. */
         public OperationKind kind() {
             return request.operation().kind();
         }
 
-        /** The cluster it changes. */
         public String cluster() {
             return request.cluster();
         }
@@ -43,7 +41,7 @@ public sealed interface Task {
             return request.operation().release();
         }
 
-        /** The same, bound to no window. */
+        /** A copy without a window. */
         Operation unbound() {
             return new Operation(request.with(request.options().unbound()));
         }
@@ -92,7 +90,7 @@ public sealed interface Task {
         }
     }
 
-    /** A person does it, and confirms it. */
+    /** Work that an operator does and then confirms. */
     record Manual(String text) implements Task {
         @Override
         public String label() {
@@ -105,7 +103,7 @@ public sealed interface Task {
         }
     }
 
-    /** Fails unless the answer is good. */
+    /** Fails unless the check passes. */
     record Check(CheckTarget question) implements Task {
         @Override
         public String label() {
@@ -118,7 +116,7 @@ public sealed interface Task {
         }
     }
 
-    /** Whoever is notified is told. */
+    /** Sends a notification. */
     record Announcement(String text) implements Task {
         @Override
         public String label() {
@@ -131,7 +129,7 @@ public sealed interface Task {
         }
     }
 
-    /** Time passes. */
+    /** Waits for a fixed time. */
     record Pause(Duration time) implements Task {
         @Override
         public String label() {

@@ -33,7 +33,6 @@ public record CalendarEvent(
         List<LocalDateTime> except,
         Duration duration,
         int days) {
-    /** Copies the lists. */
     public CalendarEvent {
         dates = List.copyOf(dates);
         except = List.copyOf(except);

@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  * @param skipped the UID of each event that is over, cancelled or superseded
  */
 public record CalendarFile(List<CalendarEvent> events, List<String> skipped, List<ImportProblem> problems) {
-    /** Copies the lists. */
     public CalendarFile {
         events = List.copyOf(events);
         skipped = List.copyOf(skipped);

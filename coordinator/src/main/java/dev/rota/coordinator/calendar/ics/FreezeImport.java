@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Converts events to freezes. A recurring event yields one freeze per occurrence in the next year. */
 public final class FreezeImport {
     static final Duration LONGEST = Duration.ofDays(400);
-    /** How far one that recurs is looked after; the rest comes with the next import. */
+    /** How far ahead a recurring event is expanded. Later occurrences are added by a later import. */
     private static final Duration AHEAD = Duration.ofDays(400);
 
     private static final int MAX_TIMES = 100;
@@ -34,7 +34,7 @@ public final class FreezeImport {
         this.names = names;
     }
 
-    /** What importing the file changes. */
+    /** The changes that importing the file would make. */
     public static ImportDiff<Freeze> of(ImportSource source, Calendar calendar) {
         Map<ImportOrigin, String> known = calendar.freezes().values().stream()
                 .filter(f -> f.origin().known())
@@ -71,7 +71,7 @@ public final class FreezeImport {
                 : WindowImport.problem(e.starts(), e, now);
     }
 
-    /** Those that are not over; one too many shows that there are more than may be. */
+    /** The occurrences that have not ended. Returns one more than the limit if the limit is exceeded. */
     private List<Freeze> times(CalendarEvent e) {
         List<Freeze> times = new ArrayList<>();
         Instant end = e.recurs() ? source.at().plus(AHEAD) : Instant.MAX;

@@ -15,25 +15,22 @@ import java.util.stream.Collectors;
  * The changes that a calendar import would make. Empty if the file has errors.
  *
  * @param <T> windows or freezes
- * @param changes in the order of the file, then what goes
- * @param passed events that are over or called off
+ * @param changes in file order, followed by the removals
+ * @param passed the number of past or cancelled events
  */
 public record ImportDiff<T>(List<ImportProblem> problems, List<Change<T>> changes, int passed) {
-    /** Copies the lists. */
     public ImportDiff {
         problems = List.copyOf(problems);
         changes = List.copyOf(changes);
     }
 
-    /** What becomes of a window or a freeze. */
+    /** The effect on a window or a freeze. */
     public enum Kind {
-        /** It is new. */
         ADDED("added"),
-        /** It takes the place of the one with its name. */
+        /** Replaces the one with the same name. */
         REPLACED("replaced"),
-        /** It is as it was. */
         UNCHANGED("unchanged"),
-        /** Its event is no more. */
+        /** Its event no longer exists. */
         REMOVED("removed");
 
         private final String label;
@@ -42,19 +39,18 @@ public record ImportDiff<T>(List<ImportProblem> problems, List<Change<T>> change
             this.label = label;
         }
 
-        /** The word on the wire. */
+        /** The name in the API. */
         public String label() {
             return label;
         }
     }
 
-    /** One of them. */
     public record Change<T>(Kind kind, T what) {}
 
     /**
-     * How to look at windows, or at freezes.
+     * Accessors that let windows and freezes share the comparison.
      *
-     * @param asBefore the first, as if it had been added when and by whom the second was
+     * @param asBefore copies the author and time of the second argument to the first
      */
     record Lens<T>(Function<T, String> name, Function<T, ImportOrigin> origin, BinaryOperator<T> asBefore) {}
 
@@ -62,7 +58,7 @@ public record ImportDiff<T>(List<ImportProblem> problems, List<Change<T>> change
         return new ImportDiff<>(problems, List.of(), 0);
     }
 
-    /** Compares what a file makes now with what there is. */
+    /** Compares the file's windows or freezes with the existing ones. */
     static <T> ImportDiff<T> of(ImportSource source, Collection<T> before, List<T> now, int passed, Lens<T> lens) {
         TreeMap<String, T> there = new TreeMap<>();
         before.forEach(one -> there.put(lens.name().apply(one), one));

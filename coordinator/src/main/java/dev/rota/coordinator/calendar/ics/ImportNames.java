@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** Derives names for imported windows and freezes from their events, stable across imports. */
 final class ImportNames {
-    /** Leaves room for a day and a number: a name has 60 characters. */
+    /** Leaves room for a date and a counter within the 60 characters of a name. */
     private static final int MAX_TITLE = 45;
 
     private final String prefix;
@@ -18,11 +18,11 @@ final class ImportNames {
     private final Set<String> taken;
 
     /**
-     * Names that are free.
+     * Creates a generator of unused names.
      *
-     * @param prefix begins all of them; may be empty
-     * @param known of what was imported before
-     * @param taken that cannot be had
+     * @param prefix the prefix of all names; may be empty
+     * @param known the names from earlier imports
+     * @param taken the names already in use
      */
     ImportNames(String prefix, Map<ImportOrigin, String> known, Set<String> taken) {
         this.prefix = prefix;
@@ -31,10 +31,10 @@ final class ImportNames {
     }
 
     /**
-     * The name of something that is imported.
+     * The name for an imported window or freeze.
      *
-     * @param first the day it first begins on
-     * @param dated the day is always part of it, since others come from the same event
+     * @param first the date of its first start
+     * @param dated whether to always include the date, because the event yields several items
      */
     String of(ImportOrigin origin, String title, LocalDate first, boolean dated) {
         String before = known.get(origin);
@@ -51,7 +51,7 @@ final class ImportNames {
         return name;
     }
 
-    /** Small letters, digits, and hyphens for all the rest. */
+    /** Reduces a text to lower-case letters, digits and hyphens. */
     private static String plain(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}+", "")

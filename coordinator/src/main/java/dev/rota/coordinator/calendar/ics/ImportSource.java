@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param events of the file
  * @param calendar identifies the file and prefixes the imported names; may be empty
- * @param scope of all that comes from it
- * @param prune what came from it before goes when its event does
+ * @param scope the scope of all imported items
+ * @param prune whether to remove previously imported items whose event is gone
  */
 public record ImportSource(CalendarFile events, String calendar, Scope scope, boolean prune, String by, Instant at) {}

@@ -6,7 +6,7 @@ final class InvalidEventException extends Exception {
 
     private final int line;
 
-    /** {@code sentence} goes on from "it". */
+    /** {@code sentence} has no subject: it is worded to follow "it". */
     InvalidEventException(int line, String sentence) {
         super(sentence);
         this.line = line;

@@ -23,7 +23,7 @@ public final class WindowImport {
 
     private WindowImport() {}
 
-    /** What importing the file changes. */
+    /** The changes that importing the file would make. */
     public static ImportDiff<Window> of(ImportSource source, Calendar calendar) {
         Map<ImportOrigin, String> known = calendar.windows().values().stream()
                 .filter(w -> w.origin().known())
