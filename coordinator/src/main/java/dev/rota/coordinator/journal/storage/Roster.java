@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  * <p>Format: version (1), then length (4) and UTF-8 bytes of each text: the cluster, then name and incarnation of each member; the number
  * of members (4) precedes the first member.
  *
- * @param cluster the id created at bootstrap; empty if not known yet. A restore or recovery starts a new generation, written as {@code
- *     ORIGIN@GENERATION}
+ * @param cluster the id created at bootstrap; empty if not known yet. A restore or recovery starts a new generation, written as
+ *     {@code ORIGIN@GENERATION}
  * @param voters incarnations by name. A member that lost its data directory returns as a new incarnation and cannot
  *     vote, because it lost the entries it acknowledged
  */
