@@ -41,7 +41,10 @@ public final class HoldAnswers {
                                     + " manually, then continue after it; Rota does not check your repair",
                     "rota rollouts accept-migration " + id + " --reason TEXT"));
         }
+        // A patch is never undone, so its rollback can only return a node to service.
         boolean back = !stuck.isEmpty()
+                && !(s.plan().operation().installsPermanently()
+                        && stuck.values().stream().allMatch(TurnGates::holds))
                 && stuck.keySet().stream()
                         .allMatch(n -> s.rollbacks().containsKey(n)
                                 || NodeRollbackSteps.obstacle(s, n).isEmpty());
@@ -142,11 +145,13 @@ public final class HoldAnswers {
             return "continue rolling " + node + " back to " + before(s, node);
         }
         List<PlannedStep> way = NodeRollbackSteps.steps(s, node);
-        return way.isEmpty()
-                ? "leave " + node + " unchanged (nothing to roll back)"
-                : "roll " + node + " back to " + before(s, node) + " ("
-                        + way.stream().map(PlannedStep::phase).map(Phase::label).collect(Collectors.joining(", "))
-                        + ")";
+        if (way.isEmpty()) {
+            return "leave " + node + " unchanged (nothing to roll back)";
+        }
+        return (s.plan().operation().installsPermanently()
+                        ? "return " + node + " to service without downgrading any package"
+                        : "roll " + node + " back to " + before(s, node))
+                + way.stream().map(PlannedStep::phase).map(Phase::label).collect(Collectors.joining(", ", " (", ")"));
     }
 
     private static String without(RolloutState s, Map<String, Stuck> stuck) {

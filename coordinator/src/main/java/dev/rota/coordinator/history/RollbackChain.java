@@ -1,6 +1,7 @@
 package dev.rota.coordinator.history;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -12,6 +13,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,11 +47,20 @@ final class RollbackChain {
                     .findFirst();
             if (reverted.isPresent()) {
                 later.removeIf(other -> other.id().equals(reverted.get().id()) || takesBack(other, reverted.get()));
-            } else if (!attempts.contains(r.id()) && !completedRestore(r)) {
+            } else if (!attempts.contains(r.id()) && !completedRestore(r) && !rolledItselfBack(r)) {
                 later.add(r);
             }
         }
         return later;
+    }
+
+    /** An upgrade whose own rollback has returned every node counts like one that a later plan has rolled back. */
+    private boolean rolledItselfBack(RolloutState r) {
+        Map<String, Version> left = RolloutHistory.left(r);
+        return state.plan().reload().isEmpty()
+                && r.plan().operation() instanceof Operation.Upgrade
+                && r.status() instanceof RolloutStatus.RolledBack
+                && r.plan().members().stream().allMatch(m -> m.version().equals(left.get(m.node())));
     }
 
     /**

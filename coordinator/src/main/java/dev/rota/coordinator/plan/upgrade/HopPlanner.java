@@ -312,7 +312,7 @@ final class HopPlanner {
                 hop.scripts(),
                 hop.change() == Change.DOWNGRADE,
                 target.artifact(),
-                RollbackNotes.of(in.recipe(), hop, decision.mode(), read, own, obstacle, converts),
+                RollbackNotes.of(in, hop, decision.mode(), read, own, obstacle, converts),
                 RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, converts)));
         return Optional.empty();
     }

@@ -4,10 +4,12 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.notes.Finding;
+import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.mode.HopNotes;
@@ -30,7 +32,8 @@ final class RollbackNotes {
 
     /** The notes for a hop with these batches. {@code obstacle} is why its old release cannot be reinstalled, or empty. */
     static List<RollbackNote> of(
-            Recipe recipe, Hop hop, Mode mode, HopNotes notes, List<Batch> batches, String obstacle, boolean converts) {
+            PlanInputs in, Hop hop, Mode mode, HopNotes notes, List<Batch> batches, String obstacle, boolean converts) {
+        Recipe recipe = in.recipe();
         boolean kept = !converts && RollbackPaths.keepsData(recipe, hop);
         RollbackNotes u = new RollbackNotes();
         batches.stream()
@@ -65,8 +68,11 @@ final class RollbackNotes {
                 planned,
                 !oneWay.isEmpty(),
                 planned.phases().contains(Phase.CONTRACT),
-                List.copyOf(planned.changed()),
-                List.of());
+                in.cluster().nodeNames(),
+                in.cluster().nodes().stream()
+                        .filter(n -> in.member(n).version().equals(hop.to()))
+                        .map(Inventory.Node::name)
+                        .toList());
         if (feasibility.path().whileMixed()) {
             u.can("nodes can be rolled back to " + hop.from() + " with their data until the last node starts "
                     + hop.to());

@@ -341,6 +341,19 @@ class ImperfectClusterTest {
     }
 
     @Test
+    void anExcludedNodeKeepsTheVersionsMixedInEveryLineOfThePlan() {
+        Plan plan = Vault.of(3)
+                .recipeText(t -> t.replace("downgrade: true", "downgrade: while-mixed"))
+                .ask(Vault.excluding("n3"))
+                .plan();
+
+        assertThat(RollbackFeasibility.afterEachBatch(plan)).containsOnly(Reversibility.REVERSIBLE);
+        assertThat(plan.hops().get(0).undo().toString())
+                .contains("a plan with --rollback-of returns to 1.0 and keeps the data")
+                .doesNotContain("is refused");
+    }
+
+    @Test
     void theMixAlsoEndsWhenItsLastOldNodeIsRemoved() {
         Situation s = Vault.of(3).recipeText(t -> t.replace("downgrade: true", "downgrade: while-mixed"));
         Drive d = Drive.of(s)

@@ -1,0 +1,38 @@
+package dev.rota.coordinator.sim.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rota offers and demands only rollbacks that would change something. */
+class RollbackAdviceTest {
+    /** The trace of the lines, without the recovery that follows every sequence. */
+    private static String run(String traits, String lines) {
+        Session.Result result = Session.replay(Sequence.parse("seed 1 product " + traits + "\n" + lines + "\nsleep 1"));
+        String trace = String.join("\n", result.trace());
+        assertThat(result.detail()).as(trace).isEmpty();
+        return trace.substring(0, trace.indexOf("# sleep 1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compose full-stop stopped-backup restore", "migrate revert downgrade"})
+    void anUpgradeThatRolledItselfBackDoesNotBlockTheRollbackOfAnEarlierOne(String traits) {
+        assertThat(run(traits, """
+                rota upgrade shop --to 2.0
+                settle
+                fail start FAILS_BEFORE_EFFECT
+                rota upgrade shop --to 3.0 --on-failure rollback-node
+                settle
+                rota plan shop --rollback-of shop-1 --accept-loss --apply
+                settle""")).contains("shop-2 ends as rolled-back", "shop-3 ends as succeeded");
+    }
+
+    @Test
+    void aPatchThatBreaksAServingNodeOffersNoRollback() {
+        assertThat(run("", "break-on-start n1\nrota patch shop --apply\nsettle\nrota why shop"))
+                .contains("n1 fails the smoke test", "rota rollouts abort")
+                .doesNotContain("rota rollouts rollback");
+    }
+}
