@@ -17,7 +17,9 @@ public final class CommandRunner {
     /** Output beyond this limit is read and discarded. */
     private static final int MAX_OUTPUT_BYTES = 1024 * 1024;
 
+    /** A pipe holds this much, so writing cannot block on a command that does not read. */
     private static final int MAX_STDIN_BYTES = 64 * 1024;
+
     private static final long POLL_MS = 5;
     private static final int DRAIN_READS = 64;
     private static final Duration GRACE = Duration.ofMillis(200);
@@ -40,6 +42,10 @@ public final class CommandRunner {
      * @throws IOException if it cannot be started
      */
     public static Result run(CommandLine command, Duration limit) throws IOException, InterruptedException {
+        byte[] input = command.stdin().orElse("").getBytes(StandardCharsets.UTF_8);
+        if (input.length > MAX_STDIN_BYTES) {
+            throw new IOException("its standard input has more than " + MAX_STDIN_BYTES + " bytes; use a file");
+        }
         List<String> argv = new ArrayList<>(List.of("setsid"));
         argv.addAll(command.user().wrap(command.argv()));
         ProcessBuilder builder = new ProcessBuilder(argv)
@@ -54,18 +60,16 @@ public final class CommandRunner {
         environment.putAll(own);
         Process process = builder.start();
         try {
-            command.stdin().ifPresent(text -> feed(process, text));
+            feed(process, input);
             return await(process, limit);
         } finally {
             process.destroyForcibly();
         }
     }
 
-    private static void feed(Process process, String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    private static void feed(Process process, byte[] input) {
         try (OutputStream stdin = process.getOutputStream()) {
-            // This much fits in the pipe, so the write cannot block if the command does not read.
-            stdin.write(bytes, 0, Math.min(bytes.length, MAX_STDIN_BYTES));
+            stdin.write(input);
         } catch (IOException e) {
             // The command exited without reading. Its exit code reports any failure.
         }

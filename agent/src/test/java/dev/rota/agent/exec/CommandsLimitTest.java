@@ -35,9 +35,12 @@ class CommandsLimitTest {
         assertThat(CommandRunner.run(shell("cat", Optional.of("given")), Duration.ofSeconds(10))
                         .output())
                 .isEqualTo("given");
-        assertThat(CommandRunner.run(shell("exit 0", Optional.of("x".repeat(200_000))), Duration.ofSeconds(10))
+        assertThat(CommandRunner.run(shell("exit 0", Optional.of("x".repeat(65_536))), Duration.ofSeconds(10))
                         .exit())
                 .isZero();
+        assertThatThrownBy(() ->
+                        CommandRunner.run(shell("cat", Optional.of("x".repeat(65_537))), Duration.ofSeconds(10)))
+                .hasMessageContaining("more than 65536 bytes");
     }
 
     @Test

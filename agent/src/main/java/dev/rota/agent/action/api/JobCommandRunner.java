@@ -133,8 +133,7 @@ public final class JobCommandRunner {
         } else {
             // Returns as soon as the wrapper exits. The result is irrelevant, because the caller reads the status
             // files.
-            boolean ended = wrapper.waitFor(ms, TimeUnit.MILLISECONDS);
-            assert ended || ms > 0;
+            var unused = wrapper.waitFor(ms, TimeUnit.MILLISECONDS);
         }
     }
 
