@@ -70,8 +70,6 @@ class ComposeProductsIT {
             site.sh("sed -i /wrong/d compose.yaml; add_variables \"SEAFILE_MYSQL_DB_PASSWORD=it's secret\"");
             assertThat(site.retry("files", HELD)).contains("rota rollouts confirm");
             site.rota("rollouts confirm files m1", DONE);
-            assertThat(site.rota("rollouts watch files", HELD)).contains("search index");
-            site.rota("rollouts confirm files m2", DONE);
             site.rota("rollouts watch files", DONE);
             assertThat(site.sh("stays; schema")).contains("EmailUser\tis_department_owner", "group_invite_link");
 

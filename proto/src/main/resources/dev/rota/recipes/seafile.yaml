@@ -117,7 +117,8 @@ secrets:
   - {file: "${conf}/seahub_settings.py", each: '(?:PASSWORD|SECRET_KEY)["'']? *[:=] *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
 discover: {run: [sh, "${script.units}", "${top}", "${web}", "${script.container}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
-  run: [sh, -c, 'if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else echo runs_in=host; exec sh "$@"; fi', "${script.container}",
+  run: [sh, -c, 'case $1 in seafile-server) echo edition=community ;; seafile-pro-server) echo edition=pro ;; esac; shift;
+          if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else echo runs_in=host; exec sh "$@"; fi', "${script.container}", "${package}",
         "${script.installation}", survey, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
   each: '^(?<name>\w+)=(?<value>.*)$'
 user: "${user}"
