@@ -7,11 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The manual, the help and the golden screens use the field's terms. */
+/** The manual, the help, the golden screens and the comments use the field's terms. */
 class VocabularyTest {
     private static final Pattern RETIRED = Pattern.compile(
             ("\\b(ways? back|(take[sn]?|taking|took|puts?|putting) (\\w+ )?back|(go(es|ing)?|went|gone) back|anew"
@@ -22,6 +26,8 @@ class VocabularyTest {
 
     /** Scripts may match these JSON values, so they stay. */
     private static final String API_VALUES = "\"(under way|went back|go on)\"";
+
+    private static final Pattern COMMENT = Pattern.compile("(?m)(?:^ *(?:/\\*+|\\*|//)|; //)(.*)$");
 
     private static final List<Path> SCREENS = List.of(
             Path.of("../cli/src/test/resources/golden"),
@@ -44,11 +50,31 @@ class VocabularyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"proto", "agent", "coordinator", "cli", "deploy"})
+    void commentsHaveNoRetiredPhrase(String module) throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
+            List<Path> sources = files.filter(f -> f.toString().matches("(?!.*/legacy/).*\\.(java|proto)"))
+                    .toList();
+            assertThat(retired(
+                            sources,
+                            text -> COMMENT.matcher(text)
+                                    .results()
+                                    .map(m -> m.group(1))
+                                    .collect(Collectors.joining(" "))))
+                    .isEmpty();
+        }
+    }
+
     private static List<String> retired(List<Path> files) throws IOException {
+        return retired(files, text -> text);
+    }
+
+    private static List<String> retired(List<Path> files, UnaryOperator<String> prose) throws IOException {
         assertThat(files).isNotEmpty();
         List<String> found = new ArrayList<>();
         for (Path file : files) {
-            RETIRED.matcher(Files.readString(file).replaceAll(API_VALUES, ""))
+            RETIRED.matcher(prose.apply(Files.readString(file)).replaceAll(API_VALUES, ""))
                     .results()
                     .forEach(match -> found.add(file + ": " + match.group()));
         }
