@@ -80,6 +80,7 @@ import java.util.function.Consumer;
 public final class FakeOperator extends RecordingOperator {
     private final Queue<Consumer<StreamObserver<Rollout>>> watches = new ArrayDeque<>();
     private Rollout rollout = Samples.started();
+    private Optional<Rollout> controlled = Optional.empty();
     private Status status = Samples.status();
     private RolloutList rollouts = Samples.rollouts();
     private Plan plan = PlanSamples.softPlan();
@@ -120,6 +121,11 @@ public final class FakeOperator extends RecordingOperator {
     /** What {@code GetRollout} and {@code ApplyPlan} answer. */
     public void rollout(Rollout now) {
         rollout = now;
+    }
+
+    /** What {@code ControlRollout} answers instead. */
+    public void controlled(Rollout after) {
+        controlled = Optional.of(after);
     }
 
     /** The next subscription gets these rollouts and then ends. */
@@ -350,7 +356,7 @@ public final class FakeOperator extends RecordingOperator {
 
     @Override
     public void controlRollout(ControlRolloutRequest request, StreamObserver<Rollout> observer) {
-        answer(request, rollout, observer);
+        answer(request, controlled.orElse(rollout), observer);
     }
 
     @Override

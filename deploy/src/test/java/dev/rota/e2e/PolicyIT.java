@@ -37,7 +37,10 @@ class PolicyIT {
             phases:
               stage: {do: [{fetch: artifact}]}
               stop: {do: [{run: [rm, -f, "${home}/running"]}]}
-              install: {do: [{run: [cp, "${artifact.file}", "${home}/program"]}]}
+              install:
+                do:
+                  - run: [cp, "${artifact.file}", "${home}/program"]
+                  - run: [sh, -c, 'echo "$0" >"$1/.rota-artifact"', "${artifact.sha256}", "${home}"]
               start: {do: [{run: [grep, -v, 1.0.4, "${home}/program"]}, {run: [cp, "${home}/program", "${home}/running"]}]}
             END
             publish() { echo "- {version: $1, file: shop-$1, signature: '{file}.asc'}" >>mirror/shop/index.yaml; }

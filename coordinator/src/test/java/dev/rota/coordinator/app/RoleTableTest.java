@@ -111,6 +111,8 @@ final class RoleTableTest {
             Rehearsals/GetRehearsal          x x x - - -
             Rehearsals/OverrideRehearsal     - - x - - -  audited
             Rehearsals/StartRehearsal        - x x - - -  audited
+            ReleaseSources/CheckReleases     - x x - - -  audited
+            ReleaseSources/FetchRelease      - x x - - -  audited
             Renewal/RenewCertificate         x x x x - -  audited
             WebConsole/CreateConsoleLink     x x x - - -  audited
             WebConsole/GetHtmlReport         x x x - - -

@@ -179,7 +179,7 @@ class UpgradeTest {
         Rollout.Builder held = Samples.held().toBuilder();
         held.getHoldBuilder().setCode("MANUAL_STEP").addSteps("m1").addSteps("m2");
         rota.operator.rollout(held.build());
-        rota.operator.watchStays(held.build());
+        rota.operator.controlled(Samples.running());
         succeeds();
         type(answers.replace(' ', '\n') + "\n");
 
