@@ -12,6 +12,7 @@ public final class Values {
     public static final String PEER_NAME = "peer.name";
     /** The peer's name inside the product's cluster. */
     public static final String PEER_MEMBER = "peer.member";
+
     public static final String CLUSTER_NAME = "cluster.name";
     /** Version that is being installed. */
     public static final String RELEASE_VERSION = "release.version";
@@ -26,6 +27,7 @@ public final class Values {
 
     /** See {@link #HOP_BACKUP}. */
     public static final String STOPPED_BACKUP = "stopped";
+
     public static final String ROLLOUT_ID = "rollout.id";
     /** The hop's id, such as {@code chat-7.2}; a plain file name. Work that runs once runs once per hop. */
     public static final String HOP_ID = "hop.id";

@@ -40,6 +40,7 @@ import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.review.ReviewService;
+import dev.rota.coordinator.service.validation.ReleaseCheck;
 import dev.rota.coordinator.web.ConsoleServices;
 import dev.rota.coordinator.web.ReportRenderer;
 import io.grpc.BindableService;
@@ -151,8 +152,8 @@ public final class CoordinatorApp implements AutoCloseable {
         ConsoleServices shared = shared(coordinator, api, audit, peers, watchers);
         services.add(new ReviewEndpoint(shared.reviews()));
         services.add(new RehearsalEndpoint(shared.rehearsals()));
-        ReleaseSources sources =
-                new PublishedReleases(artifacts, DataLayout.downloads(config.data()), System.getenv(), clock);
+        ReleaseSources sources = new PublishedReleases(
+                artifacts, DataLayout.downloads(config.data()), ReleaseCheck::problem, System.getenv(), clock);
         services.add(new ReleaseSourceEndpoint(OperatorWiring.sources(
                 coordinator, coordinator.startReleases(sources, catalogue, operations, watchers), watchers)));
         services.addAll(audit.start(peers.clients()::channel, shared.audit(), shared.approvals(), resources)

@@ -59,10 +59,6 @@ public record CoordinatorState(
     public static final int MAX_REQUESTS = 1000;
     /** The catalogue's release limit. The full list must fit into one response. */
     public static final int MAX_RELEASES = 5000;
-    /** The maximum number of notes per product. */
-    public static final int MAX_NOTES = 2000;
-    /** The maximum total size of a product's notes, because planning reads all of them. */
-    public static final long MAX_NOTES_BYTES = 128L << 20;
 
     public CoordinatorState {
         releases = ImmutableSorted.copyOf(releases);

@@ -14,18 +14,17 @@ public final class NoteLimits {
 
     /** Rejects notes that exceed a limit. */
     public static Optional<Outcome.Rejected> exceeded(String product, Collection<NoteRef> notes) {
-        if (notes.size() > CoordinatorState.MAX_NOTES) {
+        if (notes.size() > NoteRef.MAX_COUNT) {
             return Optional.of(new Outcome.Rejected(
                     RefusalCode.TOO_MANY_NOTES,
-                    product + " would have " + notes.size() + " notes, the limit is " + CoordinatorState.MAX_NOTES
-                            + ADVICE));
+                    product + " would have " + notes.size() + " notes, the limit is " + NoteRef.MAX_COUNT + ADVICE));
         }
         long bytes = notes.stream().mapToLong(NoteRef::sizeBytes).sum();
-        return bytes <= CoordinatorState.MAX_NOTES_BYTES
+        return bytes <= NoteRef.MAX_TOTAL_BYTES
                 ? Optional.empty()
                 : Optional.of(new Outcome.Rejected(
                         RefusalCode.NOTES_TOO_LARGE,
                         "the notes of " + product + " would total " + bytes + " bytes, the limit is "
-                                + CoordinatorState.MAX_NOTES_BYTES + ADVICE));
+                                + NoteRef.MAX_TOTAL_BYTES + ADVICE));
     }
 }

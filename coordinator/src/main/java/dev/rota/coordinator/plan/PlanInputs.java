@@ -96,6 +96,7 @@ public record PlanInputs(
                 Optional.empty(),
                 ClusterData.UNKNOWN);
     }
+
     public Optional<Release> release(Version version) {
         return releases.stream().filter(r -> r.version().equals(version)).findFirst();
     }

@@ -5,7 +5,6 @@ import dev.rota.contract.Digest;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
-import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.NoteBytes;
 import dev.rota.coordinator.port.ArtifactStore;
@@ -90,12 +89,12 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
             throw Requests.usage("note " + file.getPath() + " was sent twice");
         }
         total += file.getSizeBytes();
-        if (received.size() >= CoordinatorState.MAX_NOTES || total > CoordinatorState.MAX_NOTES_BYTES) {
+        if (received.size() >= NoteRef.MAX_COUNT || total > NoteRef.MAX_TOTAL_BYTES) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.TOO_MANY_NOTES,
-                    "too many notes: the limit per product is " + CoordinatorState.MAX_NOTES + " notes and "
-                            + CoordinatorState.MAX_NOTES_BYTES
+                    "too many notes: the limit per product is " + NoteRef.MAX_COUNT + " notes and "
+                            + NoteRef.MAX_TOTAL_BYTES
                             + " bytes in total; import only the notes about upgrades");
         }
         note = file;

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
@@ -22,7 +20,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -150,12 +147,8 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
     }
 
     private Optional<String> problem(ReleaseHeader h, String sha256) throws IOException {
-        List<Recipe.Action> stage = recipes.find(h.getProduct())
-                .map(recipe -> recipe.phases().get(Phase.STAGE))
-                .map(Recipe.PhaseSpec::actions)
-                .orElse(List.of());
         try (ArtifactStore.Content content = store.open(sha256)) {
-            return new ReleaseCheck(stage).problem(h.getFileName(), content);
+            return ReleaseCheck.problem(recipes.find(h.getProduct()).orElseThrow(), h.getFileName(), content);
         }
     }
 

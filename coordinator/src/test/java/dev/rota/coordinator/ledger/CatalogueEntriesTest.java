@@ -216,7 +216,7 @@ class CatalogueEntriesTest {
 
     @Test
     void notesAreBoundedInNumberAndSize() {
-        List<NoteRef> most = IntStream.range(0, CoordinatorState.MAX_NOTES)
+        List<NoteRef> most = IntStream.range(0, NoteRef.MAX_COUNT)
                 .mapToObj(i -> note(i + ".md", "1"))
                 .toList();
         assertThat(apply(new Entry.NotesImported("", "shop", most))).isEqualTo("shop");
@@ -226,7 +226,7 @@ class CatalogueEntriesTest {
         assertThat(apply(new Entry.NotesImported("", "shop", List.of(note("7.md", "2")))))
                 .isEqualTo("shop");
 
-        NoteRef large = new NoteRef("8.md", "1".repeat(64), CoordinatorState.MAX_NOTES_BYTES);
+        NoteRef large = new NoteRef("8.md", "1".repeat(64), NoteRef.MAX_TOTAL_BYTES);
         assertThat(apply(new Entry.NotesImported("", "shop", List.of(large)))).isEqualTo("NOTES_TOO_LARGE");
     }
 

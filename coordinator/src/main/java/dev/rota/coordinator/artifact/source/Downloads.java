@@ -5,7 +5,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
-import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.artifact.FileContent;
@@ -13,9 +12,10 @@ import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.release.ReleaseSettings;
+import dev.rota.coordinator.port.release.ReleaseSources.FormatCheck;
 import dev.rota.coordinator.port.release.ReleaseSources.Stored;
 import dev.rota.coordinator.port.release.ReleaseSources.VerificationException;
-import dev.rota.coordinator.service.validation.ReleaseCheck;
+import dev.rota.coordinator.security.PinnedKeys;
 import dev.rota.internal.release.Download;
 import dev.rota.internal.release.ReleaseBundle;
 import dev.rota.net.ProxySettings;
@@ -54,10 +54,12 @@ final class Downloads {
 
     private final ArtifactStore store;
     private final Path scratch;
+    private final FormatCheck formats;
     private final ProxySettings proxies;
 
     /** Deletes what an earlier process left in {@code scratch}. */
-    Downloads(ArtifactStore store, Path scratch, ProxySettings proxies) throws IOException {
+    Downloads(ArtifactStore store, Path scratch, FormatCheck formats, ProxySettings proxies) throws IOException {
+        this.formats = formats;
         this.store = store;
         this.scratch = scratch;
         this.proxies = proxies;
@@ -173,12 +175,8 @@ final class Downloads {
         String name = String.valueOf(file.getFileName());
         String sha256 = sha256(file);
         try (ArtifactStore.Content content = FileContent.open(file)) {
-            Optional<String> problem = content.sizeBytes() == 0
-                    ? Optional.of(name + " is empty")
-                    : new ReleaseCheck(recipe.phase(Phase.STAGE, false)
-                                    .map(Recipe.PhaseSpec::actions)
-                                    .orElse(List.of()))
-                            .problem(name, content);
+            Optional<String> problem =
+                    content.sizeBytes() == 0 ? Optional.of(name + " is empty") : formats.problem(recipe, name, content);
             if (problem.isPresent()) {
                 throw new VerificationException(problem.get());
             }

@@ -6,7 +6,6 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
-import dev.rota.coordinator.ledger.NoteLimits;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.release.ReleaseSettings;
@@ -41,11 +40,12 @@ public final class PublishedReleases implements ReleaseSources {
     private final ImageRegistry registries;
 
     /** The environment has the proxies, and names Docker's configuration. */
-    public PublishedReleases(ArtifactStore store, Path scratch, Map<String, String> environment, Clock clock)
+    public PublishedReleases(
+            ArtifactStore store, Path scratch, FormatCheck formats, Map<String, String> environment, Clock clock)
             throws IOException {
         ProxySettings proxies = new ProxySettings(environment);
         this.store = store;
-        this.downloads = new Downloads(store, scratch, proxies);
+        this.downloads = new Downloads(store, scratch, formats, proxies);
         this.github = new GitHubReleases(proxies, clock);
         this.registries = new ImageRegistry(environment);
     }
@@ -178,7 +178,8 @@ public final class PublishedReleases implements ReleaseSources {
             } else if (content.get().length > 0) {
                 notes.add(downloads.note(path, content.get()));
             }
-            if (NoteLimits.exceeded(recipe.name(), notes).isPresent()) {
+            if (notes.size() > NoteRef.MAX_COUNT
+                    || notes.stream().mapToLong(NoteRef::sizeBytes).sum() > NoteRef.MAX_TOTAL_BYTES) {
                 throw new IOException("the source has more notes than the catalogue accepts for one product");
             }
         }

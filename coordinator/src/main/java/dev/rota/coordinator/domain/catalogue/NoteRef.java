@@ -9,6 +9,10 @@ package dev.rota.coordinator.domain.catalogue;
 public record NoteRef(String path, String sha256, long sizeBytes) {
     /** The size limit of a note. The largest real note is less than a tenth of this. */
     public static final int MAX_BYTES = 10 << 20;
+    /** The maximum number of notes per product. */
+    public static final int MAX_COUNT = 2000;
+    /** The maximum total size of a product's notes. */
+    public static final long MAX_TOTAL_BYTES = 128L << 20;
     /** Longest path, in characters. */
     public static final int MAX_PATH = 300;
 

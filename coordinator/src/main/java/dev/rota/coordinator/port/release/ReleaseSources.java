@@ -5,6 +5,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
 import java.time.Instant;
@@ -40,6 +41,11 @@ public interface ReleaseSources {
         default boolean isMetBy(Release.ArtifactRef existing) throws IOException {
             return !existing.fileName().endsWith(Compose.IMAGE_SUFFIX);
         }
+    }
+
+    /** Finds the problem for which a recipe could not stage a file. */
+    interface FormatCheck {
+        Optional<String> problem(Recipe recipe, String name, ArtifactStore.Content content) throws IOException;
     }
 
     /** {@code verification} says what was checked. */

@@ -67,25 +67,20 @@ public final class AgentQueries {
 
     /** Lists the available operating system updates by node, using the recipe {@code system}. */
     public CompletableFuture<SortedMap<String, ModuleList>> packages(Collection<String> nodes, Recipe system) {
-        return modules.ask(
-                        nodes,
-                        FOR_PACKAGES,
-                        id -> CoordinatorMessage.newBuilder()
-                                .setListModules(ListModules.newBuilder()
-                                        .setRequestId(id)
-                                        .setTerm(term.getAsLong())
-                                        .setRecipe(system.name())
-                                        .setRecipeDigest(system.digest()))
-                                .build())
-                .thenApply(lists -> {
-                    // An older agent responds with its product's modules instead.
-                    lists.values().removeIf(list -> !list.getRecipe().equals(system.name()));
-                    return lists;
-                });
+        return askPackageManagers(nodes, system, false).thenApply(lists -> {
+            // An older agent responds with its product's modules instead.
+            lists.values().removeIf(list -> !list.getRecipe().equals(system.name()));
+            return lists;
+        });
     }
 
     /** Where the nodes get their releases, according to this revision of their recipe. */
     public CompletableFuture<SortedMap<String, ModuleList>> origins(Collection<String> nodes, Recipe recipe) {
+        return askPackageManagers(nodes, recipe, true);
+    }
+
+    private CompletableFuture<SortedMap<String, ModuleList>> askPackageManagers(
+            Collection<String> nodes, Recipe recipe, boolean origin) {
         return modules.ask(
                 nodes,
                 FOR_PACKAGES,
@@ -95,7 +90,7 @@ public final class AgentQueries {
                                 .setTerm(term.getAsLong())
                                 .setRecipe(recipe.name())
                                 .setRecipeDigest(recipe.digest())
-                                .setOrigin(true))
+                                .setOrigin(origin))
                         .build());
     }
 

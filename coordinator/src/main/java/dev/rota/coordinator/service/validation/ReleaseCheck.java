@@ -3,6 +3,7 @@ package dev.rota.coordinator.service.validation;
 import dev.rota.archive.ArchiveSource;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Work;
 import dev.rota.coordinator.port.ArtifactStore;
@@ -30,8 +31,7 @@ public final class ReleaseCheck {
     private final boolean needsArchive;
     private final boolean needsPackages;
 
-    /** Checks for a recipe with these actions in its stage phase. */
-    public ReleaseCheck(List<Recipe.Action> stage) {
+    private ReleaseCheck(List<Recipe.Action> stage) {
         unpacks = stage.stream().anyMatch(a -> a.work() instanceof Work.Unpack);
         takesPackages = stage.stream().anyMatch(a -> a.work() instanceof Work.Packages);
         needsArchive = stage.stream()
@@ -45,7 +45,15 @@ public final class ReleaseCheck {
      *
      * @throws IOException when the store cannot be read
      */
-    public Optional<String> problem(String name, ArtifactStore.Content content) throws IOException {
+    public static Optional<String> problem(Recipe recipe, String name, ArtifactStore.Content content)
+            throws IOException {
+        return new ReleaseCheck(recipe.phase(Phase.STAGE, false)
+                        .map(Recipe.PhaseSpec::actions)
+                        .orElse(List.of()))
+                .problem(name, content);
+    }
+
+    private Optional<String> problem(String name, ArtifactStore.Content content) throws IOException {
         ArchiveSource source = content::read;
         try (InputStream in = new BufferedInputStream(source.stream(content.sizeBytes()))) {
             return name.endsWith(BundleManifest.SUFFIX)

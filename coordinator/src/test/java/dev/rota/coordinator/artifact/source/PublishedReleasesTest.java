@@ -18,6 +18,7 @@ import dev.rota.coordinator.port.release.ReleaseSources.Offer;
 import dev.rota.coordinator.port.release.ReleaseSources.Stored;
 import dev.rota.coordinator.port.release.ReleaseSources.VerificationException;
 import dev.rota.coordinator.runtime.MemoryArtifacts;
+import dev.rota.coordinator.service.validation.ReleaseCheck;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -59,7 +60,11 @@ class PublishedReleasesTest {
     PublishedReleasesTest(@TempDir Path directory) throws IOException {
         this.directory = directory;
         sources = new PublishedReleases(
-                store, directory.resolve("scratch"), Map.of("HOME", directory.toString()), () -> now);
+                store,
+                directory.resolve("scratch"),
+                ReleaseCheck::problem,
+                Map.of("HOME", directory.toString()),
+                () -> now);
         write("recipes/shop.yaml", """
                 format: 1
                 recipe: shop

@@ -2,7 +2,6 @@ package dev.rota.coordinator.service.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import java.io.ByteArrayOutputStream;
@@ -79,8 +78,7 @@ class ReleaseCheckTest {
 
     private static String problem(String product, String name, byte[] content) throws IOException {
         Recipe recipe = Recipes.load(null).find(product).orElseThrow();
-        return new ReleaseCheck(recipe.phase(Phase.STAGE, false).orElseThrow().actions())
-                .problem(name, ArchiveCheckTest.content(content))
+        return ReleaseCheck.problem(recipe, name, ArchiveCheckTest.content(content))
                 .orElse("");
     }
 

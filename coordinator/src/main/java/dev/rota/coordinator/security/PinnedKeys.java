@@ -1,4 +1,4 @@
-package dev.rota.coordinator.artifact.source;
+package dev.rota.coordinator.security;
 
 import com.google.protobuf.ByteString;
 import dev.rota.coordinator.port.release.ReleaseSources.VerificationException;
@@ -32,7 +32,7 @@ public final class PinnedKeys {
     }
 
     /** Returns the fingerprint of the primary key that signed the content. */
-    String verify(String name, InputStream content, byte[] signature) throws VerificationException {
+    public String verify(String name, InputStream content, byte[] signature) throws VerificationException {
         try {
             OpenPGPDetachedSignatureProcessor verifier =
                     pgp.verifyDetachedSignature().addSignatures(new ByteArrayInputStream(signature));
