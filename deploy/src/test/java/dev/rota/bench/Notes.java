@@ -15,7 +15,7 @@ import java.util.Map;
 /** Reading notes, beside bare decoding of the same bytes, and planning with and without notes. */
 final class Notes implements Benchmark {
     private static final int MB = 1 << 20;
-    private static final int PLANS = 40;
+    private static final int PLANS = 200;
     private static final String DEMO_NOTES = "deploy/src/main/resources/dev/rota/demo/ejabberd/notes";
     private static final String PARAGRAPH = """
             ## Upgrade to 2.1

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class FreshHostsIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
+    private static final Optional<String> VENDOR_NOTES = Optional.ofNullable(System.getenv("ROTA_EJABBERD_NOTES"));
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
     @Test
@@ -44,11 +47,11 @@ class FreshHostsIT {
                 hosts.sh(host, "cd /shared; " + readme("apt-get install") + " </dev/null");
             }
 
-            Path notes = REPOSITORY.resolve(System.getenv()
-                    .getOrDefault("ROTA_EJABBERD_NOTES", "deploy/src/main/resources/dev/rota/demo/ejabberd/notes"));
+            Path notes =
+                    REPOSITORY.resolve(VENDOR_NOTES.orElse("deploy/src/main/resources/dev/rota/demo/ejabberd/notes"));
             PathUtils.copyDirectory(
-                    notes.toRealPath(), Files.createDirectory(hosts.shared().resolve("notes")));
-            hosts.sh("c1", "mkdir -p /srv/rota/ejabberd; cp -r /shared/notes /srv/rota/ejabberd");
+                    notes.toRealPath(), Files.createDirectories(hosts.shared().resolve("content/archive")));
+            hosts.sh("c1", "cd /shared; " + readme("mkdir"));
             assertThat(hosts.sh("c1", readme("rota-coordinator init")))
                     .contains("Enabled and started rota-coordinator.service");
             for (String node : NODES) {
@@ -61,15 +64,13 @@ class FreshHostsIT {
                     .until(() -> Json.list(Json.parse(hosts.sh("c1", "rota nodes -o json")), "nodes").asList().stream()
                             .allMatch(node ->
                                     node.getAsJsonObject().get("connected").getAsBoolean()));
-            // On a terminal: the verdict, the plan, and at most three manual steps.
+            // On a terminal: the verdict, the plan, and each manual step.
             Processes.Outcome upgrade = hosts.run(
                     "c1",
-                    "printf '%s\\n' accept y y y y | NO_COLOR=1 TERM=dumb script -qec \"$1\" /dev/null",
+                    "printf '%s\\n' accept y y y y y y y | NO_COLOR=1 script -qec \"$1\" /dev/null",
                     readme("rota upgrade"));
-            Files.writeString(directory.resolve("upgrade.txt"), upgrade.output());
             assertThat(upgrade.exit()).as(upgrade.output()).isZero();
-            assertThat(upgrade.output())
-                    .contains("package ejabberd=24.12", "Verdict on these notes?", "23.10/upgrade.md");
+            assertReview(upgrade.output().replaceAll("\\s+", " "));
             assertThat(hosts.sh("c1", "rota releases check")).contains("nothing newer");
             for (String node : NODES) {
                 assertThat(hosts.sh(
@@ -83,6 +84,19 @@ class FreshHostsIT {
                     .isEqualTo("rota");
             assertThat(hosts.sh("c1", "rota doctor && rota identities list")).containsPattern("n3 +agent +- +valid");
         }
+    }
+
+    /** The README's counts are those of the vendor's notes. The demonstration's summaries have other steps. */
+    private static void assertReview(String screen) {
+        assertThat(screen)
+                .contains("package ejabberd=24.12", "Verdict on these notes?")
+                .doesNotContain("`ecs`");
+        String passages = screen.split("To review, most suspicious first|Other notes of this hop|Left out", -1)[1];
+        assertThat(passages).contains("allowpm");
+        assertThat(Pattern.compile(" - \\S+/upgrade.md:").matcher(passages).results())
+                .hasSizeBetween(1, 8);
+        assertThat(Pattern.compile("Is manual step").matcher(screen).results())
+                .hasSize(VENDOR_NOTES.isPresent() ? 3 : 6);
     }
 
     /** The README's command that starts with these words, without its comment. */

@@ -189,7 +189,9 @@ final class InitCommand implements Callable<Integer> {
         }
         if (given.isEmpty() || !Files.isDirectory(Path.of(given))) {
             throw new IllegalArgumentException(
-                    "--mirror: expected a directory, or an http or https URL without a password");
+                    given.isEmpty() || given.contains("://")
+                            ? "--mirror: expected a directory, or an http or https URL without a password"
+                            : "--mirror: there is no directory " + given + "; create it first");
         }
         return absolute(Path.of(given)).toString();
     }

@@ -131,6 +131,7 @@ public final class DoctorService {
         Stream.concat(RunDoctor.findings(state.get().runs().unfinished()).stream(), certificates.findings().stream())
                 .filter(f -> cluster.isEmpty() || f.cluster().equals(cluster))
                 .forEach(f -> b.addProblems(problem(f)));
+        b.addAllProblems(status.releases().problems(cluster));
         if (cluster.isEmpty()) {
             calendar.general().forEach(f -> b.addProblems(problem(f)));
             doctor.configuration().forEach(f -> b.addProblems(problem(f)));

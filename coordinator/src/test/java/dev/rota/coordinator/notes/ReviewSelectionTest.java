@@ -23,6 +23,8 @@ final class ReviewSelectionTest {
         "Update the SQL schema,1",
         "MySQL new schema,1",
         "Node name in the container image,1",
+        "Node name of the container image,1",
+        "Changes outside of Docker,0",
         "MySQL is now required,0",
         "New default database: MySQL,0",
         "SQL and clustering,0",
@@ -73,6 +75,20 @@ final class ReviewSelectionTest {
                 .filteredOn(f -> f.kind() == Finding.Kind.ACTION)
                 .extracting(f -> f.action().orElseThrow().summary())
                 .containsExactly("Room API; Login hooks");
+    }
+
+    @Test
+    void aStepThatRefersToAProblemNamesItsSection() {
+        ParsedNotes notes =
+                notes("## Old clients cannot log in\n\nTo solve that problem, you must enable the option `legacy`.");
+
+        assertThat(new NotesReader(RecipePhrases.general("shop"))
+                        .read(notes, HOP, FACTS)
+                        .findings())
+                .filteredOn(f -> f.kind() == Finding.Kind.ACTION)
+                .extracting(f -> f.action().orElseThrow().summary())
+                .containsExactly(
+                        "Old clients cannot log in: To solve that problem, you must enable the option `legacy`.");
     }
 
     private static ReviewSelection select(String text, Assumptions facts) {

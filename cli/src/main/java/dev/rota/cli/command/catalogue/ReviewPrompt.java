@@ -63,11 +63,11 @@ public final class ReviewPrompt {
         context.console()
                 .note("accept keeps the reader's conclusion; soft and full-stop replace it. An empty answer stops.");
         try {
-            String verdict;
-            do {
-                verdict = ask(shown, "Verdict on these notes? [accept/soft/full-stop]")
-                        .toLowerCase(Locale.ROOT);
-            } while (!VERDICTS.contains(verdict));
+            String verdict = ask(shown, "Verdict on these notes? [accept/soft/full-stop]")
+                    .toLowerCase(Locale.ROOT);
+            while (!VERDICTS.contains(verdict)) {
+                verdict = ask(shown, "Type accept, soft or full-stop:").toLowerCase(Locale.ROOT);
+            }
             client.call(
                     NotesReviewsGrpc.getRecordReviewMethod(),
                     RecordReviewRequest.newBuilder()

@@ -190,6 +190,10 @@ public final class UpgradeCommand extends RemoteCommand {
                         .interrupts()
                         .guard(() -> ask("Is manual step " + step + " done, or not needed?"));
                 if (answer != ExitCode.DONE) {
+                    context()
+                            .console()
+                            .note("the rollout stays held; when the step is done, run: rota rollouts confirm "
+                                    + started.getId() + " " + step);
                     return answer == ExitCode.INTERRUPTED ? answer : result;
                 }
                 rollout = client.control(ControlRolloutRequest.newBuilder()

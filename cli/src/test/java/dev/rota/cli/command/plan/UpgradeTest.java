@@ -183,7 +183,10 @@ class UpgradeTest {
         succeeds();
         type(answers.replace(' ', '\n') + "\n");
 
-        assertThat(rota.line((UPGRADE + " " + option).strip()).exitCode()).isEqualTo(exit);
+        Result result = rota.line((UPGRADE + " " + option).strip());
+
+        assertThat(result.exitCode()).isEqualTo(exit);
+        assertThat(result.err().contains("the rollout stays held")).isEqualTo(exit != 0 && option.isEmpty());
         assertThat(sent()).filteredOn(ControlRolloutRequest.class::equals).hasSize(confirmed);
     }
 

@@ -78,7 +78,7 @@ public final class PublishedReleases implements ReleaseSources {
             return images(settings, recipe, origin.getImage());
         }
         if (settings.mirror().isPresent()) {
-            throw new IOException("the mirror's " + recipe.name() + "/index.yaml lists no releases");
+            throw new IOException("the mirror has no " + recipe.name() + "/index.yaml, or it lists no releases");
         }
         Publication.Source source = recipe.installation().releases().sources().stream()
                 .skip(Integer.toUnsignedLong(origin.getSource()))

@@ -9,6 +9,7 @@ import dev.rota.coordinator.notes.text.Whitespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects the sentences, list items and code that describe one action. */
 final class ActionDraft {
@@ -72,6 +73,7 @@ final class ActionDraft {
             lines.add(Whitespace.fold(w.sentence().text()));
             w.sentence().block().headings().stream()
                     .reduce((outer, inner) -> inner)
+                    .map(h -> h.replaceAll("</?a\\b[^<>]*+>", "").strip())
                     .filter(h -> !sections.contains(h))
                     .ifPresent(sections::add);
         } else {
@@ -125,7 +127,7 @@ final class ActionDraft {
         OperatorAction action = new OperatorAction(
                 topic,
                 due,
-                shortened(several ? String.join("; ", sections).replaceAll("</?a\\b[^<>]*+>", "") : summary()),
+                shortened(several ? String.join("; ", sections) : summary()),
                 shown,
                 onlyCommands && !cut ? commands : List.of());
         return new FoundAction(
@@ -145,7 +147,10 @@ final class ActionDraft {
         if (text.length() > MAX_SUMMARY && title.focus() - sentence.start() > MAX_SUMMARY / 2) {
             text = "... " + Whitespace.fold(sentence.block().text().substring(title.focus(), sentence.end()));
         }
-        return text;
+        // Such a sentence means nothing without its heading.
+        boolean refersBack = Stream.of("that problem", "this problem", "that issue", "this issue")
+                .anyMatch(text::contains);
+        return refersBack && !sections.isEmpty() ? sections.get(0) + ": " + text : text;
     }
 
     private static String shortened(String text) {

@@ -32,7 +32,7 @@ public final class ClusterFacts {
     private static final Map<String, String> EDITIONS =
             Map.of("community", "free", "ce", "free", "pro", "paid", "professional", "paid", "enterprise", "paid");
     private static final Set<String> NEGATIONS = Lexicon.set("not|no|without|never|disabled|non|neither");
-    private static final Set<String> EXCEPTIONS = Lexicon.set("other|except|but|besides|instead|than");
+    private static final Set<String> EXCEPTIONS = Lexicon.set("other|except|but|besides|instead|than|outside|out");
     private static final Set<String> FILLERS =
             Lexicon.set("if|when|unless|you|your|are|re|is|do|not|use|using|used|uses"
                     + "|have|run|running|a|an|the|enabled|configured|behind|reverse|authentication|for|only|with|on");
@@ -84,7 +84,7 @@ public final class ClusterFacts {
 
     /** "Docker", or "New paths in the container image". */
     private boolean isForContainers(List<String> title) {
-        List<String> place = title.subList(title.indexOf("in") + 1, title.size());
+        List<String> place = title.subList(Math.max(title.indexOf("in"), title.indexOf("of")) + 1, title.size());
         return NO.contains(facts.getOrDefault("container", ""))
                 && (place.contains("docker") || String.join(" ", place).contains("container image"))
                 && place.stream().allMatch(w -> CONTAINER_WORDS.contains(w) || NEUTRAL.contains(w))

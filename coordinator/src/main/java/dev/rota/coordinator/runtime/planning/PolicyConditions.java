@@ -81,12 +81,16 @@ public final class PolicyConditions {
         if (!state.get().calendar().windows().containsKey(policy.window())) {
             throw blocked("there is no window " + policy.window() + "; create it with 'rota windows add'");
         }
+        if (policy.after().isPresent()) {
+            var unused = trialCluster(cluster, policy.after().get());
+        }
         List<Refusal> refusals = new ArrayList<>();
         for (Version to : Lists.reverse(available(cluster, watch.offers().keySet()))) {
             try {
                 if (covers(cluster, policy, from, to)) {
                     require(cluster, policy, List.of(from, to));
-                    requireServing(cluster);
+                    requireHealthy(cluster);
+                    requireOneRelease(cluster);
                     return to;
                 }
             } catch (Refusal no) {
@@ -147,16 +151,13 @@ public final class PolicyConditions {
 
     private void requireTrial(Inventory.Cluster cluster, ReleasePolicy.Trial trial, List<Version> path) throws Refusal {
         Version to = path.get(path.size() - 1);
-        Inventory.Cluster first = config.inventory()
-                .cluster(trial.cluster())
-                .filter(c -> c.recipe().equals(cluster.recipe()))
-                .orElseThrow(
-                        () -> blocked("there is no cluster " + trial.cluster() + " that runs " + cluster.recipe()));
+        Inventory.Cluster first = trialCluster(cluster, trial);
         requireNoFailure(first, path);
         Optional<RolloutState> busy = state.get().active(first.name()).filter(r -> !FirstChange.ahead(r));
         if (busy.isPresent()) {
             throw waits("rollout " + busy.get().id() + " of " + first.name() + " has not ended");
         }
+        requireHealthy(first);
         int ahead = oldest(first).map(v -> v.compareTo(to)).orElse(-1);
         boolean recorded = first.nodeNames().stream()
                 .allMatch(node -> recorded(node)
@@ -170,10 +171,18 @@ public final class PolicyConditions {
         if (ahead < 0 || !((recorded && ahead == 0) || ran)) {
             throw waits(to + " has not run on " + first.name() + " for " + DurationText.text(trial.time()));
         }
-        requireServing(first);
+        requireOneRelease(first);
     }
 
-    private void requireServing(Inventory.Cluster cluster) throws Refusal {
+    private Inventory.Cluster trialCluster(Inventory.Cluster cluster, ReleasePolicy.Trial trial) throws Refusal {
+        return config.inventory()
+                .cluster(trial.cluster())
+                .filter(c -> c.recipe().equals(cluster.recipe()))
+                .orElseThrow(
+                        () -> blocked("there is no cluster " + trial.cluster() + " that runs " + cluster.recipe()));
+    }
+
+    private void requireHealthy(Inventory.Cluster cluster) throws Refusal {
         for (String node : cluster.nodeNames()) {
             LiveNode live = agents.node(node);
             if (!live.connected()
@@ -181,6 +190,9 @@ public final class PolicyConditions {
                 throw blocked("node " + node + " is not known to be healthy; see 'rota why " + node + "'");
             }
         }
+    }
+
+    private void requireOneRelease(Inventory.Cluster cluster) throws Refusal {
         if (versions(cluster).values().stream().distinct().count() > 1) {
             throw blocked("the nodes of " + cluster.name() + " run different releases");
         }

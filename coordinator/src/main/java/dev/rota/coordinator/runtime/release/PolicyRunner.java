@@ -61,6 +61,10 @@ public final class PolicyRunner {
     /** How long a new leader waits for agents before it reports them as missing. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
+    /** A plan can wait for days, and the vendor may correct its notes. They are at most this old when it is applied. */
+    private static final Duration FRESH = Duration.ofMinutes(1);
+
+    private final Map<String, Instant> fetchedAt = new HashMap<>();
     private final Set<String> busy = new HashSet<>();
     private final Map<String, Pause> pauses = new HashMap<>();
 
@@ -244,6 +248,11 @@ public final class PolicyRunner {
             return plan(cluster, policy, to);
         }
         Plan plan = made.orElseThrow();
+        boolean ready = requirements.stream().allMatch(r -> r.state() == PlanRequirement.State.MET);
+        Instant fetched = fetchedAt.getOrDefault(cluster.name(), Instant.EPOCH);
+        if (fetched.plus(FRESH).isBefore(clock.now()) && (ready || fetched.isBefore(watch.checkedAt()))) {
+            return fetch(cluster, to);
+        }
         for (PlanRequirement r : requirements) {
             if (r.state() != PlanRequirement.State.MET) {
                 String sentence = describe(plan) + " waits: " + r.sentence();
@@ -269,6 +278,11 @@ public final class PolicyRunner {
         }
     }
 
+    private CompletableFuture<?> fetch(Inventory.Cluster cluster, Version to) {
+        return fetcher.fetch(cluster, Optional.of(to), ReleasePolicy.AUTHOR)
+                .thenRunAsync(() -> fetchedAt.put(cluster.name(), clock.now()), loop);
+    }
+
     private CompletableFuture<?> plan(Inventory.Cluster cluster, ReleasePolicy policy, Version to) {
         PlanDefaults defaults = config.defaults(cluster.name());
         PlanRequest request = new PlanRequest(
@@ -277,7 +291,7 @@ public final class PolicyRunner {
                 defaults.applyTo(RolloutOptions.DEFAULT)
                         .with(new WindowBinding(policy.window(), WindowBinding.AtClose.FINISH, new TreeMap<>())),
                 false);
-        return fetcher.fetch(cluster, Optional.of(to), ReleasePolicy.AUTHOR)
+        return fetch(cluster, to)
                 .thenCompose(fetched -> new DefaultsPlanner(plans, defaults).plan("", request, ReleasePolicy.AUTHOR))
                 .thenCompose(plan -> admission.of(plan).stream()
                         .filter(PlanRequirement::needsNewPlan)

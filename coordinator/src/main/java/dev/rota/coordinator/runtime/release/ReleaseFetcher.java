@@ -63,9 +63,9 @@ public final class ReleaseFetcher {
     /** Fetches {@code wanted}, or else the newest release. The target is added last, so that an interrupted fetch is repeated. */
     public CompletableFuture<Fetched> fetch(Inventory.Cluster cluster, Optional<Version> wanted, String by) {
         return finder.list(cluster)
-                .thenCompose(listing -> observer.survey(cluster)
+                .thenCompose(found -> observer.survey(cluster)
                         .thenCompose(
-                                seen -> Futures.unchecked(() -> new Fetch(cluster, listing, by).start(wanted, seen))));
+                                seen -> Futures.unchecked(() -> new Fetch(cluster, found, by).start(wanted, seen))));
     }
 
     private final class Fetch {
@@ -73,11 +73,14 @@ public final class ReleaseFetcher {
         private final Recipe recipe;
         private final String source;
         private final String by;
+        private final Optional<String> doubt;
         private final Version from;
         private final SortedMap<Version, Offer> offers = new TreeMap<>();
         private final List<String> details = new ArrayList<>();
 
-        Fetch(Inventory.Cluster cluster, Listing listing, String by) throws Refusal {
+        Fetch(Inventory.Cluster cluster, ReleaseFinder.Found found, String by) throws Refusal {
+            Listing listing = found.listing();
+            this.doubt = found.doubt();
             this.cluster = cluster;
             this.recipe = finder.recipe(cluster);
             this.source = listing.source();
@@ -96,6 +99,9 @@ public final class ReleaseFetcher {
                             .filter(o -> !o.prerelease())
                             .map(Offer::version)
                             .toList());
+            if (wanted.isEmpty() && doubt.isPresent()) {
+                throw ReleaseFinder.unavailable("the latest release is unknown: " + doubt.get() + "; name a version");
+            }
             if (wanted.isEmpty() && newer.isEmpty() && offers.containsKey(from)) {
                 throw new Refusal(
                         Refusal.Kind.REFUSED,

@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.release;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
@@ -14,7 +15,9 @@ import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,15 +69,31 @@ public final class ReleaseFinder {
         return config.recipes().find(config.cluster(cluster.name()).recipe()).orElseThrow();
     }
 
-    CompletableFuture<Listing> list(Inventory.Cluster cluster) {
+    /** {@code silent} are the nodes that were asked for their source and did not answer. */
+    record Found(Listing listing, List<String> silent) {
+        /** Why the listing may be incomplete. */
+        Optional<String> doubt() {
+            return silent.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "the source of " + NameLists.text(silent) + " is unknown, because no agent answered there");
+        }
+    }
+
+    CompletableFuture<Found> list(Inventory.Cluster cluster) {
         return run(s -> s.mirrored(config.releases(), recipe(cluster)))
-                .thenCompose(mirrored -> mirrored.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> agents.origins(cluster.nodeNames(), Futures.unchecked(() -> recipe(cluster)))
-                                .thenCompose(answers -> run(s -> s.list(
-                                        config.releases(),
-                                        recipe(cluster),
-                                        common(answers),
-                                        architectures(answers))))));
+                .thenCompose(mirrored -> mirrored.isPresent()
+                        ? CompletableFuture.completedFuture(new Found(mirrored.get(), List.of()))
+                        : listByOrigin(cluster));
+    }
+
+    private CompletableFuture<Found> listByOrigin(Inventory.Cluster cluster) {
+        return agents.origins(cluster.nodeNames(), Futures.unchecked(() -> recipe(cluster)))
+                .thenCompose(answers -> run(s -> new Found(
+                        s.list(config.releases(), recipe(cluster), common(answers), architectures(answers)),
+                        cluster.nodeNames().stream()
+                                .filter(node -> !answers.containsKey(node))
+                                .toList())));
     }
 
     private static Set<String> architectures(Map<String, ModuleList> answers) {

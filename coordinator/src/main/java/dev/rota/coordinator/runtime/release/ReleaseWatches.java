@@ -22,6 +22,7 @@ import dev.rota.coordinator.runtime.planning.PolicyConditions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -55,14 +56,16 @@ public final class ReleaseWatches {
     /** Checks the cluster's source. Fails only if the result cannot be committed. */
     public CompletableFuture<ReleaseWatch> check(Inventory.Cluster cluster) {
         return finder.list(cluster)
-                .<Futures.Refusable<ReleaseWatch>>handle((listing, failure) ->
-                        () -> failure == null ? found(cluster, listing) : failed(cluster, Futures.reason(failure)))
+                .<Futures.Refusable<ReleaseWatch>>handle((found, failure) ->
+                        () -> failure == null ? found(cluster, found) : failed(cluster, Futures.reason(failure)))
                 .thenCompose(proposer::submit);
     }
 
-    private ReleaseWatch found(Inventory.Cluster cluster, Listing listing) throws Refusal {
+    private ReleaseWatch found(Inventory.Cluster cluster, ReleaseFinder.Found found) throws Refusal {
+        Listing listing = found.listing();
         ReleaseWatch before = last(cluster);
-        SortedMap<Version, Instant> offers = new TreeMap<>();
+        // A partial answer withdraws no offer.
+        SortedMap<Version, Instant> offers = new TreeMap<>(found.doubt().isPresent() ? before.offers() : Map.of());
         listing.offers().stream()
                 .filter(o -> !o.prerelease())
                 .forEach(o -> offers.put(
@@ -87,7 +90,15 @@ public final class ReleaseWatches {
                     cluster.recipe() + " " + NameLists.text(Lists.reverse(news)) + (news.size() == 1 ? " is" : " are")
                             + " available for cluster " + cluster.name());
         }
-        return store(cluster, new ReleaseWatch(cluster.recipe(), now(), listing.source(), "", offers, before.policy()));
+        return store(
+                cluster,
+                new ReleaseWatch(
+                        cluster.recipe(),
+                        now(),
+                        listing.source(),
+                        cut(found.doubt().orElse("")),
+                        offers,
+                        before.policy()));
     }
 
     private ReleaseWatch failed(Inventory.Cluster cluster, String why) throws Refusal {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service.view;
 import com.google.common.collect.Lists;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -14,6 +15,8 @@ import dev.rota.coordinator.runtime.planning.PolicyConditions;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Problem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,14 +89,45 @@ public final class AvailableReleaseViews {
                 .orElse("");
     }
 
-    void explain(Inventory.Cluster cluster, Explanation.Builder b) {
+    /** The policies that need an operator, and the scheduled checks that have failed; of all clusters if the name is empty. */
+    public List<Problem> problems(String name) {
+        List<Problem> problems = new ArrayList<>();
+        for (ClusterReleases r : all()) {
+            Optional<Inventory.Cluster> cluster = config.inventory().cluster(r.getCluster());
+            Problem.Builder b = Problem.newBuilder().setCluster(r.getCluster());
+            if (cluster.isEmpty()) {
+                b.setCode(DiagnosticCode.CONFIGURATION.name())
+                        .setSentence("a release policy names the unknown cluster " + r.getCluster())
+                        .setAdvice("correct 'policies' in the configuration, and reload it");
+            } else if (r.hasCheckedAt()
+                    && !r.getProblem().isEmpty()
+                    && cluster.flatMap(config.releases()::interval).isPresent()) {
+                b.setCode(DiagnosticCode.SOURCE_FAILED.name())
+                        .setSentence("the available releases are unknown: " + r.getProblem())
+                        .setAdvice("rota releases check " + r.getCluster());
+            } else {
+                b.setCode(r.getPolicyCode())
+                        .setSentence("the release policy needs an operator: " + r.getPolicy())
+                        .setAdvice("rota why " + r.getCluster());
+            }
+            if (!b.getCode().isEmpty() && (name.isEmpty() || name.equals(r.getCluster()))) {
+                problems.add(b.build());
+            }
+        }
+        return problems;
+    }
+
+    void explain(Inventory.Cluster cluster, boolean serving, Explanation.Builder b) {
         if (!watched(cluster)) {
             return;
         }
         ClusterReleases r = of(cluster.name());
-        if (!r.getPolicy().isEmpty()) {
-            b.addEvidence("release policy: " + r.getPolicy()
-                    + (r.getPolicyCode().isEmpty() ? "" : " [" + r.getPolicyCode() + "]"));
+        String policy = "release policy: " + r.getPolicy()
+                + (r.getPolicyCode().isEmpty() ? "" : " [" + r.getPolicyCode() + "]");
+        if (serving && !r.getPolicyCode().isEmpty()) {
+            b.setWaitingFor("an operator; " + policy);
+        } else if (!r.getPolicy().isEmpty()) {
+            b.addEvidence(policy);
         }
         if (!r.getProblem().isEmpty()) {
             b.addEvidence("the available releases are unknown: " + r.getProblem());

@@ -165,7 +165,7 @@ public final class ExplanationViews {
         Finalization.pending(state.get(), c.name())
                 .ifPresent(r -> b.addEvidence(
                         "the upgrade " + r.id() + " is not finalized; see 'rota rollouts show " + r.id() + "'"));
-        views.releases().explain(c, b);
+        views.releases().explain(c, bad == 0, b);
         lastRollout(c, b);
         newestPlan(c, b);
         return b.build();

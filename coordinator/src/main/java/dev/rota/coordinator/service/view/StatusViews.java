@@ -118,7 +118,7 @@ public final class StatusViews {
         return b.build();
     }
 
-    AvailableReleaseViews releases() {
+    public AvailableReleaseViews releases() {
         return new AvailableReleaseViews(state, config, agents, clock);
     }
 

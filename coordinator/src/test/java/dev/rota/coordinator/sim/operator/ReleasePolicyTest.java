@@ -28,13 +28,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a policy does and says on the simulated cluster.  */
 class ReleasePolicyTest {
-    /** A step {@code ? TEXT} expects the text in {@code rota why}, and {@code = STATES} these states of all rollouts. */
+    /** A step {@code ? TEXT} expects the text in {@code rota why}, {@code ! TEXT} in {@code rota doctor}, and {@code = STATES} these states of all rollouts. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "sleep 10; ? 2.0 is too recent; sleep 20; ? window night; leader killed; sleep 120; = succeeded; ? no release after 2.0",
                 "config approval; sleep 90; ? APPROVAL_REQUIRED; outage 2; sleep 20; =; rota plan approve NEWEST; sleep 60; = succeeded",
                 "config review; sleep 90; ? REVIEW_REQUIRED; =; rota releases review shop 2.0 --from 1.0; sleep 60; = succeeded",
+                "config approval; sleep 90; ? (to 2.0, soft); source ban; sleep 90; ? (to 2.0, full-stop); =",
+                "config approval; sleep 90; ! the release policy needs an operator; rota plan approve NEWEST; sleep 90; = succeeded",
+                "source down; sleep 90; ! the available releases are unknown",
+                "source packages; stop-agent n2; sleep 120; ? the source of n2 is unknown; heal; sleep 120; = succeeded",
+                "sleep 30; rota apply NEWEST; rota rollouts pause shop; leader killed; sleep 90; = paused; rota rollouts resume shop; sleep 90; = succeeded",
                 "source forged; sleep 90; ? wrong signature; =; source ok; sleep 60; = succeeded",
                 "source down; sleep 90; ? unknown: connection refused; =",
                 "rota freezes add sale; sleep 90; ? NEVER_FITS; =; rota freezes remove sale; sleep 60; = succeeded",
@@ -59,6 +64,8 @@ class ReleasePolicyTest {
                         switch (step.charAt(0)) {
                             case '?' ->
                                 assertThat(session.run("rota why shop").text()).contains(expected);
+                            case '!' ->
+                                assertThat(session.run("rota doctor").text()).contains(expected);
                             case '=' ->
                                 assertThat(session.world().committed().inOrder().stream()
                                                 .map(r -> r.status().label())

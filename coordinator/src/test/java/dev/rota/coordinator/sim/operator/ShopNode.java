@@ -16,6 +16,7 @@ import dev.rota.wire.agent.v1.RehearsalOutcome;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.Rehearse;
 import dev.rota.wire.agent.v1.RehearsedHop;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +99,12 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
 
     @Override
     public ModuleList modules(ListModules ask) {
+        if (ask.getOrigin()) {
+            return ModuleList.newBuilder()
+                    .setRequestId(ask.getRequestId())
+                    .setOrigin(ReleaseOrigin.newBuilder().setPackageName("shop"))
+                    .build();
+        }
         boolean current = server.moduleLoaded && ask.getRecipe().isEmpty();
         return ModuleList.newBuilder()
                 .setRequestId(ask.getRequestId())

@@ -16,6 +16,7 @@ import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -57,7 +58,7 @@ final class ShopSource implements ReleaseSources {
                 : none;
     }
 
-    /** {@code down}, {@code forged}, {@code ok}, or a version to publish. */
+    /** {@code down}, {@code forged}, {@code ban}, {@code packages}, {@code ok}, or a version to publish. */
     void change(String what) {
         if (Version.tryParse(what).isPresent()) {
             published.putIfAbsent(ShopSteps.release(what), world.schedule().now());
@@ -71,7 +72,11 @@ final class ShopSource implements ReleaseSources {
         if (fault.equals("down")) {
             throw new IOException("connection refused");
         }
-        return Optional.of(new Listing(
+        return fault.equals("packages") ? Optional.empty() : Optional.of(listing());
+    }
+
+    private Listing listing() {
+        return new Listing(
                 "the mirror",
                 published.keySet().stream()
                         .map(release -> new Offer(
@@ -79,7 +84,7 @@ final class ShopSource implements ReleaseSources {
                                 false,
                                 Optional.empty(),
                                 () -> store(release)))
-                        .toList()));
+                        .toList());
     }
 
     private Stored store(int release) throws IOException {
@@ -94,13 +99,21 @@ final class ShopSource implements ReleaseSources {
 
     @Override
     public Listing list(ReleaseSettings settings, Recipe recipe, ReleaseOrigin origin, Set<String> architectures) {
-        throw new Breach("the vendor is contacted despite a mirror", recipe.name());
+        if (!fault.equals("packages")) {
+            throw new Breach("the vendor is contacted despite a mirror", recipe.name());
+        }
+        return listing();
     }
 
     @Override
     public List<NoteRef> notes(
             ReleaseSettings settings, Recipe recipe, List<Version> releases, Consumer<String> missing) {
-        return List.of();
+        if (!fault.equals("ban")) {
+            return List.of();
+        }
+        byte[] note = "# 2.0\n\nA rolling upgrade is not supported.\n".getBytes(StandardCharsets.UTF_8);
+        artifacts.with(Digest.sha256(note), note);
+        return List.of(new NoteRef("2.0.md", Digest.sha256(note), note.length));
     }
 
     void checked(ClusterReleases shown) {
