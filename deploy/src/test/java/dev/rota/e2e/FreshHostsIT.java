@@ -90,7 +90,7 @@ class FreshHostsIT {
     private static void assertReview(String screen) {
         assertThat(screen)
                 .contains("package ejabberd=24.12", "Verdict on these notes?")
-                .doesNotContain("`ecs`");
+                .doesNotContain("ERLANG_NODE_ARG");
         String passages = screen.split("To review, most suspicious first|Other notes of this hop|Left out", -1)[1];
         assertThat(passages).contains("allowpm");
         assertThat(Pattern.compile(" - \\S+/upgrade.md:").matcher(passages).results())
