@@ -73,9 +73,7 @@ class ComposeProductsIT {
             site.rota("rollouts watch files", DONE);
             assertThat(site.sh("stays; schema")).contains("EmailUser\tis_department_owner", "group_invite_link");
 
-            site.apply("files --rollback-of files --accept-loss", HELD);
-            site.rota("rollouts confirm files b1", DONE);
-            site.rota("rollouts watch files", DONE);
+            site.apply("files --rollback-of files --accept-loss", DONE);
             assertThat(site.sh("stays; schema")).isEqualTo(schema);
             assertThat(site.sh("cat .env; policies")).endsWith(versions.get(0) + "\nalways");
         }
