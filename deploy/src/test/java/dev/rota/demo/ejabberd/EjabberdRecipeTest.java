@@ -30,6 +30,7 @@ class EjabberdRecipeTest {
         ProcessBuilder shell = new ProcessBuilder("sh", "-euc", recipe.scripts().get("common") + "\"$@\"", "sh");
         shell.command().addAll(List.of(words));
         shell.environment().put("ROTA_STATE", state.toString());
+        shell.environment().put("ROTA_SPOOL", "/srv/own");
         shell.environment().put("ROTA_NODE", "ejabberd@n1");
         Process process = shell.redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes(), UTF_8) + process.waitFor();
@@ -42,6 +43,26 @@ class EjabberdRecipeTest {
         int first = releases.indexOf(Version.parse(Kit.VERSIONS.get(0)));
         assertThat(releases.indexOf(Version.parse(Kit.VERSIONS.get(1)))).isEqualTo(first + 1);
         assertThat(releases.indexOf(Version.parse(Kit.VERSIONS.get(2)))).isGreaterThan(first + 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ejabberd@n1, /srv/other, also named",
+        "ejabberd@n1, /srv/own/, 0",
+        "ejabberd@n1, relative, 0",
+        "ejabberd@n2, /srv/other, 0"
+    })
+    void aVmWithTheSameNameAndOtherDataIsNotStopped(String name, String spool, String expected)
+            throws IOException, InterruptedException {
+        Process vm = new ProcessBuilder("sh", "-c", "read -r _", "-sname", name, "-mnesia", "dir", '"' + spool + '"')
+                .start();
+        try {
+            String result = call("refuse_namesake", String.valueOf(vm.pid()));
+
+            assertThat(result).matches(expected.equals("0") ? "0" : "(?s).*" + expected + ".*1");
+        } finally {
+            vm.destroy();
+        }
     }
 
     @Test

@@ -143,12 +143,23 @@ all_vms() {
 # vm_argument PID FLAG: the word after a flag, which is a regular expression.
 vm_argument() { tr '\0' '\n' 2>/dev/null <"/proc/$1/cmdline" | sed -nE "/^($2)\$/{n;s/^\"(.*)\"\$/\\1/;p;q}"; }
 
+has_node_name() { case $(vm_argument "$1" '-s?name') in "$ROTA_NODE" | "${ROTA_NODE%@*}") ;; *) return 1 ;; esac; }
+
 # The process id of this node's VM; fails if it does not run.
 vm_pid() {
   for pid in $(all_vms); do
-    case $(vm_argument "$pid" '-s?name') in "$ROTA_NODE" | "${ROTA_NODE%@*}") echo "$pid" && return ;; esac
+    if has_node_name "$pid"; then echo "$pid" && return; fi
   done
   return 1
+}
+
+# refuse_namesake PID: another installation with its own epmd can have this node's name, and must not get its signals.
+refuse_namesake() {
+  its_spool=$(vm_argument "$1" dir) || return 0
+  if ! in_compose && has_node_name "$1" && [ "${its_spool#/}" != "$its_spool" ] &&
+    [ "$(readlink -m "$its_spool")" != "$(readlink -m "$ROTA_SPOOL")" ]; then
+    fail "process $1 is also named $ROTA_NODE, but has its data in $its_spool; stop or rename that node"
+  fi
 }
 
 # program FILE [Name=value]...: the Erlang expressions of a file, with the names bound to strings.

@@ -62,6 +62,7 @@ container_problem() {
 }
 
 stop() {
+  for pid in $(all_vms); do refuse_namesake "$pid"; done
   add_fence
   # systemctl would only wait for its time-out on a unit that is stuck in "deactivating".
   if runs; then ctl stop >/dev/null 2>&1 || { pid=$(vm_pid) && kill "$pid"; } || true; fi
@@ -69,7 +70,7 @@ stop() {
   # A VM that waits for tables ignores requests to stop. Mnesia recovers from its log.
   deadline=$(($(date +%s) + 120))
   while pid=$(vm_pid); do
-    [ "$(date +%s)" -lt "$deadline" ] || kill -KILL "$pid"
+    [ "$(date +%s)" -lt "$deadline" ] || { refuse_namesake "$pid" && kill -KILL "$pid"; }
     sleep 0.1
   done
   if [ -n "$ROTA_UNIT" ]; then systemctl stop -- "$ROTA_UNIT"; fi
