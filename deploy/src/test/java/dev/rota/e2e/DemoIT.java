@@ -26,7 +26,7 @@ class DemoIT {
     @CsvSource({
         PACKAGED + "--to 24.12 --nodes 2, 0, " + INTACT + "mode=full-stop",
         "--product rabbitmq --to 3.13.7, 0, mode=soft lostWrites=0 disabledFeatureFlags=0",
-        "--product ejabberd, 0, mode=soft reason=PROCEDURE_DEFAULT manualSteps=1 failedRequests=0",
+        "--product ejabberd, 0, mode=soft reason=PROCEDURE_DEFAULT manualSteps=0 failedRequests=0",
         "--product ejabberd --operation reload, 0, failedRequests=0 disconnects=0 lostMessages=0",
         "--product etcd, 0, mode=soft fewestMembersUp=2 failedRequests=0 lostWrites=0",
         "--product seafile, 0, mode=full-stop lostWrites=0",
