@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the keys {@code quorum}, {@code voters}, {@code ok_to_stop} and {@code while_stopped} of a recipe. */
+/** Reads the keys {@code quorum}, {@code voters}, {@code ok_to_stop}, {@code while_stopped}, {@code roles} and {@code shard} of a recipe. */
 final class AvailabilityReader {
     private static final String REFUSE = "refuse";
 
@@ -16,7 +16,7 @@ final class AvailabilityReader {
 
     static Recipe.Availability read(YamlMap root, TemplateCheck templates, boolean clustered, boolean membersKnown) {
         if (!clustered) {
-            Stream.of("quorum", "voters")
+            Stream.of("quorum", "voters", "roles", "shard")
                     .filter(root::has)
                     .forEach(key -> root.problems()
                             .add(
@@ -26,7 +26,7 @@ final class AvailabilityReader {
         Optional<YamlNode> whileStopped = root.get("while_stopped");
         return new Recipe.Availability(
                 root.get("quorum")
-                        .map(n -> n.oneOf("majority", "none").equals("majority"))
+                        .map(AvailabilityReader::majority)
                         .orElse(false),
                 root.get("voters").map(n -> new QueryReader(templates).each(n, "member")),
                 root.get("ok_to_stop")
@@ -37,7 +37,13 @@ final class AvailabilityReader {
                 whileStopped
                         .filter(n -> !n.is(REFUSE))
                         .map(AvailabilityReader::phases)
-                        .orElse(Set.of()));
+                        .orElse(Set.of()),
+ root.get("roles").map(n -> RoleReader.read(n, templates, membersKnown)).orElse(List.of()),
+ root.get("shard").map(n -> new QueryReader(templates).capture(n, "shard")));
+    }
+
+    static boolean majority(YamlNode quorum) {
+        return quorum.oneOf("majority", "none").equals("majority");
     }
 
     /** Whether the key {@code downgrade} has its third value. */

@@ -278,6 +278,8 @@ public record Recipe(
      * @param rollbackWhileMixed the old release reads a node's data as long as some node has not run the new one
      * @param stoppedNodes whether a node may take its turn while its product is stopped
      * @param whileStopped those of {@link #NEED_PRODUCT} that also work on a stopped node
+     * @param roles in upgrade order; empty if all nodes are alike
+     * @param shard finds the group of replicas that the node belongs to; group {@code shard}
      */
     public record Availability(
             boolean quorum,
@@ -285,7 +287,12 @@ public record Recipe(
             List<Condition> okToStop,
             boolean rollbackWhileMixed,
             boolean stoppedNodes,
-            Set<Phase> whileStopped) {
+            Set<Phase> whileStopped, List<NodeRole> roles, Optional<Query> shard) {
+        /** Without roles and shards. */
+        public Availability(boolean quorum, Optional<Query> voters, List<Condition> okToStop, boolean rollbackWhileMixed, boolean stoppedNodes, Set<Phase> whileStopped) {
+            this(quorum, voters, okToStop, rollbackWhileMixed, stoppedNodes, whileStopped, List.of(), Optional.empty());
+        }
+
         /** The phases that usually talk to the running product. */
         public static final List<Phase> NEED_PRODUCT = List.of(Phase.CHECK, Phase.BACKUP, Phase.DRAIN, Phase.LEAVE);
 
@@ -314,7 +321,43 @@ public record Recipe(
                         availability.okToStop(),
                         availability.rollbackWhileMixed(),
                         availability.stoppedNodes(),
-                        availability.whileStopped()));
+                        availability.whileStopped(), availability.roles(), availability.shard()));
+    }
+
+    /** Whether the recipe divides a cluster into roles or shards. */
+    public boolean grouped() {
+        return !availability.roles().isEmpty() || availability.shard().isPresent();
+    }
+
+    /** The role of that name. */
+    public Optional<NodeRole> role(String role) {
+        return availability.roles().stream().filter(r -> r.name().equals(role)).findFirst();
+    }
+
+    /** Why a node cannot have that role. An empty name is accepted. */
+    public Optional<String> unknownRole(String role) {
+        List<String> names = availability.roles().stream().map(NodeRole::name).toList();
+        return role.isEmpty() || names.contains(role)
+                ? Optional.empty()
+                : Optional.of("recipe " + name + (names.isEmpty() ? " has no roles" : " has no role '" + role + "'; its roles are " + String.join(", ", names)));
+    }
+
+    /** The recipe as it applies to the nodes of a role, with the same digest. Unchanged if it has no such role. */
+    public Recipe forRole(String role) {
+        return role(role).map(this::as).orElse(this);
+    }
+
+    private Recipe as(NodeRole role) {
+        Availability needs = new Availability(
+                role.quorum().orElse(availability.quorum()),
+                role.voters().or(availability::voters),
+                role.okToStop().orElse(availability.okToStop()),
+                availability.rollbackWhileMixed(),
+                availability.stoppedNodes(),
+                availability.whileStopped(),
+                availability.roles(),
+                role.shard().or(availability::shard));
+        return copy(hazards, parameters, phases, needs, watching, Optional.of(role));
     }
 
     /** The names of the cluster facts that its hazards and manual steps depend on, as given to {@code --assume}. */
@@ -358,7 +401,7 @@ public record Recipe(
 
     private Recipe copy(
             List<Hazard> known, Map<String, Parameter> declared, Map<Phase, PhaseSpec> others, Availability needs) {
-        return copy(known, declared, others, needs, watching);
+        return copy(known, declared, others, needs, watching, Optional.empty());
     }
 
     private Recipe copy(
@@ -366,16 +409,8 @@ public record Recipe(
             Map<String, Parameter> declared,
             Map<Phase, PhaseSpec> others,
             Availability needs,
-            Watching checks) {
-        return new Recipe(
-                name,
-                digest,
-                source,
-                about,
-                clustered,
-                scheme,
-                seriesParts,
-                detect,
+            Watching checks, Optional<NodeRole> role) {
+ return new Recipe(name, digest, source, about, clustered, scheme, seriesParts, role.flatMap(NodeRole::detect).orElse(detect),
                 path,
                 procedure,
                 notes,
@@ -388,13 +423,7 @@ public record Recipe(
                 environment,
                 user,
                 member,
-                members,
-                replicas,
-                master,
-                health,
-                installed,
-                gate,
-                others,
+                role.flatMap(NodeRole::members).or(() -> members), role.flatMap(NodeRole::replicas).or(() -> replicas), role.flatMap(NodeRole::master).or(() -> master), role.flatMap(NodeRole::health).orElse(health), installed, gate, others,
                 rollback,
                 checks,
                 modules,
@@ -450,7 +479,7 @@ public record Recipe(
                 parameters,
                 phases,
                 availability,
-                new Watching(watching.betweenStable(), tests, watching.doctor()));
+                new Watching(watching.betweenStable(), tests, watching.doctor()), Optional.empty());
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.rota.contract;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +42,10 @@ final class RecipeReader {
         if (isSystem()) {
             own.addAll(Values.OF_SYSTEM);
         }
-        Set<String> files = keys(scripts);
+        if (root.has("roles")) {
+ own.add(NodeRole.PARAMETER);
+ }
+ Set<String> files = keys(scripts);
         if (root.has("compose")) {
             files.add(Compose.SCRIPT);
         }
@@ -99,8 +104,7 @@ final class RecipeReader {
                 "sql",
                 "secrets",
                 "compose",
-                "rehearsal",
-                "releases");
+                "rehearsal", "releases", "roles", "shard");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
@@ -117,7 +121,9 @@ final class RecipeReader {
         }
         Map<Phase, Recipe.PhaseSpec> phases =
                 new PhaseReader(templates, membersKnown, isSystem()).read(required("phases"));
-        Recipe recipe = new Recipe(
+        Recipe.Availability availability = AvailabilityReader.read(root, templates, clustered, membersKnown);
+ boolean healthByRole = !root.has("health") && root.has("roles") && availability.roles().stream().allMatch(role -> role.health().isPresent());
+ Recipe recipe = new Recipe(
                 name(),
                 Digest.sha256(whole),
                 source,
@@ -134,7 +140,7 @@ final class RecipeReader {
                 fullStop(),
                 !AvailabilityReader.rollbackWhileMixed(root) && flag("downgrade", false),
                 flag("shared_data", false),
-                declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()),
+                parameters(),
                 environment(),
                 root.get("user")
                         .map(templates.in(TemplateCheck.Scope.USER)::word)
@@ -145,7 +151,7 @@ final class RecipeReader {
                 root.get("members").filter(n -> membersKnown).map(n -> queries.each(n, "member")),
                 root.get("replicas").map(n -> queries.each(n, "name", "value")),
                 root.get("master").map(n -> queries.capture(n, "member")),
-                new ConditionReader(templates, membersKnown).list(required("health")),
+                healthByRole ? List.of() : new ConditionReader(templates, membersKnown).list(required("health")),
                 templates.path(required("installed")),
                 GateReader.read(root.get("gate"), Recipe.GateSettings.DEFAULT),
                 phases,
@@ -168,14 +174,22 @@ final class RecipeReader {
                         root.get("rehearsal").map(new PhaseReader(templates, membersKnown, false)::readRehearsal),
                         root.get("releases")
                                 .map(n -> Publication.read(n.map(), templates))
-                                .orElse(Publication.NONE)),
-                AvailabilityReader.read(root, templates, clustered, membersKnown));
+                                .orElse(Publication.NONE)), availability);
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
             declared.ifPresent(map -> ParameterReader.refuseUnused(map, templates.used()));
             scripts.ifPresent(map -> ScriptReader.refuseUnused(map, templates.used()));
         }
         return recipe;
+    }
+
+    private Map<String, Recipe.Parameter> parameters() {
+        Map<String, Recipe.Parameter> all = new LinkedHashMap<>(declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()));
+        if (root.has("roles")) {
+            templates.used().add(NodeRole.PARAMETER);
+            all.putIfAbsent(NodeRole.PARAMETER, new Recipe.Parameter(NodeRole.PARAMETER, Optional.of(""), "The node's role."));
+        }
+        return Collections.unmodifiableMap(all);
     }
 
     private Map<String, String> environment() {

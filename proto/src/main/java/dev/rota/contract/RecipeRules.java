@@ -1,5 +1,7 @@
 package dev.rota.contract;
 
+import java.util.List;
+import java.util.stream.Stream;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.util.Optional;
@@ -24,14 +26,15 @@ final class RecipeRules {
     static void check(Recipe recipe, YamlMap root, Set<String> used) {
         RecipeRules rules = new RecipeRules(recipe, root, used);
         rules.membership();
-        rules.backup();
+        rules.groups();
+ rules.backup();
         rules.shrink();
         rules.migrations();
         rules.rollback();
     }
 
     private void membership() {
-        if (recipe.clustered() && !root.has("members")) {
+        if (recipe.clustered() && !root.has("members") && !root.has("roles")) {
             root.problem("key 'members' is missing; it is required unless the recipe has 'clustered: false'");
         }
         if (!recipe.clustered()) {
@@ -57,6 +60,22 @@ final class RecipeRules {
             joinNeeds(Phase.LEAVE, "a node joins only after it left");
             joinNeeds(Phase.BACKUP, "joining can wipe the node");
         }
+    }
+
+    /** The rules that keep a leaving node's data safe assume that every node has a copy. */
+    private void groups() {
+        Stream.of(Phase.LEAVE, Phase.JOIN)
+                .filter(phase -> recipe.grouped() && recipe.phases().containsKey(phase))
+                .forEach(phase -> problem(phase, "a recipe with 'roles' or 'shard' cannot have the phase '" + phase.label() + "'"));
+        List<NodeRole> roles = recipe.availability().roles();
+        Stream.concat(
+                        Stream.concat(recipe.phases().values().stream(), recipe.rollback().values().stream())
+                                .flatMap(phase -> Stream.concat(phase.actions().stream(), phase.undo().stream()))
+                                .map(Recipe.Action::when),
+                        recipe.watching().smoke().stream().map(Recipe.SmokeTest::when))
+                .map(when -> when.getOrDefault(NodeRole.PARAMETER, ".*"))
+                .filter(pattern -> !roles.isEmpty() && roles.stream().noneMatch(role -> role.name().matches(pattern)))
+                .forEach(pattern -> root.require("roles").problem("'when: {role: " + pattern + "}' matches none of the roles"));
     }
 
     /** Without a member list, leaving and joining cannot be proven. */

@@ -111,6 +111,7 @@ public enum RefusalCode {
     RESTORED,
     REVIEW_REQUIRED,
     REVOKED,
+    ROLE_UNKNOWN,
     ROLLED_BACK_BEFORE,
     ROLLOUT_EXISTS,
     ROLLOUT_TOO_OLD,

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.contract.Recipe;
 import dev.rota.agent.app.ProductDetector.Found;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
@@ -43,11 +44,12 @@ import picocli.CommandLine.Spec;
         description = {
             "Join this node to Rota with the line that 'rota tokens create' prints.",
             "Detects the product, makes a key, writes the configuration and starts rota-agent.service.",
-            "If the configuration exists, only the key and the certificate are replaced."
+            "For a further product on this host, give its --recipe: it gets an agent of its own, rota-agent@NAME.service.",
+            "Otherwise, if the configuration exists, only the key and the certificate are replaced."
         })
 final class JoinCommand implements Callable<Integer> {
     private static final Path SYSTEM_CONFIG = Path.of("/etc/rota/agent.yaml");
-    private static final String UNIT = "rota-agent.service";
+    private static final String DATA = "/var/lib/rota-agent";
 
     @Option(
             names = "--coordinator",
@@ -85,6 +87,9 @@ final class JoinCommand implements Callable<Integer> {
             description = "A parameter of the recipe. May be repeated.")
     private Map<String, String> parameters;
 
+    @Option(names = "--instance", paramLabel = "NAME", description = "The name of a further agent on this host. Default: the recipe's name, if the first agent has another recipe.")
+    private String instance = "";
+
     @Option(names = "--recipes", paramLabel = "DIR", description = "A directory with recipes of your own.")
     private @Nullable Path recipes;
 
@@ -113,44 +118,73 @@ final class JoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Path file = config.toAbsolutePath().normalize();
+        Path first = config.toAbsolutePath().normalize();
+        Path file = first;
         Enrollment enrollment = Enrollment.with(coordinators, fingerprint);
         try {
+            Optional<Settings> host = Files.exists(first) ? Optional.of(SettingsLoader.load(first, HostChecks.withoutTls())) : Optional.empty();
+            if (instance.isEmpty() && host.filter(h -> !h.recipe().name().equals(recipe)).isPresent()) {
+                instance = recipe;
+            }
+            if (!instance.isEmpty()) {
+                file = instanceFile(first, host.isPresent());
+            }
+            config = file;
             if (Files.exists(file)) {
-                rejoin(enrollment, file);
+                rejoin(enrollment, file, host.filter(h -> !instance.isEmpty()));
             } else {
-                join(enrollment, file);
+                join(enrollment, file, host);
             }
         } catch (AccessDeniedException e) {
             throw new IOException(e.getFile() + ": permission denied; run this command as root", e);
         }
         // Checks the certificate and the configuration as the agent will.
         var unused = SettingsLoader.load(file, new HostChecks(Clock.systemUTC()));
-        if (!noStart && file.equals(SYSTEM_CONFIG) && LocalHost.hasUnit(UNIT)) {
-            LocalHost.enableAndRestart(UNIT);
-            say("Enabled and started " + UNIT + ". 'rota nodes' shows when it is connected.");
+        String unit = instance.isEmpty() ? "rota-agent.service" : "rota-agent@" + instance + ".service";
+        if (!noStart && first.equals(SYSTEM_CONFIG) && LocalHost.hasUnit(unit)) {
+            LocalHost.enableAndRestart(unit);
+            say("Enabled and started " + unit + ". 'rota nodes' shows when it is connected.");
         } else {
             say("Start the agent with: rota-agent run --config " + file);
         }
         return ExitCode.OK.code();
     }
 
-    private void join(Enrollment enrollment, Path file) throws IOException, InterruptedException {
+    private Path instanceFile(Path first, boolean joined) throws EnrollmentException {
+        if (!joined) {
+            throw refused("--instance is for a further product, and " + first + " does not exist; join without it");
+        }
+        if (!Recipe.isName(instance)) {
+            throw refused("'" + instance + "' is not a valid name: lower-case letters, digits and -, at most 32");
+        }
+        return first.resolveSibling(stem(first) + "-" + instance + ".yaml");
+    }
+
+    private static String stem(Path file) {
+        return String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "");
+    }
+
+    /** {@code host} is the configuration of the agent that already runs here. */
+    private void join(Enrollment enrollment, Path file, Optional<Settings> host) throws IOException, InterruptedException {
         Path directory = Objects.requireNonNull(file.getParent());
-        Path dataDirectory = Objects.requireNonNullElse(data, Path.of("/var/lib/rota-agent"))
+        Path dataDirectory = Objects.requireNonNullElse(data, Path.of(host.map(h -> h.data() + "-" + instance).orElse(DATA)))
                 .toAbsolutePath()
                 .normalize();
-        Files.createDirectories(directory);
+        if (host.filter(h -> h.data().equals(dataDirectory)).isPresent()) {
+ throw refused("the first agent uses " + dataDirectory + "; give another --data");
+ }
+ String name = host.map(h -> h.node() + "-" + instance).orElse(LocalHost.shortName());
+ Files.createDirectories(directory);
         DurableFiles.directories(dataDirectory, DataLock.MODE);
         // A recipe's user must reach its scripts, also in a directory that the operator has created.
         Set<PosixFilePermission> mode = EnumSet.copyOf(DataLock.MODE);
         mode.addAll(Files.getPosixFilePermissions(dataDirectory));
         Files.setPosixFilePermissions(dataDirectory, mode);
         ConfigDraft draft = new ConfigDraft(
-                node.isEmpty() ? LocalHost.shortName() : node,
+                node.isEmpty() ? name : node,
                 coordinators,
                 dataDirectory,
-                directory.resolve(String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "") + "-tls"),
+                directory.resolve(stem(file) + "-tls"),
                 recipe,
                 Optional.ofNullable(recipes).map(path -> path.toAbsolutePath().normalize()),
                 parameters);
@@ -162,7 +196,7 @@ final class JoinCommand implements Callable<Integer> {
             FileTrees.delete(scratch);
         }
         IssuedCertificate issued =
-                enrollment.enroll(token, joining(node, draft.recipe()), IdentityFiles.in(draft.tls()));
+                enrollment.enroll(token, joining(node, name, draft.recipe(), host), IdentityFiles.in(draft.tls()));
         IdentityFiles.replace(
                 file,
                 draft.joined(issued.getName(), issued.getCoordinatorsList()).yaml(),
@@ -171,7 +205,7 @@ final class JoinCommand implements Callable<Integer> {
                 + ".");
     }
 
-    private void rejoin(Enrollment enrollment, Path file) throws IOException, InterruptedException {
+    private void rejoin(Enrollment enrollment, Path file, Optional<Settings> host) throws IOException, InterruptedException {
         Settings settings = SettingsLoader.load(file, HostChecks.withoutTls());
         if (!(node.isEmpty() || node.equals(settings.node()))
                 || !(recipe.isEmpty() || recipe.equals(settings.recipe().name()))
@@ -180,10 +214,10 @@ final class JoinCommand implements Callable<Integer> {
                 || data != null) {
             throw invalid(
                     file + " exists and is never overwritten; move it away, or join with only --coordinator, --token"
-                            + " and --ca-fingerprint to get a new certificate for node " + settings.node());
+                            + " and --ca-fingerprint to get a new certificate for node " + settings.node() + ". For a further node on this host, give --instance NAME");
         }
         IssuedCertificate issued = enrollment.enroll(
-                token, joining(settings.node(), settings.recipe().name()), Wiring.identity(settings));
+                token, joining(settings.node(), settings.node(), settings.recipe().name(), host), Wiring.identity(settings));
         say("Node " + issued.getName() + " of cluster " + issued.getCluster() + " has a new certificate. " + file
                 + " is unchanged.");
     }
@@ -204,8 +238,7 @@ final class JoinCommand implements Callable<Integer> {
         if (found.size() > 1) {
             throw refused("found several products: "
                     + found.stream().map(JoinCommand::choice).collect(Collectors.joining(", "))
-                    + "; choose one with --recipe"
-                    + (found.stream().allMatch(one -> one.service().isEmpty()) ? "" : " and --parameter"));
+                    + "; choose one with --recipe" + (found.stream().allMatch(one -> one.service().isEmpty()) ? "" : " and --parameter") + ", then join each of the others with a token of its own");
         }
         if (found.isEmpty() || (found.get(0).version().isEmpty() && !refusals.isEmpty())) {
             throw refused(refusals.isEmpty() ? nothingFound(detector, draft) : refusals.get(0));
@@ -247,12 +280,8 @@ final class JoinCommand implements Callable<Integer> {
         return invalid(reason + ". The token is still valid");
     }
 
-    private static Optional<JoiningNode> joining(String name, String recipe) throws IOException {
-        return Optional.of(JoiningNode.newBuilder()
-                .setName(name)
-                .setHostName(LocalHost.shortName())
-                .setRecipe(recipe)
-                .build());
+    private static Optional<JoiningNode> joining(String name, String proposed, String recipe, Optional<Settings> host) {
+        return Optional.of(JoiningNode.newBuilder().setName(name).setHostName(proposed).setRecipe(recipe).setBeside(host.map(Settings::node).orElse("")).build());
     }
 
     private static EnrollmentException invalid(String message) {

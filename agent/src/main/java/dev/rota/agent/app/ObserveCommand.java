@@ -61,7 +61,7 @@ final class ObserveCommand implements Callable<Integer> {
             voters.names().ifPresent(names -> out.printNames("voters: " + String.join(", ", names)));
             voters.problem().ifPresent(out::println);
             if (!contexts.observation().recipe().availability().okToStop().isEmpty()) {
-                String objection = StopChecks.objection(contexts.observation());
+                String objection = StopChecks.objection(contexts.observation()).text();
                 out.println("ok to stop: " + (objection.isEmpty() ? "yes" : "no: " + objection));
             }
             undiscovered.ifPresent(why -> out.println("discovery failed: " + why));

@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.contract.NodeRole;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
@@ -236,8 +237,7 @@ public record ContextFactory(
     }
 
     private StepContext context(Map<String, String> values, Optional<ArtifactRef> artifact) {
-        return new StepContext(
-                recipe,
+        return new StepContext(recipe.forRole(values.getOrDefault(NodeRole.PARAMETER, "")),
                 new TemplateExpander(values),
                 user,
                 places,

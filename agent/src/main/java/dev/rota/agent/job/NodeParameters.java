@@ -1,5 +1,8 @@
 package dev.rota.agent.job;
 
+import dev.rota.contract.NodeRole;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -25,7 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The values of a recipe's parameters on this node: configured, else discovered, else the default. The last successful discovery is
+ * The values of a recipe's parameters on this node: configured, else discovered, else the default. A role from the inventory overrides a discovered one. The last successful discovery is
  * stored, because steps need it while the product is stopped, also after a reboot. Thread-safe.
  */
 public final class NodeParameters {
@@ -36,6 +39,7 @@ public final class NodeParameters {
     private final String node;
     private final Map<String, String> configured;
     private volatile Map<String, String> discovered = Map.of();
+    private volatile Optional<Path> roleFile = Optional.empty();
     private Instant attempted = Instant.EPOCH;
     private Optional<String> failure = Optional.empty();
 
@@ -49,6 +53,7 @@ public final class NodeParameters {
 
     /** Reads the discovery stored in an agent's data directory, if there is one. */
     public void load(Path data) throws IOException {
+ roleFile = Optional.of(new DataLayout(data).role()).filter(file -> !recipe.availability().roles().isEmpty());
         if (recipe.installation().discover().isPresent()) {
             Properties stored = new Properties();
             stored.load(new StringReader(DurableFiles.readText(file(data)).orElse("")));
@@ -75,9 +80,10 @@ public final class NodeParameters {
     /** A value for every parameter. */
     public Map<String, String> values() {
         Map<String, String> known = new TreeMap<>(discovered);
-        known.putAll(configured);
-        return Parameters.resolve(recipe, node, known, name -> name, new Problems());
-    }
+        roleFile.map(RememberedValue::read).filter(role -> !role.isEmpty()).ifPresent(role -> known.put(NodeRole.PARAMETER, role));
+ known.putAll(configured);
+ return Parameters.resolve(recipe, node, known, name -> name, new Problems());
+ }
 
     /** The discovered values that are in use. */
     public Map<String, String> discovered() {

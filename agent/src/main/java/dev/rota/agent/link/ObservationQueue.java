@@ -146,7 +146,7 @@ final class ObservationQueue {
                 also.survey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
         Optional<Future<StopChecks.Voters>> voters =
                 also.voters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
-        Optional<Future<String>> objection =
+        Optional<Future<StopChecks.Objection>> objection =
                 also.okToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
         Observation.Builder b = encode(new ProductObserver(context, pool).observe(also.replicas(), also.master()));
         if (also.smoke()) {
@@ -167,7 +167,8 @@ final class ObservationQueue {
             found.problem().filter(p -> b.getProblemsCount() < MAX_PROBLEMS).ifPresent(b::addProblems);
         }
         if (objection.isPresent()) {
-            b.setStopObjection(objection.get().get());
+            StopChecks.Objection found = objection.get().get();
+ b.setStopObjection(found.text()).addAllStopCauses(found.causes());
         }
         if (b.getStopObjection().isEmpty()
                 && (also.patches() || (also.installs() && StopChecks.installsPackages(context)))) {
@@ -208,7 +209,7 @@ final class ObservationQueue {
 
     private static Observation.Builder encode(ProductObserver.Result seen) {
         Observation.Builder b = Observation.newBuilder()
-                .setMember(seen.member())
+                .setMember(seen.member()).setRole(seen.role()).setShard(seen.shard())
                 .setRunningVersion(seen.version())
                 .setArtifactSha256(seen.artifact())
                 .setHealthy(seen.unhealthy().isEmpty())

@@ -20,6 +20,9 @@ public final class FeatureLevel {
     /** The first level that stores checks of release sources. */
     public static final int RELEASE_CHECKS = 8;
 
+    /** The first level that stores roles, shards and shared hosts. */
+    public static final int GROUPS = 8;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = DATA_RECORD;
 

@@ -80,7 +80,8 @@ final class InventoryReader {
                 "approval",
                 "rehearsal",
                 "review");
-        List<Node> members = map.get("nodes").map(list -> list.list(this::node)).orElse(List.of());
+        Optional<Recipe> product = map.get("recipe").filter(YamlNode::isScalar).flatMap(n -> recipes.flatMap(all -> all.find(n.string())));
+ List<Node> members = map.get("nodes").map(list -> list.list(n -> node(n, product))).orElse(List.of());
         Optional<YamlNode> recipe = members.isEmpty() ? map.get("recipe") : Optional.of(map.require("recipe"));
         if (members.size() > ClusterLimits.MAX_NODES) {
             map.require("nodes")
@@ -140,16 +141,17 @@ final class InventoryReader {
         return name;
     }
 
-    private Node node(YamlNode node) {
+    private Node node(YamlNode node, Optional<Recipe> recipe) {
         YamlMap map = node.map();
-        map.allowOnly("name", "zone");
+        map.allowOnly("name", "zone", "role", "host");
         YamlNode nameNode = map.require("name");
         String name = ConfigReader.name(nameNode);
         String earlier = name.isEmpty() ? null : placeOfNode.putIfAbsent(name, nameNode.at());
         if (earlier != null) {
             nameNode.problem("node '" + name + "' is listed twice, first at " + earlier);
         }
-        return new Node(name, map.get("zone").map(InventoryReader::zone).orElse(""));
+        map.get("role").ifPresent(role -> recipe.flatMap(r -> r.unknownRole(role.word())).ifPresent(role::problem));
+ return new Node(name, map.get("zone").map(InventoryReader::zone).orElse(""), map.get("role").map(YamlNode::word).orElse(""), map.get("host").map(ConfigReader::name).orElse(""));
     }
 
     private static String zone(YamlNode node) {

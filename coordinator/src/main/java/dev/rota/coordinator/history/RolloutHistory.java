@@ -1,5 +1,6 @@
 package dev.rota.coordinator.history;
 
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Version;
@@ -224,10 +225,24 @@ public final class RolloutHistory {
                             .dropWhile(x -> !x.id().equals(r.id()))
                             .filter(x -> x.plan().cluster().equals(r.plan().cluster()))
                             .allMatch(RolloutHistory::leftAllAsItWas))
-                    .ifPresent(r ->
-                            untouched.put(c.node(), r.plan().member(c.node()).version()));
+                    .flatMap(r -> release(all, r, c.node()))
+ .ifPresent(version -> untouched.put(c.node(), version));
         }
         return untouched;
+    }
+
+    /** The release of a node that a rollout stopped. That of a neighbour is known until its own cluster is changed. */
+    private static Optional<Version> release(CoordinatorState all, RolloutState r, String node) {
+        if (r.nodes().containsKey(node)) {
+            return Optional.of(r.plan().member(node).version());
+        }
+        return r.plan().safeguards().neighbours().stream()
+                .filter(n -> n.node().equals(node))
+                .filter(n -> all.inOrder().stream()
+                        .filter(x -> x.plan().cluster().equals(n.cluster()) && x.startedAt().isAfter(r.startedAt()))
+                        .allMatch(RolloutHistory::leftAllAsItWas))
+                .map(Neighbour::version)
+                .findFirst();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.ledger;
 
+import java.util.stream.Stream;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -76,5 +77,10 @@ public record ClusterFacts(
                         .map(Inventory.Cluster::recipe)
                         .equals(before.cluster(cluster).map(Inventory.Cluster::recipe)));
         return kept.size() == data.size() ? this : new ClusterFacts(leftOver, recorded, kept);
+    }
+
+    /** A patch can leave something in a neighbour's cluster, even while a rollout of that cluster waits. */
+    ClusterFacts withMoreLeftOver(String cluster, List<Compensation> more) {
+        return withLeftOver(cluster, Stream.concat(leftOver(cluster).stream(), more.stream()).distinct().toList());
     }
 }

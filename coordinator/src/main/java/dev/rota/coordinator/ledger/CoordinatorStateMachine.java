@@ -1,5 +1,6 @@
 package dev.rota.coordinator.ledger;
 
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.data.ClusterData;
@@ -361,7 +362,14 @@ public final class CoordinatorStateMachine {
 
     private static CoordinatorState ended(CoordinatorState before, RolloutState r) {
         ClusterFacts facts = DataRecords.ended(before, r).clusterFacts();
-        return before.withClusterFacts(Drift.ended(facts.withLeftOver(r.plan().cluster(), r.compensations()), r));
+        facts = facts.withMoreLeftOver(r.plan().cluster(), r.compensations());
+        for (Neighbour n : r.plan().safeguards().neighbours()) {
+            facts = facts.withMoreLeftOver(n.cluster(), r.compensations().stream()
+                    .filter(c -> c.rollout().equals(r.id()) && c.node().equals(n.beside()) && n.phases().contains(c.phase()))
+                    .map(c -> new Compensation(c.rollout(), n.node(), c.phase(), c.since()))
+                    .toList());
+        }
+        return before.withClusterFacts(Drift.ended(facts, r));
     }
 
     /** The oldest rollout that has ended and that nothing else depends on, else the oldest that has ended. */

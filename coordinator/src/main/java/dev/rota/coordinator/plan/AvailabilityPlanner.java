@@ -1,5 +1,12 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
+import dev.rota.coordinator.domain.plan.Operation;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -38,16 +45,66 @@ public final class AvailabilityPlanner implements Planner {
             return invalid.get();
         }
         PlanInputs in = whole.without(selection);
-        PlanResult result = planner.plan(in, request.with(bounded(in, request.options())));
+        Optional<Refused> unassigned = in.topology().refusal();
+ if (unassigned.isPresent()) {
+ return unassigned.get();
+ }
+ PlanResult result = planner.plan(in, request.with(bounded(in, request.options())));
         if (!(result instanceof PlanResult.Planned planned)) {
             return result;
         }
         Plan plan = planned.plan();
         Optional<Refused> refused = stopsExcluded(in, plan)
-                .or(() -> breaksQuorum(in, plan, request.options()))
+                .or(() -> plan.groups().stream().flatMap(g -> breaksQuorum(in, plan, g, request.options()).or(() -> tooFew(plan, g)).stream()).findFirst())
+ .or(() -> outOfOrder(in, plan))
                 .or(() -> absentMayServe(plan, in.recipe(), in.observations())
                         .map(why -> new Refused(RefusalCode.NODE_UNKNOWN, why)));
-        return refused.isPresent() ? refused.get() : result;
+        List<String> objections = AvailabilityWarnings.objections(in, takingTurns(plan));
+ return refused.isPresent() ? refused.get() : new PlanResult.Planned(objections.isEmpty() ? plan : plan.withWarnings(objections));
+    }
+
+    /** The nodes that a soft hop takes out of service. */
+    private static Set<String> takingTurns(Plan plan) {
+        return IntStream.range(0, plan.batches().size())
+                .filter(i -> plan.hopOf(i).mode() == Mode.SOFT)
+                .boxed()
+                .flatMap(i -> takenOut(plan.batches().get(i)).stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static List<String> takenOut(Plan.Batch batch) {
+        return batch.lanes().stream()
+                .filter(lane -> lane.steps().stream().anyMatch(step -> !step.undo() && TAKES_OUT.contains(step.phase())))
+                .map(Plan.Lane::node)
+                .toList();
+    }
+
+    private static Optional<Refused> tooFew(Plan plan, NodeGroup g) {
+        if (g.id().equals(GroupId.NONE) || g.nodes().size() > g.minServing() || g.among(takingTurns(plan)).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Refused(RefusalCode.MIN_SERVING,
+                g.id().label() + " needs " + g.minServing() + " serving, and only " + (g.nodes().size() - 1) + " would serve during a turn; "
+                        + (g.absent() > 0 ? "start the excluded nodes" : "add a node") + ", or accept an outage with --mode full-stop"));
+    }
+
+    /** Safety rule 26: no role changes its release while a running node of a role that must go first stays behind. */
+    private static Optional<Refused> outOfOrder(PlanInputs in, Plan plan) {
+        if (!(plan.operation() instanceof Operation.Upgrade)) {
+            return Optional.empty();
+        }
+        Topology topology = in.topology();
+        NodeSelection selection = plan.options().selection();
+        int direction = Integer.signum(plan.to().compareTo(plan.from()));
+        List<String> behind = plan.members().stream().filter(m -> !m.version().equals(plan.to())).map(Plan.Member::node).toList();
+        Comparator<String> order = Comparator.comparingInt(n -> direction * topology.rank(n));
+        Optional<String> last = behind.stream().filter(selection::includes).max(order);
+        return behind.stream()
+                .filter(n -> !selection.includes(n) && last.filter(l -> order.compare(n, l) < 0).isPresent())
+                .findFirst()
+                .map(n -> new Refused(RefusalCode.SELECTION,
+                        "role " + topology.of(n).role() + " goes before role " + topology.of(last.orElseThrow()).role() + ", and " + n
+                                + " does not run " + plan.to() + " yet; include it, or leave out " + last.orElseThrow()));
     }
 
     /**
@@ -55,7 +112,10 @@ public final class AvailabilityPlanner implements Planner {
      * otherwise excluding a dead node would achieve nothing.
      */
     private static RolloutOptions bounded(PlanInputs in, RolloutOptions asked) {
-        int present = in.cluster().nodes().size();
+        if (in.recipe().grouped()) {
+ return asked;
+ }
+ int present = in.cluster().nodes().size();
         int all = present + in.absent().size();
         int max = asked.maxUnavailable().atMost(all);
         int slots = Math.max(Math.min(max, 1), max - excludedOut(in, asked.selection()));
@@ -120,52 +180,48 @@ public final class AvailabilityPlanner implements Planner {
                                         .orElse("of the plan")));
     }
 
-    private static Optional<Refused> breaksQuorum(PlanInputs in, Plan plan, RolloutOptions asked) {
-        if (!plan.safeguards().quorum() || plan.operation().keepsNodesInService()) {
+    private static Optional<Refused> breaksQuorum(PlanInputs in, Plan plan, NodeGroup group, RolloutOptions asked) {
+        if (!group.keepsQuorum() || plan.operation().keepsNodesInService()) {
             return Optional.empty();
         }
-        Optional<Quorum> quorum = in.quorum();
+        Optional<Quorum> quorum = in.topology().quorum(group);
         if (plan.hops().stream().noneMatch(hop -> hop.mode() == Mode.SOFT)) {
             int size = quorum.map(Quorum::size)
-                    .orElse(plan.members().size() + in.absent().size());
+                    .orElse(group.nodes().size() + group.absent());
             int started =
-                    quorum.map(q -> q.voting().size()).orElse(plan.members().size());
+                    quorum.map(q -> q.voting().size()).orElse(group.nodes().size());
             return started > size / 2
                     ? Optional.empty()
                     : Optional.of(
                             new Refused(
                                     RefusalCode.QUORUM,
                                     "a full stop would start only " + started + " of " + size
-                                            + " members, too few for a quorum; start the others, or remove dead members from the product"));
+                                            + " members" + group.id().where() + ", too few for a quorum; start the others, or remove dead members from the product"));
         }
-        return quorum.map(q -> tooManyAtOnce(in, q, asked).or(() -> lostInTurn(in, q, plan)))
+        return quorum.map(q -> tooManyAtOnce(in, q, asked).or(() -> lostInTurn(in, q, plan, group)))
                 .orElseGet(
                         () -> Optional.of(
                                 "no node reports the voting members, so the quorum cannot be checked; see 'rota-agent observe'"))
-                .map(why -> new Refused(RefusalCode.QUORUM, why + ", or accept an outage with --mode full-stop"));
+                .map(why -> new Refused(RefusalCode.QUORUM, (group.id().label().isEmpty() ? "" : group.id().label() + ": ") + why + ", or accept an outage with --mode full-stop"));
     }
 
     private static Optional<String> tooManyAtOnce(PlanInputs in, Quorum quorum, RolloutOptions asked) {
         int max = asked.maxUnavailable()
                 .atMost(in.cluster().nodes().size() + in.absent().size());
         int spare = quorum.size() - quorum.majority();
-        return spare >= 1 && max > spare
+        return spare >= 1 && max > spare && !in.recipe().grouped()
                 ? Optional.of("--max-unavailable " + max + " would break the quorum, which needs " + quorum.majority()
                         + " of " + quorum.size() + " members; use at most " + spare)
                 : Optional.empty();
     }
 
     /** A node counts as up after its turn; its health gate checks that. */
-    private static Optional<String> lostInTurn(PlanInputs in, Quorum now, Plan plan) {
+    private static Optional<String> lostInTurn(PlanInputs in, Quorum now, Plan plan, NodeGroup group) {
         Quorum quorum = now;
         List<String> stopped = in.stopped();
         for (int i = 0; i < plan.batches().size(); i++) {
-            List<String> turn = plan.batches().get(i).lanes().stream()
-                    .filter(lane ->
-                            lane.steps().stream().anyMatch(step -> !step.undo() && TAKES_OUT.contains(step.phase())))
-                    .map(Plan.Lane::node)
-                    .toList();
-            boolean alreadyDown = plan.hopOf(i).firstBatch() == 0 && stopped.containsAll(turn);
+            List<String> turn = takenOut(plan.batches().get(i)).stream().filter(group::has).toList();
+boolean alreadyDown = plan.hopOf(i).firstBatch() == 0 && stopped.containsAll(turn);
             Optional<String> lost =
                     turn.isEmpty() || alreadyDown || plan.hopOf(i).mode() != Mode.SOFT
                             ? Optional.empty()

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import java.util.Collection;
+import java.util.Optional;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.NameLists;
@@ -13,7 +16,9 @@ import java.util.stream.Collectors;
 
 /** Warnings about nodes that do not serve when a plan is made. */
 public final class AvailabilityWarnings {
-    private AvailabilityWarnings() {}
+    private static final int MAX_OBJECTIONS = 5;
+
+ private AvailabilityWarnings() {}
 
     /** The warnings for a plan that works on these nodes. */
     public static List<String> of(PlanInputs in, List<Inventory.Node> nodes, boolean upgrade) {
@@ -29,7 +34,7 @@ public final class AvailabilityWarnings {
             if (seen == null || seen.healthy()) {
                 continue;
             }
-            if (masters.contains(seen.member())) {
+            if (masters.contains(n.name())) {
                 warnings.add(n.name() + " is the master and fails its health check. Until its turn it counts against"
                         + " --max-unavailable: repair it first, or raise that limit for a soft rollout");
             } else if (in.status(n.name()) == NodeStatus.STOPPED) {
@@ -44,12 +49,23 @@ public final class AvailabilityWarnings {
             warnings.add("keep " + NameLists.text(in.absent())
                     + " stopped until upgraded too, unless the old release may run beside the new one");
         }
-        in.quorum()
-                .filter(q -> in.recipe().availability().quorum()
-                        && q.unobserved().size() > in.absent().size())
-                .ifPresent(q -> warnings.add("members that are not in the inventory count as down and stay unchanged: "
+        Topology topology = in.topology();
+        topology.groups(RolloutOptions.DEFAULT).stream()
+                .filter(g -> g.checks().quorum())
+                .flatMap(g -> topology.quorum(g).filter(q -> q.unobserved().size() > g.absent()).stream())
+                .forEach(q -> warnings.add("members that are not in the inventory count as down and stay unchanged: "
                         + NameLists.text(q.unobserved())));
         return warnings;
+    }
+
+    /** The objections of {@code ok_to_stop} on nodes that take a turn. */
+    public static List<String> objections(PlanInputs in, Collection<String> nodes) {
+        return nodes.stream()
+                .flatMap(n -> Optional.ofNullable(in.observations().get(n)).stream())
+                .filter(o -> o.healthy() && !o.stopObjection().orElse("").isEmpty())
+                .limit(MAX_OBJECTIONS)
+                .map(o -> o.node() + " is not ok to stop now, and its turn waits until it is: " + o.stopObjection().orElseThrow())
+                .toList();
     }
 
     private static String status(PlanInputs in, String node) {

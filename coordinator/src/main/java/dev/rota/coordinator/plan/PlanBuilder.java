@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -31,7 +32,9 @@ public final class PlanBuilder {
     private boolean replicasCompared;
     private List<String> absent = List.of();
     private Optional<MetricPolicy> metrics = Optional.empty();
-    private Evidence evidence = Evidence.none();
+    private Optional<Topology> topology = Optional.empty();
+ private List<Neighbour> neighbours = List.of();
+ private Evidence evidence =  Evidence.none();
     private final SortedMap<String, String> basis = new TreeMap<>();
 
     public PlanBuilder(
@@ -48,7 +51,7 @@ public final class PlanBuilder {
         this.by = by;
         this.options = options;
         this.gate = options.gate().applyTo(recipe.gate());
-        this.replicasCompared = recipe.replicas().isPresent();
+        this.replicasCompared = recipe.replicas().isPresent() || recipe.availability().roles().stream().anyMatch(r -> r.replicas().isPresent());
     }
 
     /** Creates a builder for a request, and adds the cluster's monitoring to its options. */
@@ -56,6 +59,7 @@ public final class PlanBuilder {
         RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
         PlanBuilder builder = new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
         builder.absent = in.absent();
+ builder.topology(in.topology());
         builder.basis.putAll(PlanBasis.unanswering(in.unanswering()));
         builder.metrics = in.monitoring().metrics();
         return builder;
@@ -66,7 +70,17 @@ public final class PlanBuilder {
         return this;
     }
 
-    public PlanBuilder gate(GateSettings value) {
+    public PlanBuilder topology(Topology value) {
+ topology = Optional.of(value).filter(any -> recipe.grouped());
+ return this;
+ }
+
+ public PlanBuilder neighbours(List<Neighbour> value) {
+ neighbours = value;
+ return this;
+ }
+
+ public PlanBuilder gate(GateSettings value) {
         gate = value;
         return this;
     }
@@ -106,7 +120,7 @@ public final class PlanBuilder {
                 turns,
                 recipe.members().isPresent(),
                 replicasCompared,
-                Safeguards.of(recipe, absent),
+                Safeguards.of(recipe, absent, topology.map(t -> t.groups(options)).orElse(List.of()), neighbours),
                 evidence,
                 options.with(options.monitoring().withMetrics(metrics.filter(m -> operation.gatedByMetrics()))),
                 basis,

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -233,12 +234,19 @@ public record PlanInputs(
                 .toList();
     }
 
-    /** The product's voting members; empty if they should be reported and no node does. */
-    public Optional<Quorum> quorum() {
-        SortedMap<String, String> members = new TreeMap<>();
-        cluster.nodeNames()
-                .forEach(n -> Optional.ofNullable(observations.get(n)).ifPresent(o -> members.put(n, o.member())));
-        return Quorum.of(members, absent.size(), Safeguards.of(recipe, absent).votersListed(), observations);
+    /** The cluster's roles and shards. */
+    public Topology topology() {
+        return new Topology(cluster, recipe, observations, absent);
+    }
+
+    /** The members that vote in some group, or are listed by it, and that match no observed node. */
+    public List<String> unobservedMembers() {
+        Topology topology = topology();
+        return topology.groups(RolloutOptions.DEFAULT).stream()
+                .flatMap(g -> topology.quorum(g).stream())
+                .flatMap(q -> q.unobserved().stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns a copy without the unselected nodes that report no version. They become {@link #absent} and keep their observations. */
@@ -247,9 +255,17 @@ public record PlanInputs(
                 .filter(n -> !selection.includes(n)
                         && Optional.ofNullable(observations.get(n))
                                 .flatMap(NodeObservation::version)
-                                .isEmpty())
-                .toList();
-        List<Inventory.Node> present =
+                                .isEmpty()).toList();
+ return without(down);
+    }
+
+    /** Returns a copy in which the nodes that are not seen serving are {@link #absent}. */
+    public PlanInputs serving() {
+        return without(cluster.nodeNames().stream().filter(n -> status(n) != NodeStatus.SERVING).toList());
+    }
+
+    private PlanInputs without(List<String> down) {
+ List<Inventory.Node> present =
                 cluster.nodes().stream().filter(n -> !down.contains(n.name())).toList();
         Inventory.Cluster rest = new Inventory.Cluster(cluster.name(), cluster.recipe(), present, cluster.assume());
         return new PlanInputs(

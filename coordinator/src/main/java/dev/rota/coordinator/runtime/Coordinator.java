@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.runtime.planning.NeighbourSurveys;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -238,12 +239,7 @@ public final class Coordinator implements AutoCloseable {
                 links,
                 loop,
                 post,
-                node -> config.inventory()
-                        .clusterOf(node)
-                        .filter(c -> config.missingRecipe(c).isEmpty())
-                        .map(c -> revisions.observedWith(
-                                c, committed.get().active(c.name()).map(RolloutState::plan)))
-                        .orElse(""));
+                node -> config.inventory().clusterOf(node).filter(c -> config.missingRecipe(c).isEmpty()).map(c -> revisions.observedWith(c, committed.get().active(c.name()).map(RolloutState::plan))).orElse(""), config::inventory);
         this.observer = new ClusterObserver(config, looks, checks, post);
         this.rota = new RotaObserver(members, memberChanges, journal::term, agents, post, clock);
         Trigger reconcile = new Trigger();
@@ -373,7 +369,7 @@ public final class Coordinator implements AutoCloseable {
                 revisions,
                 proposer,
                 observer,
-                system -> new PlannerFactory(agentQueries, system, store::find),
+                system -> new PlannerFactory(agentQueries, system, store::find, new NeighbourSurveys(state, config, revisions, observer, preconditions, clock)),
                 preconditions,
                 new WindowBindings(state, revisions),
                 forecasts,

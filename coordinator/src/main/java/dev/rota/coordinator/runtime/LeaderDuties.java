@@ -104,8 +104,8 @@ final class LeaderDuties implements Proposer.Listener {
     }
 
     private Inventory declareConfiguration() throws Refusal {
-        Inventory inventory = config.inventory();
-        if (!proposer.visibleState().inventory().equals(inventory)) {
+        Inventory inventory = config.inventory().declared();
+ if (!proposer.visibleState().inventory().equals(inventory)) {
             proposer.propose(new Entry.InventoryDeclared(inventory));
         }
         Optional<Entry> address = members.undeclared();

@@ -25,8 +25,9 @@ public final class InventoryService {
     public CompletableFuture<InventoryChange> add(Identity caller, AddNodeRequest q) {
         return gate.call(caller, Role.ADMIN, by -> {
             validate(q.getRequestId(), q.getCluster(), q.getNode(), q.getRecipe());
-            Optional<String> zone = q.hasZone() ? Optional.of(q.getZone()) : Optional.empty();
-            return respond(changes.add(q.getRequestId(), q.getCluster(), q.getNode(), zone, q.getRecipe(), by));
+            validate(q.getRequestId(), q.getRole(), q.getHost());
+ NodeChanges.Settings given = new NodeChanges.Settings(Optional.of(q.getZone()).filter(zone -> q.hasZone()), Optional.of(q.getRole()).filter(role -> q.hasRole()), Optional.of(q.getHost()).filter(host -> q.hasHost()));
+ return respond(changes.add(q.getRequestId(), q.getCluster(), q.getNode(), given, q.getRecipe(), by));
         });
     }
 

@@ -24,6 +24,16 @@ public record DataLayout(Path data) {
         return data.resolve("stale-modules");
     }
 
+    /** The file with the role that the inventory gives this node. */
+    public Path role() {
+        return data.resolve("role");
+    }
+
+    /** The file with the last answer of the query {@code shard}. */
+    public Path shard() {
+        return data.resolve("shard");
+    }
+
     /** The state that recipes keep between steps, with one directory per recipe. */
     public Path state() {
         return data.resolve("state");

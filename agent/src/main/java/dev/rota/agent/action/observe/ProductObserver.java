@@ -1,5 +1,8 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.NodeRole;
+import dev.rota.agent.file.RememberedValue;
+import dev.rota.contract.ClusterLimits;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.DiskSpace;
@@ -44,6 +47,8 @@ public final class ProductObserver {
      * @param replicas the result of the replica query; empty if it was skipped or failed
      * @param master the product's leading member; empty if the query was skipped or failed
      * @param notStopped see {@link StopChecks#notStopped}; evaluated only if the product has no version and is not healthy
+     * @param role empty unless the recipe has roles
+     * @param shard empty if the recipe has none, or the product runs and does not name it
      * @param problems what could not be determined
      * @param productMs total milliseconds spent in the product's commands and endpoints
      */
@@ -57,8 +62,7 @@ public final class ProductObserver {
             Optional<String> master,
             Optional<String> notStopped,
             long diskFreeBytes,
-            List<String> problems,
-            long productMs) {}
+            List<String> problems, long productMs, String role, String shard) {}
 
     /** Observes the product without querying its master. */
     public Result observe(boolean withReplicas) throws InterruptedException {
@@ -84,7 +88,8 @@ public final class ProductObserver {
                 withMaster && context.recipe().master().isPresent()
                         ? Optional.of(pool.submit(() -> product.master(deadline)))
                         : Optional.empty();
-        Future<String> artifact = pool.submit(new InstalledReleases(context)::artifact);
+        Optional<Future<String>> shard = context.recipe().availability().shard().map(query -> pool.submit(() -> product.shard(deadline)));
+ Future<String> artifact = pool.submit(new InstalledReleases(context)::artifact);
         Optional<String> versionSeen = get(version, "version", problems);
         Optional<List<String>> healthSeen = get(health, "health", problems);
         Optional<SortedSet<String>> membersSeen =
@@ -92,7 +97,9 @@ public final class ProductObserver {
         Optional<SortedMap<String, String>> replicasSeen =
                 replicas.isPresent() ? get(replicas.get(), "replicas", problems) : Optional.empty();
         Optional<String> masterSeen = master.isPresent() ? get(master.get(), "master", problems) : Optional.empty();
-        long productMs = Duration.ofNanos(System.nanoTime() - begun).toMillis();
+        Optional<String> shardSeen = shard.isPresent() ? get(shard.get(), "shard", problems) : Optional.empty();
+ shardSeen.ifPresent(name -> RememberedValue.write(context.places().shard(), name));
+ long productMs = Duration.ofNanos(System.nanoTime() - begun).toMillis();
         String unhealthy = unhealthy(healthSeen, versionSeen, problems);
         return new Result(
                 text(
@@ -112,15 +119,22 @@ public final class ProductObserver {
                 problems.stream()
                         .limit(MAX_PROBLEMS)
                         .map(p -> cut(p, MAX_PROBLEM))
-                        .toList(),
-                productMs);
+                        .toList(), productMs, role(),
+ shardSeen.orElseGet(() -> shard.isPresent() && versionSeen.isEmpty() ? RememberedValue.read(context.places().shard()) : ""));
+    }
+
+    private String role() {
+        return context.recipe().availability().roles().isEmpty() ? "" : cut(context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
     }
 
     /** Without health conditions, the product counts as healthy if its version query succeeds. */
     private String unhealthy(Optional<List<String>> health, Optional<String> version, List<String> problems) {
-        if (health.isEmpty()) {
-            return "cannot check health";
-        }
+        if (!context.recipe().availability().roles().isEmpty() && context.recipe().role(role()).isEmpty()) {
+ return role().isEmpty() ? "the node has no role" : "the recipe has no role '" + role() + "'";
+ }
+ if (health.isEmpty()) {
+ return "cannot check health";
+ }
         if (context.recipe().health().isEmpty() && version.isEmpty()) {
             return problems.isEmpty() ? "no version" : problems.get(0);
         }
@@ -171,6 +185,12 @@ public final class ProductObserver {
         lines.put("members", seen.members().map(m -> String.join(", ", m)).orElse("unknown"));
         seen.replicas().ifPresent(r -> lines.put("replicas", r.toString()));
         seen.master().ifPresent(m -> lines.put("master", m));
+ if (!seen.role().isEmpty()) {
+ lines.put("role", seen.role());
+ }
+ if (!seen.shard().isEmpty()) {
+ lines.put("shard", seen.shard());
+ }
         lines.put("disk free", seen.diskFreeBytes() / (1024 * 1024) + " MB");
         lines.put("took", seen.productMs() + " ms");
         seen.problems().forEach(p -> lines.merge("problems", p, (a, b) -> a + "; " + b));

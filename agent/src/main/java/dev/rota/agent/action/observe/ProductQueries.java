@@ -64,7 +64,7 @@ public final class ProductQueries {
         Matcher found = ask(query, deadline, what);
         SortedSet<String> members = new TreeSet<>();
         while (found.find()) {
-            members.add(member(found));
+            members.add(name(found, "member"));
         }
         if (members.isEmpty()) {
             throw none(what, found);
@@ -113,15 +113,24 @@ public final class ProductQueries {
         if (!found.find()) {
             throw none("the master", found);
         }
-        return member(found);
+        return name(found, "member");
     }
 
-    private static String member(Matcher found) throws ActionFailure {
-        String name = group(found, "member");
+    /** The group of replicas that this node belongs to. */
+    String shard(Deadline deadline) throws ActionFailure, InterruptedException {
+        Matcher found = ask(context.recipe().availability().shard().orElseThrow(() -> noQuery("shard")), deadline, "the shard");
+        if (!found.find()) {
+            throw none("the shard", found);
+        }
+        return name(found, "shard");
+    }
+
+    private static String name(Matcher found, String kind) throws ActionFailure {
+ String name = group(found, kind);
         if (name.length() > ClusterLimits.MAX_MEMBER_NAME) {
             throw new ActionFailure(
                     StepCode.UNEXPECTED_OUTPUT,
-                    "the query found a member name of " + name.length() + " characters, and the limit is "
+                    "the query found a " + kind + " name of " + name.length() + " characters, and the limit is "
                             + ClusterLimits.MAX_MEMBER_NAME + "; correct the recipe's pattern");
         }
         return name;

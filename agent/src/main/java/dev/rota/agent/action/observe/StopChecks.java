@@ -1,5 +1,7 @@
 package dev.rota.agent.action.observe;
 
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -22,6 +24,8 @@ public final class StopChecks {
     private static final int MAX_PROBLEM = 500;
 
     private static final int UNIT_NOT_ACTIVE = 3;
+    private static final int MAX_CAUSES = 20;
+    private static final Pattern CAUSE = Pattern.compile("^cause: (\\S{1,255})$", Pattern.MULTILINE);
 
     private StopChecks() {}
 
@@ -43,11 +47,24 @@ public final class StopChecks {
         }
     }
 
-    /** The {@code ok_to_stop} conditions that do not hold; empty if all do. */
-    public static String objection(StepContext context) throws InterruptedException {
-        List<String> missing = new ConditionEvaluator(context)
-                .allMissing(context.recipe().availability().okToStop(), Deadline.in(LIMIT, context.clock()));
-        return ProductObserver.cut(String.join("; ", missing), MAX_OBJECTION);
+    /**
+     * The {@code ok_to_stop} conditions that fail.
+     *
+     * @param text empty if all pass
+     * @param causes the members that their output names in lines {@code cause: MEMBER}
+     */
+    public record Objection(String text, List<String> causes) {}
+
+    /** Evaluates the recipe's {@code ok_to_stop}. */
+    public static Objection objection(StepContext context) throws InterruptedException {
+        List<ConditionEvaluator.Answer> failed = new ArrayList<>();
+        Deadline deadline = Deadline.in(LIMIT, context.clock());
+        for (Condition condition : context.recipe().availability().okToStop()) {
+            new ConditionEvaluator(context).missing(List.of(condition), deadline).ifPresent(failed::add);
+        }
+        return new Objection(
+                ProductObserver.cut(failed.stream().map(ConditionEvaluator.Answer::found).collect(Collectors.joining("; ")), MAX_OBJECTION),
+                failed.stream().flatMap(answer -> CAUSE.matcher(answer.output()).results()).map(line -> line.group(1)).distinct().limit(MAX_CAUSES).toList());
     }
 
     /** Whether the phase {@code install} uses the package manager on this node. */

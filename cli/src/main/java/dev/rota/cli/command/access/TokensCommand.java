@@ -59,7 +59,7 @@ public final class TokensCommand extends CommandGroup {
         @Option(names = "--operator", paramLabel = "NAME", description = "Admit this operator instead of a node.")
         String operator = "";
 
-        @Option(names = "--role", paramLabel = "ROLE", description = "The operator's role: viewer, operator or admin.")
+        @Option(names = "--role", paramLabel = "ROLE", description = "The operator's role: viewer, operator or admin. For a node: a role of its recipe.")
         String role = "";
 
         @Option(

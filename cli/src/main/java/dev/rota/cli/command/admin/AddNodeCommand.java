@@ -1,5 +1,6 @@
 package dev.rota.cli.command.admin;
 
+import java.util.Optional;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "add",
         header = "Add a node to a cluster.",
         description = "Add a node on all coordinators, so that its agent may connect. With --recipe, a missing cluster"
-                + " is created. For a node that is already in the cluster, --zone changes its zone. Refused during a"
+                + " is created. For a node that is already in the cluster, the options change its settings. Refused during a"
                 + " rollout of the cluster. Requires the admin role.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota nodes add chat n4 --zone b", "  rota nodes add queue q1 --recipe rabbitmq"})
@@ -33,6 +34,12 @@ public final class AddNodeCommand extends RemoteCommand {
             paramLabel = "ZONE",
             description = "The node's failure domain; \"\" removes it. Default: none.")
     @Nullable String zone;
+
+    @Option(names = "--role", paramLabel = "ROLE", description = "The node's role in its recipe; \"\" removes it. Default: the one that its agent finds.")
+    @Nullable String role;
+
+    @Option(names = "--host", paramLabel = "NAME", description = "Another node on the same host, or a name for that host; \"\" removes it.")
+    @Nullable String host;
 
     @Option(names = "--recipe", paramLabel = "RECIPE", description = "The recipe of a new cluster.")
     String recipe = "";
@@ -50,7 +57,9 @@ public final class AddNodeCommand extends RemoteCommand {
                 .setRecipe(recipe);
         if (zone != null) {
             request.setZone(zone);
-        }
+ }
+ Optional.ofNullable(role).ifPresent(request::setRole);
+ Optional.ofNullable(host).ifPresent(request::setHost);
         return context()
                 .show(client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()), InventoryChangeView::text);
     }

@@ -1,5 +1,7 @@
 package dev.rota.cli.view.admin;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Cell;
 import dev.rota.cli.view.layout.Column;
@@ -21,10 +23,7 @@ public final class NodesView {
         if (nodes.getNodesList().isEmpty()) {
             return "No nodes.\n";
         }
-        Table table = Table.of(
-                Column.left("CLUSTER"),
-                Column.left("NODE"),
-                Column.left("ZONE"),
+        Table table = Table.of(Column.left("CLUSTER"), Column.left("NODE"), Column.left("ZONE"),
                 Column.left("VERSION"),
                 Column.left("SERVING"),
                 Column.folded("AGENT", 8),
@@ -34,7 +33,7 @@ public final class NodesView {
         nodes.getNodesList()
                 .forEach(node -> table.row(
                         Cell.of(node.getCluster()),
-                        Cell.of(node.getName()),
+                        Cell.of(node.getName() + place(node)),
                         Cell.of(node.getZone()),
                         Cell.of(node.getVersion()),
                         serving(node),
@@ -52,7 +51,13 @@ public final class NodesView {
         return text.toString();
     }
 
-    /** A healthy node that a rollout has taken out does not serve. Older coordinators send no status. */
+    private static String place(Node node) {
+ String place = Stream.of(node.getRole(), node.getShard().isEmpty() ? "" : "shard " + node.getShard(), node.getHost().isEmpty() ? "" : "on " + node.getHost())
+         .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+ return place.isEmpty() ? "" : " (" + place + ")";
+ }
+
+ /** A healthy node that a rollout has taken out does not serve. Older coordinators send no status. */
     private static Cell serving(Node node) {
         String status = node.getConnected() ? node.getStatus() : "unknown";
         return status.equals("stopped") || status.equals("unknown")

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
@@ -64,7 +65,7 @@ public final class ObservationCodec {
                         .map(s -> new SmokeReport(
                                 List.copyOf(s.getTestsList()),
                                 sorted(s.getFailuresMap()),
-                                List.copyOf(s.getFailedChecksList()))));
+                                List.copyOf(s.getFailedChecksList()))), new GroupId(o.getRole(), o.getShard()), List.copyOf(o.getStopCausesList()));
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -76,7 +76,7 @@ public final class PlanCodec {
         }
         OptionsCodec.write(p, b);
         if (!p.safeguards().equals(Safeguards.NONE)) {
-            b.setSafeguards(encode(p.safeguards()));
+            b.setSafeguards(SafeguardsCodec.encode(p.safeguards()));
         }
         if (!first.rollbackPath().equals(RollbackPath.NONE)) {
             b.setWayBack(HopCodec.encode(first.rollbackPath()));
@@ -92,20 +92,6 @@ public final class PlanCodec {
                         .setArtifactSha256(m.artifactSha256())));
         p.batches().forEach(batch -> b.addBatches(encode(batch)));
         return OperationCodec.write(p, b).build();
-    }
-
-    private static SafeguardsRecord encode(Safeguards s) {
-        return SafeguardsRecord.newBuilder()
-                .setQuorum(s.quorum())
-                .setVotersListed(s.votersListed())
-                .setOkToStop(s.okToStop())
-                .setFinalizes(s.finalizes())
-                .addAllAbsent(s.absent())
-                .build();
-    }
-
-    private static Safeguards decode(SafeguardsRecord r) {
-        return new Safeguards(r.getQuorum(), r.getVotersListed(), r.getOkToStop(), r.getFinalizes(), r.getAbsentList());
     }
 
     private static BatchRecord encode(Plan.Batch batch) {
@@ -168,7 +154,7 @@ public final class PlanCodec {
                 OptionsCodec.decode(r.getPolicy().getTurns()),
                 r.getMembersCompared(),
                 r.getReplicasCompared(),
-                decode(r.getSafeguards()),
+                SafeguardsCodec.decode(r.getSafeguards()),
                 EvidenceCodec.decode(r.getEvidence()),
                 OptionsCodec.decode(r),
                 ObservationCodec.sorted(r.getBasisMap()),

@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param sha256 of the token, which is never stored
  * @param principal the principal it admits; if the name is empty, a node chooses its own
- * @param role the role granted to an operator
+ * @param role the role granted to an operator, or a node's role in its recipe
  * @param cluster the cluster that a node joins; empty for the cluster of the node's product
  * @param usedWithKey SHA-256 of the public key that was certified; empty while the token is unused
  */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +42,22 @@ public record Inventory(List<Cluster> clusters) {
         }
     }
 
-    /** One host with one agent; {@code zone} is its failure domain, empty if none was given. */
-    public record Node(String name, String zone) {
+    /**
+     * One installation of a product with its agent. The other components are empty if they were not given.
+     *
+     * @param zone its failure domain
+     * @param host the name that it shares with the other nodes of its host
+     */
+    public record Node(String name, String zone, String role, String host) {
+        public Node(String name, String zone) {
+            this(name, zone, "", "");
+        }
+
+        /** A host is named after its first node, unless the inventory says otherwise. */
+        public String hostName() {
+            return host.isEmpty() ? name : host;
+        }
+
         /** The maximum length of a zone name. */
         public static final int MAX_ZONE = 63;
     }
@@ -79,5 +94,23 @@ public record Inventory(List<Cluster> clusters) {
 
     public int nodeCount() {
         return clusters.stream().mapToInt(c -> c.nodes().size()).sum();
+    }
+
+    /** The inventory as the journal declares it: without roles and hosts, which earlier releases would drop. */
+    public Inventory declared() {
+        return new Inventory(clusters.stream()
+                .map(c -> new Cluster(c.name(), c.recipe(), c.nodes().stream().map(n -> new Node(n.name(), n.zone())).toList(), c.assume()))
+                .toList());
+    }
+
+    /** For each node that shares its host, the other nodes on it. */
+    public SortedMap<String, List<String>> neighbours() {
+        SortedMap<String, List<String>> byHost = new TreeMap<>();
+        clusters.forEach(c -> c.nodes().forEach(n -> byHost.computeIfAbsent(n.hostName(), h -> new ArrayList<>()).add(n.name())));
+        SortedMap<String, List<String>> byNode = new TreeMap<>();
+        byHost.values().stream()
+                .filter(nodes -> nodes.size() > 1)
+                .forEach(nodes -> nodes.forEach(n -> byNode.put(n, nodes.stream().filter(other -> !other.equals(n)).sorted().toList())));
+        return byNode;
     }
 }

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,19 +15,30 @@ import java.util.TreeSet;
 public final class MembershipCheck {
     private MembershipCheck() {}
 
-    /** Returns one sentence per node whose member list lacks a responding node of the cluster. Nodes without a list are skipped. */
+    /** Returns one sentence per node whose member list lacks a responding node of its group. Nodes without a list are skipped. */
     public static List<String> disagreements(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
+        return disagreements(cluster.nodeNames(), view);
+    }
+
+    /** The same for these nodes. */
+    public static List<String> disagreements(Collection<String> nodes, Map<String, NodeObservation> view) {
+        return nodes.stream()
+                .flatMap(n -> observed(view, n).filter(NodeObservation::answers).stream())
+                .collect(Collectors.groupingBy(NodeObservation::group, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(group -> disagreements(group).stream())
+                .toList();
+    }
+
+    private static List<String> disagreements(List<NodeObservation> group) {
         TreeSet<String> expected = new TreeSet<>();
-        cluster.nodeNames()
-                .forEach(n ->
-                        observed(view, n).filter(NodeObservation::answers).ifPresent(o -> expected.add(o.member())));
+        group.forEach(o -> expected.add(o.member()));
         MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
         List<String> sentences = new ArrayList<>();
-        for (String node : cluster.nodeNames()) {
-            Optional<List<String>> listed =
-                    observed(view, node).filter(NodeObservation::answers).flatMap(NodeObservation::members);
-            listed.flatMap(list -> compared.computeIfAbsent(list, l -> missing(expected, new TreeSet<>(l))))
-                    .ifPresent(mismatch -> sentences.add(mismatch.sentence(node)));
+        for (NodeObservation o : group) {
+ o.members().flatMap(list -> compared.computeIfAbsent(list, l -> missing(expected, new TreeSet<>(l))))
+                    .ifPresent(mismatch -> sentences.add(mismatch.sentence(o.node())));
         }
         return sentences;
     }
@@ -46,7 +60,7 @@ public final class MembershipCheck {
         // Status asks this for every node, so it returns at the first link instead of collecting all others.
         for (Inventory.Node other : cluster.nodes()) {
             Optional<NodeObservation> seen = observed(view, other.name())
-                    .filter(o -> !other.name().equals(node) && o.members().isPresent());
+                    .filter(o -> !other.name().equals(node) && o.members().isPresent() && o.group().equals(own.get().group()));
             if (seen.isPresent()) {
                 if (listed.contains(seen.get().member())
                         || seen.get().members().orElseThrow().contains(own.get().member())) {

@@ -22,6 +22,8 @@ import java.util.SortedMap;
  * @param stopObjection why the product must not be stopped here, or "" if it may; empty unless requested; not stored in the journal
  * @param notStopped the conditions of {@code stop} that fail, or "" if all pass; empty unless evaluated; not stored in the journal
  * @param smoke empty if not requested or if the agent is too old; not stored in the journal
+ * @param group not stored in the journal
+ * @param stopCauses the members that {@code stopObjection} names as its cause; not stored in the journal
  */
 public record NodeObservation(
         String node,
@@ -41,10 +43,15 @@ public record NodeObservation(
         Optional<List<String>> voters,
         Optional<String> stopObjection,
         Optional<String> notStopped,
-        Optional<SmokeReport> smoke) {
+        Optional<SmokeReport> smoke, GroupId group, List<String> stopCauses) {
     public NodeObservation {
         members = members.map(List::copyOf);
         problems = List.copyOf(problems);
+    }
+
+    /** An observation of a product without roles and shards. */
+    public NodeObservation(String node, Instant at, String member, Optional<Version> version, String artifactSha256, boolean healthy, String unhealthyReason, Optional<List<String>> members, Optional<SortedMap<String, String>> replicas, long diskFreeBytes, List<String> problems, long productMs, Optional<String> master, Optional<Survey> survey, Optional<List<String>> voters, Optional<String> stopObjection, Optional<String> notStopped, Optional<SmokeReport> smoke) {
+        this(node, at, member, version, artifactSha256, healthy, unhealthyReason, members, replicas, diskFreeBytes, problems, productMs, master, survey, voters, stopObjection, notStopped, smoke, GroupId.NONE, List.of());
     }
 
     /** An observation without a survey. */
@@ -134,12 +141,6 @@ public record NodeObservation(
                 replicas,
                 diskFreeBytes,
                 problems,
-                ms,
-                master,
-                survey,
-                voters,
-                stopObjection,
-                notStopped,
-                smoke);
+                ms, master, survey, voters, stopObjection, notStopped, smoke, group, stopCauses);
     }
 }

@@ -40,7 +40,7 @@ public enum NodeStatus {
                 ? "its agent does not answer"
                 : "nothing proves that it has stopped: the recipe's 'stop' has no condition, or the agent is too old to check it";
         return signOfLife(node, view)
-                .or(() -> proven || witnesses(view).anyMatch(o -> o.members().isPresent())
+                .or(() -> proven || witnesses(view).anyMatch(o -> o.members().isPresent() && own.map(NodeObservation::group).orElse(GroupId.NONE).equals(o.group()))
                         ? Optional.empty()
                         : Optional.of(unproven));
     }
@@ -52,7 +52,7 @@ public enum NodeStatus {
             // Its member name is not known, so it may be any member that no observed node claims.
             Set<String> claimed =
                     view.values().stream().map(NodeObservation::member).collect(Collectors.toSet());
-            return listed(view, member -> !claimed.contains(member));
+            return listed(witnesses(view).toList(), member -> !claimed.contains(member));
         }
         if (own.answers()) {
             return Optional.of(own.version().map(v -> "it runs " + v).orElse("it passes its health check"));
@@ -60,29 +60,39 @@ public enum NodeStatus {
         return own.notStopped()
                 .filter(why -> !why.isEmpty())
                 .map(why -> "a condition of 'stop' fails: " + why)
-                .or(() -> listed(view, own.member()::equals));
+                .or(() -> listed(peers(own, view), own.member()::equals));
     }
 
     /** Whether any running node names this one as the master. The master's own checks do not matter. */
     public static boolean isMaster(String node, Map<String, NodeObservation> view) {
-        NodeObservation own = view.get(node);
-        return own != null && masters(view).contains(own.member());
+        return masters(view).contains(node);
     }
 
     /** Whether a running peer lists the node as a running member or as the master. */
     public static boolean listedByPeer(NodeObservation own, Map<String, NodeObservation> view) {
-        return listed(view, own.member()::equals).isPresent();
+        return listed(peers(own, view), own.member()::equals).isPresent();
     }
 
-    /** The member names that the running nodes give for their master. */
+    /** The nodes that a running node of their role names as the master. */
     public static Set<String> masters(Map<String, NodeObservation> view) {
-        return witnesses(view).flatMap(o -> o.master().stream()).collect(Collectors.toSet());
+        Set<List<String>> named = witnesses(view)
+                .flatMap(o -> o.master().map(member -> List.of(o.group().role(), member)).stream())
+                .collect(Collectors.toSet());
+        return view.values().stream()
+                .filter(o -> named.contains(List.of(o.group().role(), o.member())))
+                .map(NodeObservation::node)
+                .collect(Collectors.toSet());
     }
 
-    private static Optional<String> listed(Map<String, NodeObservation> view, Predicate<String> member) {
-        Stream<String> asMaster = witnesses(view)
+    /** Nodes of different roles can have the same member name, such as their host's address. */
+    private static List<NodeObservation> peers(NodeObservation own, Map<String, NodeObservation> view) {
+        return witnesses(view).filter(o -> o.group().role().equals(own.group().role())).toList();
+    }
+
+    private static Optional<String> listed(List<NodeObservation> witnesses, Predicate<String> member) {
+        Stream<String> asMaster = witnesses.stream()
                 .flatMap(o -> o.master().filter(member).map(m -> o.node() + " names " + m + " as the master").stream());
-        Stream<String> asMember = witnesses(view)
+        Stream<String> asMember = witnesses.stream()
                 .flatMap(o -> o.members().orElse(List.of()).stream()
                         .filter(member)
                         .map(m -> o.node() + " lists " + m + " as running"));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,12 +24,13 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
      * Counts the members.
      *
      * @param members the product's name for each node that belongs to its cluster
+     * @param strangers listed members that have no vote
      * @param absent the number of further nodes in the inventory
      * @param votersListed whether the nodes report the voting members; otherwise the member lists and the inventory are used
      * @return empty if the voting members should be reported and no node does
      */
     public static Optional<Quorum> of(
-            Map<String, String> members, int absent, boolean votersListed, Map<String, NodeObservation> view) {
+            Map<String, String> members, Set<String> strangers, int absent, boolean votersListed, Map<String, NodeObservation> view) {
         SortedSet<String> listed = new TreeSet<>();
         List<String> previous = List.of();
         for (String node : members.keySet()) {
@@ -39,7 +41,8 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
                 previous = names;
             }
         }
-        if (votersListed && listed.isEmpty()) {
+        listed.removeAll(strangers);
+ if (votersListed && listed.isEmpty()) {
             return Optional.empty();
         }
         SortedSet<String> voting = new TreeSet<>();

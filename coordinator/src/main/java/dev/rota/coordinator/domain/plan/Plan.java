@@ -1,5 +1,11 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Recipe.On;
@@ -340,7 +346,33 @@ public record Plan(
                 createdBy);
     }
 
-    /** Most nodes that may be out of service at once in soft mode. */
+    /** The roles and shards, or else one group with all members. */
+    public List<NodeGroup> groups() {
+        if (!safeguards.groups().isEmpty()) {
+            return safeguards.groups();
+        }
+        Set<String> nodes = new LinkedHashSet<>();
+        members.forEach(m -> nodes.add(m.node()));
+        return List.of(new NodeGroup(GroupId.NONE, nodes, safeguards.absent().size(), maxUnavailable(), minServing(),
+                new NodeGroup.Checks(safeguards.quorum(), safeguards.votersListed(), safeguards.okToStop(), membersCompared, replicasCompared)));
+    }
+
+    /** The group of a member. */
+    public NodeGroup groupOf(String node) {
+        return groups().stream().filter(g -> g.has(node)).findFirst().orElseThrow(() -> new IllegalArgumentException("node " + node + " is not in plan " + id));
+    }
+
+    /** The nodes that go out of service with a member. */
+    public List<Neighbour> neighboursOf(String node) {
+        return safeguards.neighbours().stream().filter(n -> n.beside().equals(node)).toList();
+    }
+
+    /** The plan's cluster, and those of its neighbours. */
+    public List<String> clusters() {
+        return Stream.concat(Stream.of(cluster), safeguards.neighbours().stream().map(Neighbour::cluster)).distinct().toList();
+    }
+
+    /** Most nodes that may be out of service at once in soft mode, unless there are several {@link #groups}. */
     public int maxUnavailable() {
         return options.maxUnavailable().atMost(members.size());
     }

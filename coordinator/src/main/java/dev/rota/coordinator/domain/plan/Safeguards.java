@@ -1,5 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import java.util.List;
@@ -12,24 +14,28 @@ import java.util.List;
  * @param okToStop the product is asked before a node is taken out
  * @param finalizes the recipe has a finalize phase
  * @param absent excluded nodes that were down at planning; they are not among the plan's members
+ * @param groups in the order of the roles; empty if the recipe has neither roles nor shards. The flags above then hold if they do for any group.
+ * @param neighbours the other nodes on the hosts of a patch
  */
 public record Safeguards(
-        boolean quorum, boolean votersListed, boolean okToStop, boolean finalizes, List<String> absent) {
-    /** No requirements. */
-    public static final Safeguards NONE = new Safeguards(false, false, false, false, List.of());
+        boolean quorum, boolean votersListed, boolean okToStop, boolean finalizes, List<String> absent, List<NodeGroup> groups, List<Neighbour> neighbours) {
+ /** No requirements. */
+    public static final Safeguards NONE = new Safeguards(false, false, false, false, List.of(), List.of(), List.of());
 
     public Safeguards {
         absent = List.copyOf(absent);
+ groups = List.copyOf(groups);
+ neighbours = List.copyOf(neighbours);
     }
 
     /** What a recipe requires. */
-    public static Safeguards of(Recipe recipe, List<String> absent) {
-        Recipe.Availability needs = recipe.availability();
+    public static Safeguards of(Recipe recipe, List<String> absent, List<NodeGroup> groups, List<Neighbour> neighbours) {
+        List<NodeGroup.Checks> checks = groups.isEmpty() ? List.of(NodeGroup.Checks.of(recipe)) : groups.stream().map(NodeGroup::checks).toList();
         return new Safeguards(
-                needs.quorum(),
-                needs.quorum() && needs.voters().isPresent(),
-                !needs.okToStop().isEmpty(),
+                checks.stream().anyMatch(NodeGroup.Checks::quorum),
+                checks.stream().anyMatch(NodeGroup.Checks::votersListed),
+                checks.stream().anyMatch(NodeGroup.Checks::okToStop),
                 recipe.phases().containsKey(Phase.FINALIZE),
-                absent);
+                absent, groups, neighbours);
     }
 }

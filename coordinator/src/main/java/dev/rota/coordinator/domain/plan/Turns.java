@@ -43,7 +43,9 @@ public record Turns(List<Place> order, List<Integer> pausesBefore) {
         SIDE_BY_SIDE("side-by-side"),
         /** One zone is finished before the next starts. */
         ZONE("zone"),
-        /** The order of the configuration. */
+        /** One role is finished before the next starts. */
+ ROLE("role"),
+ /** The order of the configuration. */
         CONFIGURATION("configuration"),
         /** The master goes last. */
         MASTER("master"),

@@ -45,10 +45,6 @@ public record AvailabilityBounds(int maxUnavailable, int minServing, String maxA
                         "with one node out of service, only " + (nodes - 1) + " of " + nodes
                                 + " serve, fewer than --min-serving " + min()))
                 : Optional.empty();
-    }
-
-    /** The most nodes that both bounds allow out of service at once. */
-    public int atOnce(int nodes) {
-        return Math.min(maxUnavailable, nodes - minServing);
-    }
+ }
 }
+

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.layout;
 
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -83,15 +84,13 @@ public final class BatchLayout {
 
     /** Lays out a full stop. The node that stops last starts first. */
     public static List<Batch> fullStop(
-            Recipe recipe, FullStop strategy, List<String> nodes, Estimates estimates, Scope scope) {
+            Recipe recipe, FullStop strategy, List<String> nodes, List<Topology.Wave> waves, Estimates estimates, Scope scope) {
         BatchLayout l = new BatchLayout(recipe, nodes, estimates, scope);
-        return strategy == FullStop.SHRINK ? l.shrink() : l.stopAll();
+        return strategy == FullStop.SHRINK ? l.shrink() : l.stopAll(waves);
     }
 
     /** Stop all, change all, start the last stopped first. */
-    private List<Batch> stopAll() {
-        String firstUp = nodes.get(nodes.size() - 1);
-        List<String> others = nodes.subList(0, nodes.size() - 1);
+    private List<Batch> stopAll(List<Topology.Wave> waves) {
         prepare();
         boolean stopped = backsUpStopped(recipe);
         if (!stopped) {
@@ -105,22 +104,10 @@ public final class BatchLayout {
             all("back up", List.of(Phase.BACKUP), false);
         }
         all("install", List.of(Phase.INSTALL), false);
-        migrate(firstUp);
-        all("catch up", List.of(Phase.RESTORE), false);
-        if (recipe.availability().quorum()) {
-            // No member becomes healthy, and some do not finish starting, until a majority runs.
-            List<String> together =
-                    Stream.concat(Stream.of(firstUp), others.stream()).toList();
-            some("start all", together, List.of(Phase.START), false);
-            some("verify", together, List.of(Phase.VERIFY), false);
-        } else {
-            turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
-            some("start the others", others, List.of(Phase.START), false);
-            if (!others.isEmpty()) {
-                all("verify", List.of(Phase.VERIFY), false);
-            }
-        }
-        all("undrain", List.of(Phase.UNDRAIN), false);
+        migrate(nodes.get(nodes.size() - 1));
+ all("catch up", List.of(Phase.RESTORE), false);
+        StartOrder.lay(waves, true, (title, who, phases) -> some(title, who, phases, false));
+all("undrain", List.of(Phase.UNDRAIN), false);
         finish();
         return List.copyOf(batches);
     }

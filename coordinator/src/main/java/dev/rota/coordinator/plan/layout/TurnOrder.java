@@ -1,5 +1,14 @@
 package dev.rota.coordinator.plan.layout;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.plan.Topology;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -20,7 +29,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Orders nodes: those not serving, then canaries, then the rest by zone, and the product's leader last, even if it
+ * Orders nodes role by role: those not serving, then canaries, then the rest by zone, and the product's leader last, even if it
  * fails its health check.
  */
 public final class TurnOrder {
@@ -31,6 +40,10 @@ public final class TurnOrder {
     private final boolean firstAlone;
     private final Set<String> masters;
     private final FailureDomains domains;
+    /** How many nodes of its group may take their turns together with a node, itself included. */
+    private final Map<String, Integer> slots = new HashMap<>();
+    private final Map<String, String> hosts = new HashMap<>();
+    private final Topology topology;
     private final List<Turn> turns = new ArrayList<>();
 
     /**
@@ -44,18 +57,27 @@ public final class TurnOrder {
         }
     }
 
-    private TurnOrder(PlanInputs in, Canaries request, List<Inventory.Node> nodes, int atOnce, boolean firstAlone) {
+    private TurnOrder(PlanInputs in, RolloutOptions options, Canaries request, List<Inventory.Node> nodes, boolean parallel, boolean firstAlone) {
         this.in = in;
         this.request = request;
         this.nodes = nodes;
         this.firstAlone = firstAlone;
-        this.masters = masters();
-        // A master that fails its health check takes a slot until its turn.
-        int waiting = (int) nodes.stream()
-                .filter(n -> masters.contains(n.name()) && !seen(n).healthy())
-                .count();
-        // The product answers ok_to_stop for one node, assuming that all others stay up.
-        this.atOnce = in.recipe().availability().okToStop().isEmpty() ? Math.max(1, atOnce - waiting) : 1;
+        this.masters = NodeStatus.masters(in.observations());
+        this.topology = in.topology();
+        nodes.forEach(n -> hosts.put(n.name(), n.hostName()));
+        int all = 0;
+        for (NodeGroup group : topology.groups(options)) {
+            // A master that fails its health check takes a slot until its turn.
+            int waiting = (int) nodes.stream().filter(n -> group.has(n.name()) && masters.contains(n.name()) && !seen(n).healthy()).count();
+            int allowed = Math.min(group.maxUnavailable(), group.nodes().size() - group.minServing());
+            // The product answers ok_to_stop for one node, assuming that the rest of its group stays up.
+            int own = group.checks().okToStop() ? 1 : Math.max(1, allowed - waiting);
+            group.nodes().forEach(n -> slots.put(n, own));
+            all += group.among(hosts.keySet()).isEmpty() ? 0 : own;
+        }
+        int size = in.cluster().nodes().size();
+        long down = in.cluster().nodes().stream().filter(n -> in.recipe().grouped() && !seen(n).healthy()).count();
+        this.atOnce = parallel ? (int) Math.max(1, Math.min(all, size - down - options.minServing().atLeast(size))) : 1;
         SortedMap<String, String> zones = new TreeMap<>();
         in.cluster().nodes().forEach(n -> zones.put(n.name(), n.zone()));
         this.domains = FailureDomains.of(zones);
@@ -64,38 +86,44 @@ public final class TurnOrder {
     /**
      * The turns of these nodes in soft mode.
      *
-     * @param atOnce the maximum number of parallel turns
+     * @param parallel whether turns may overlap within the limits of the options
      * @param firstAlone whether the first node must finish before any other starts
+     * @param downgrade whether the roles go in reverse order
      */
-    public static List<Turn> soft(
-            PlanInputs in, Canaries request, List<Inventory.Node> nodes, int atOnce, boolean firstAlone) {
-        TurnOrder o = new TurnOrder(in, request, nodes, atOnce, firstAlone);
-        o.unready();
-        o.canaries();
-        o.byDomain();
-        o.masterLast("the master goes last");
-        return List.copyOf(o.turns);
+    public static List<Turn> soft(PlanInputs in, RolloutOptions options, List<Inventory.Node> nodes, boolean parallel, boolean firstAlone, boolean downgrade) {
+        List<Turn> turns = new ArrayList<>();
+        for (List<Inventory.Node> role : roles(in, nodes, downgrade)) {
+            Canaries asked = options.canaries();
+            Canaries canaries = turns.isEmpty() ? asked : new Canaries(0, asked.nodes(), asked.pauseAfter());
+            TurnOrder o = new TurnOrder(in, options, canaries, role, parallel, firstAlone && turns.isEmpty());
+            o.unready();
+            o.canaries();
+            o.byDomain();
+            o.masterLast("the master goes last");
+            turns.addAll(o.turns);
+        }
+        return List.copyOf(turns);
+    }
+
+    private static List<List<Inventory.Node>> roles(PlanInputs in, List<Inventory.Node> nodes, boolean reversed) {
+        List<List<Inventory.Node>> roles = new ArrayList<>(in.topology().byRole(nodes, Inventory.Node::name));
+        if (reversed) {
+            Collections.reverse(roles);
+        }
+        return roles;
     }
 
     /** The order in a full stop. The node that stops last starts first. */
     public static List<Turn> fullStop(PlanInputs in, List<Inventory.Node> nodes) {
-        TurnOrder o = new TurnOrder(in, Canaries.NONE, nodes, 1, false);
-        o.unready();
-        o.rest().forEach(o::byConfiguration);
-        o.masterLast("the master is stopped last and started first");
-        return List.copyOf(o.turns);
-    }
-
-    /** The nodes that are reported as master; empty if the recipe cannot tell. */
-    private Set<String> masters() {
-        Set<String> named = NodeStatus.masters(in.observations());
-        Set<String> masters = new TreeSet<>();
-        for (Inventory.Node n : in.cluster().nodes()) {
-            if (named.contains(seen(n).member())) {
-                masters.add(n.name());
-            }
+        List<Turn> turns = new ArrayList<>();
+        for (List<Inventory.Node> role : roles(in, nodes, true)) {
+            TurnOrder o = new TurnOrder(in, RolloutOptions.DEFAULT, Canaries.NONE, role, false, false);
+            o.unready();
+            o.rest().forEach(o::byConfiguration);
+            o.masterLast("the master is stopped last and started first");
+            turns.addAll(o.turns);
         }
-        return masters;
+        return List.copyOf(turns);
     }
 
     private void unready() {
@@ -146,19 +174,32 @@ public final class TurnOrder {
                         rest.stream().filter(n -> domains.of(n).equals(d)).toList()));
         boolean moved = !byDomain.stream().flatMap(List::stream).toList().equals(rest);
         for (List<String> domain : byDomain) {
-            int from = 0;
-            while (from < domain.size()) {
-                boolean single = atOnce <= 1 || (firstAlone && turns.isEmpty());
-                int to = Math.min(domain.size(), from + (single ? 1 : atOnce));
-                List<String> some = domain.subList(from, to);
+            Set<String> waiting = new LinkedHashSet<>(domain);
+            while (!waiting.isEmpty()) {
+                List<String> some = next(waiting, firstAlone && turns.isEmpty() ? 1 : atOnce);
+                some.forEach(waiting::remove);
                 if (some.size() > 1) {
                     sideBySide(some);
                 } else {
                     single(some.get(0), moved, domain.size());
                 }
-                from = to;
             }
         }
+    }
+
+    /** The first nodes that fit into the slots of their groups, one from each host. */
+    private List<String> next(Set<String> waiting, int limit) {
+        Map<GroupId, Integer> taken = new HashMap<>();
+        Set<String> busy = new HashSet<>();
+        List<String> some = new ArrayList<>();
+        for (Iterator<String> each = waiting.iterator(); each.hasNext() && some.size() < limit; ) {
+            String node = each.next();
+            if (taken.getOrDefault(topology.of(node), 0) < slots.getOrDefault(node, 1) && busy.add(hosts.getOrDefault(node, node))) {
+                taken.merge(topology.of(node), 1, Integer::sum);
+                some.add(node);
+            }
+        }
+        return some;
     }
 
     /** Orders the domains: the one already started continues first, and the master's comes last. */
@@ -195,8 +236,7 @@ public final class TurnOrder {
         }
     }
 
-    private void byConfiguration(String node) {
-        alone(node, Why.CONFIGURATION, "configuration order");
+    private void byConfiguration(String node) { alone(node, topology.of(node).role().isEmpty() ? Why.CONFIGURATION : Why.ROLE, "configuration order");
     }
 
     private void sideBySide(List<String> some) {
@@ -205,7 +245,7 @@ public final class TurnOrder {
         SortedMap<String, String> sentences = new TreeMap<>();
         for (String n : some) {
             List<String> others = some.stream().filter(o -> !o.equals(n)).toList();
-            sentences.put(n, "in parallel with " + NameLists.text(others) + where);
+            sentences.put(n, inGroup(n, "in parallel with " + NameLists.text(others) + where));
         }
         turns.add(new Turn(List.copyOf(some), Why.SIDE_BY_SIDE, sentences));
     }
@@ -218,8 +258,13 @@ public final class TurnOrder {
     }
 
     private void alone(String node, Why why, String sentence) {
-        turns.add(new Turn(List.of(node), why, new TreeMap<>(Map.of(node, sentence))));
-    }
+        turns.add(new Turn(List.of(node), why, new TreeMap<>(Map.of(node, inGroup(node, sentence)))));
+ }
+
+ private String inGroup(String node, String sentence) {
+ String group = topology.of(node).label();
+ return group.isEmpty() ? sentence : group + ": " + sentence;
+ }
 
     /** The nodes without a turn so far. */
     private List<String> left() {

@@ -65,8 +65,7 @@ public final class FinalizePlanner {
                 .map(n -> n.name() + " runs " + in.version(n) + ", not " + target
                         + "; upgrade it first with 'rota upgrade " + cluster + " --to " + target + "'")
                 .findFirst()
-                .or(() -> in.quorum().stream()
-                        .flatMap(q -> q.unobserved().stream())
+                .or(() -> in.unobservedMembers().stream()
                         .findFirst()
                         .map(member -> "the version of member " + member
                                 + " is unknown; add it to the inventory, or remove it from the product"))

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import java.util.stream.Stream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
@@ -57,15 +60,20 @@ public final class PatchPlanner {
     /** The nodes that each warning concerns. */
     private final SortedMap<String, List<String>> warnings = new TreeMap<>();
 
-    private PatchPlanner(PlanInputs in, OperationRequest.Patch choice, SortedMap<String, ObservedModules> listed) {
+    private PatchPlanner(PlanInputs in, OperationRequest.Patch choice, SortedMap<String, ObservedModules> listed, SharedHosts hosts) {
         this.in = in;
         this.choice = choice;
         this.seen = new TreeMap<>();
-        ProductPackages product = new ProductPackages(in);
         listed.forEach((node, list) -> {
-            seen.put(node, product.keptBack(node, list));
+            Map<String, PlanInputs> products = new TreeMap<>(hosts.on(node));
+            products.put(node, in);
+            seen.put(node, list);
+            products.forEach((owner, cluster) -> {
+                ProductPackages product = new ProductPackages(cluster);
+                seen.computeIfPresent(node, (name, left) -> product.keptBack(owner, left));
+                list.modules().forEach(update -> product.reason(owner, update).ifPresent(why -> warn(update.name() + " is " + why, node)));
+            });
             for (ObservedModule update : list.modules()) {
-                product.reason(node, update).ifPresent(why -> warn(update.name() + " is " + why, node));
                 if (update.owner().equals(UNFINISHED) && isUpdate(update)) {
                     warn(
                             "dpkg was interrupted while installing " + update.name()
@@ -91,34 +99,34 @@ public final class PatchPlanner {
             PlanRequest request,
             Recipe system,
             OperationRequest.Patch choice,
-            SortedMap<String, ObservedModules> seen) {
-        PatchPlanner planner = new PatchPlanner(in, choice, seen);
-        Optional<Refused> refused = ReloadPlanBuilder.unlisted(
-                        in.selected(request.options().selection()), seen, "packages", "which packages it could update")
-                .or(planner::tooMany);
+            SortedMap<String, ObservedModules> seen, SharedHosts hosts) {
+        PatchPlanner planner = new PatchPlanner(in, choice, seen, hosts);
+        NodeSelection selection = request.options().selection();
+        List<Inventory.Node> candidates = hosts.onePerHost(in.selected(selection));
+        Optional<Refused> refused = ReloadPlanBuilder.unlisted(candidates, seen, "packages", "which packages it could update").or(planner::tooMany);
         if (refused.isPresent()) {
             return refused.get();
         }
         Patch patch = new Patch(planner.packages(), choice.reboot(), choice.securityOnly(), system.digest());
-        List<Inventory.Node> nodes = planner.nodes(patch, request.options().selection());
-        Optional<Refused> unchecked = planner.unchecked(nodes);
+        List<Inventory.Node> nodes = planner.nodes(patch, candidates);
+        Optional<Refused> unchecked = planner.unchecked(nodes).or(() -> hosts.refusal(in, selection, nodes));
         if (unchecked.isPresent()) {
             return unchecked.get();
         }
-        return nodes.isEmpty()
-                ? planner.upToDate()
+        List<Neighbour> neighbours = hosts.neighbours(nodes);
+ Optional<Refused> unavailable = hosts.unavailable(neighbours, request.options().mode().equals(Optional.of(Mode.FULL_STOP)));
+ if (unavailable.isPresent()) {
+ return unavailable.get();
+ }
+ return nodes.isEmpty() ? planner.upToDate()
                 : RestartPlanner.plan(
                         in,
                         request,
                         new RestartPlanner.Patching(
-                                merged(in.recipe(), system),
-                                nodes,
-                                patch,
+                                hosts.extended(merged(in.recipe(), system), nodes), nodes, neighbours, patch,
                                 planner.unsure(),
                                 planner.byHand(),
-                                planner.warnings.entrySet().stream()
-                                        .map(w -> NameLists.text(w.getValue()) + ": " + w.getKey())
-                                        .toList()));
+                                Stream.concat(planner.warnings.entrySet().stream().map(w -> NameLists.text(w.getValue()) + ": " + w.getKey()), hosts.objections(neighbours).stream()).toList()));
     }
 
     /** The product's recipe, with the patch phases taken from the operating system's recipe. */
@@ -161,8 +169,7 @@ public final class PatchPlanner {
     }
 
     /** The selected nodes that have packages to install or need a reboot. */
-    private List<Inventory.Node> nodes(Patch patch, NodeSelection selection) {
-        return in.selected(selection).stream()
+    private List<Inventory.Node> nodes(Patch patch, List<Inventory.Node> candidates) { return candidates.stream()
                 .filter(n -> patch.packages().containsKey(n.name())
                         || choice.reboot() == Reboot.ALWAYS
                         || (choice.reboot() == Reboot.WHEN_NEEDED && pending(n.name())))

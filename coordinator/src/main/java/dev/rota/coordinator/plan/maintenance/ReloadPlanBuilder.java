@@ -105,7 +105,7 @@ final class ReloadPlanBuilder {
         if (noCanary.isPresent()) {
             return noCanary.get();
         }
-        List<TurnOrder.Turn> turns = TurnOrder.soft(in, request.options().canaries(), nodes, 1, false);
+        List<TurnOrder.Turn> turns = TurnOrder.soft(in, request.options(), nodes, false, false, false);
         List<String> order = turns.stream().map(t -> t.nodes().get(0)).toList();
         List<Batch> batches = subject.takesBack().isPresent() ? layout.rollbackBatches(order) : layout.of(order);
         TurnsBuilder places = new TurnsBuilder();

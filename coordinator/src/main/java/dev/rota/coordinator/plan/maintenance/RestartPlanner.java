@@ -1,5 +1,8 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -85,8 +88,7 @@ public final class RestartPlanner {
      */
     record Patching(
             Recipe recipe,
-            List<Inventory.Node> nodes,
-            Patch patch,
+            List<Inventory.Node> nodes, List<Neighbour> neighbours, Patch patch,
             List<Reason> unsure,
             List<String> byHand,
             List<String> warnings) {}
@@ -109,19 +111,20 @@ public final class RestartPlanner {
             return refused.get();
         }
         FullStop strategy = BatchLayout.strategy(recipe, nodes.size());
-        List<TurnOrder.Turn> turns = stop
+        List<Neighbour> neighbours = patching.map(Patching::neighbours).orElse(List.of());
+ List<TurnOrder.Turn> turns = stop
                 ? TurnOrder.fullStop(in, nodes)
                 : TurnOrder.soft(
                         in,
-                        request.options().canaries(),
-                        nodes,
-                        bounds.atOnce(in.cluster().nodes().size()),
-                        false);
+                        request.options(), nodes, neighbours.isEmpty(), false, false);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
-        BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false, Set.of());
+        List<String> oneByOne = order.stream().flatMap(List::stream).toList();
+ // The products on shared hosts may depend on each other in any order.
+ List<Topology.Wave> waves = neighbours.isEmpty() ? in.topology().waves(oneByOne) : List.of(new Topology.Wave(GroupId.NONE, oneByOne, true));
+ BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false, Set.of());
         List<Batch> batches = stop
                 ? BatchLayout.fullStop(
-                        recipe, strategy, order.stream().flatMap(List::stream).toList(), estimates, scope)
+                        recipe, strategy, oneByOne, waves, estimates, scope)
                 : BatchLayout.soft(recipe, order, estimates, scope);
         TurnsBuilder places = new TurnsBuilder();
         places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());
@@ -129,7 +132,7 @@ public final class RestartPlanner {
         warnings.addAll(AvailabilityWarnings.of(in, nodes, false));
         patching.ifPresent(p -> warnings.addAll(p.warnings()));
         return new Planned(PlanBuilder.of(in, request, in::member)
-                .turns(places.turns())
+                .neighbours(neighbours).turns(places.turns())
                 .evidence(Evidence.of(byHand(batches), warnings))
                 .basis(PlanBasis.stopped(in.stopped()))
                 .build(operation, List.of(hop(stop, strategy)), batches));

@@ -137,7 +137,7 @@ final class RecoveryPlanBuilder {
         if (mode == Mode.SOFT) {
             return layout.soft();
         }
-        return strategy(hop) == FullStop.SHRINK ? layout.shrink(trial) : layout.stopAll(trial);
+        return strategy(hop) == FullStop.SHRINK ? layout.shrink(trial) : layout.stopAll(trial, in.topology().waves(order));
     }
 
     private Set<String> notRestarted(Collection<String> nodes) {

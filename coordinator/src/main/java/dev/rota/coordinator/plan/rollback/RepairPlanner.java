@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.rollback;
 
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -120,8 +121,8 @@ public final class RepairPlanner {
 
     private Result plan() {
         lastStoppedFirst().forEach(this::bringBack);
-        if (in.recipe().availability().quorum()) {
-            startAllThenVerify();
+        if (topology().waves(returning.stream().map(Lane::node).toList()).stream().anyMatch(Topology.Wave::together) || in.recipe().availability().quorum()) {
+ startAllThenVerify();
         } else {
             returning.forEach(lane -> batches.add(new Batch("bring back " + lane.node(), List.of(lane), true)));
         }
@@ -139,11 +140,15 @@ public final class RepairPlanner {
         return new Result(Optional.of(plan(proven.get())), kept);
     }
 
-    /** A member may not finish starting until a majority runs. */
+    private Topology topology() {
+ return new Topology(in.cluster(), in.recipe(), in.observations(), List.of());
+ }
+
+ /** A member may not finish starting until a majority runs. */
     private void startAllThenVerify() {
         List<Lane> starts = lanes(true);
         long running = RepairEligibility.running(in) + starts.size();
-        if (running < RepairEligibility.majority(in)) {
+        if (!in.recipe().grouped() && running < RepairEligibility.majority(in)) {
             String why =
                     "only " + running + " of " + in.cluster().nodes().size() + " nodes would run, and the quorum needs "
                             + RepairEligibility.majority(in) + ": repair the others too, or roll back the rollout";
@@ -297,8 +302,7 @@ public final class RepairPlanner {
                 List.of(),
                 RollbackPath.NONE);
         return new PlanBuilder(
-                        in.cluster(), in.recipe(), n -> member(n, proven), RolloutOptions.DEFAULT, in.now(), in.by())
-                .build(new Operation.Repair(), List.of(hop), batches);
+                        in.cluster(), in.recipe(), n -> member(n, proven), RolloutOptions.DEFAULT, in.now(), in.by()).topology(topology()).build(new Operation.Repair(), List.of(hop), batches);
     }
 
     private ArtifactRef artifact(Found proven) {

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.plan.rollback;
 
+import dev.rota.coordinator.plan.Topology;
+import dev.rota.coordinator.plan.layout.StartOrder;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.On;
@@ -131,9 +133,7 @@ final class RollbackLayout {
     }
 
     /** Stops all nodes, rolls them back and starts the last stopped one first. A quorum product starts all nodes together. */
-    List<Batch> stopAll(Optional<String> trial) {
-        String firstUp = nodes.get(nodes.size() - 1);
-        List<String> others = nodes.subList(0, nodes.size() - 1);
+    List<Batch> stopAll(Optional<String> trial, List<Topology.Wave> waves) {
         prepare();
         boolean stopped = BatchLayout.backsUpStopped(recipe);
         if (!stopped) {
@@ -151,17 +151,8 @@ final class RollbackLayout {
         all("migrate", List.of(Phase.MIGRATE), false);
         all("install", List.of(Phase.INSTALL), false);
         all("restore", List.of(Phase.RESTORE), false);
-        if (recipe.availability().quorum()) {
-            all("start all", List.of(Phase.START), false);
-            all("verify", List.of(Phase.VERIFY), false);
-        } else {
-            turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
-            some("start the others", others, List.of(Phase.START), false);
-            if (!others.isEmpty()) {
-                all("verify", List.of(Phase.VERIFY), false);
-            }
-        }
-        all("undrain", List.of(Phase.UNDRAIN), false);
+        StartOrder.lay(waves, false, (title, who, phases) -> some(title, who, phases, false));
+all("undrain", List.of(Phase.UNDRAIN), false);
         undo();
         all("clean up", List.of(Phase.CLEANUP), true);
         return List.copyOf(batches);

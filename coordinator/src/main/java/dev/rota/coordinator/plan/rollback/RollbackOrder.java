@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.rollback;
 
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -17,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Orders nodes for a rollback: unready nodes first, then the most recently upgraded. The product's leader goes last,
+ * Orders nodes for a rollback, role by role in reverse: unready nodes first, then the most recently upgraded. The product's leader goes last,
  * even if it fails its health check. Nodes that a full stop left down keep its stop order, because the last one has the newest data.
  */
 final class RollbackOrder {
@@ -39,9 +40,8 @@ final class RollbackOrder {
 
     /** Sorts these nodes. In a full stop, the last one starts first. */
     List<String> of(List<Inventory.Node> nodes, boolean soft) {
-        return nodes.stream()
-                .map(Inventory.Node::name)
-                .sorted(Comparator.comparing(this::leads)
+        Topology topology = in.topology();
+ return nodes.stream().map(Inventory.Node::name).sorted(Comparator.comparingInt(topology::rank).reversed().thenComparing(this::leads)
                         .thenComparing(this::healthy)
                         .thenComparingInt(n -> soft || healthy(n) ? 0 : stopOrder.indexOf(n))
                         .thenComparing(
@@ -82,7 +82,7 @@ final class RollbackOrder {
     }
 
     private boolean leads(String node) {
-        return seen(node).filter(o -> masters.contains(o.member())).isPresent();
+        return masters.contains(node);
     }
 
     private Optional<NodeObservation> seen(String node) {

@@ -245,10 +245,7 @@ final class HopPlanner {
         List<TurnOrder.Turn> turns = soft
                 ? TurnOrder.soft(
                         in,
-                        request.options().canaries(),
-                        nodes,
-                        bounds.atOnce(in.cluster().nodes().size()),
-                        BatchLayout.migratesOnce(in.recipe()))
+                        request.options(), nodes, true, BatchLayout.migratesOnce(in.recipe()), hop.change() == Change.DOWNGRADE)
                 : TurnOrder.fullStop(in, nodes);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
         List<String> oneByOne = order.stream().flatMap(List::stream).toList();
@@ -263,7 +260,7 @@ final class HopPlanner {
                 OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes, migrated);
         List<Plan.Batch> work = soft
                 ? BatchLayout.soft(in.recipe(), order, estimates, scope)
-                : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, estimates, scope);
+                : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, in.topology().waves(oneByOne), estimates, scope);
         Optional<Refused> unprotected = withoutBackup(hop, work, soft);
         if (unprotected.isPresent()) {
             return unprotected;

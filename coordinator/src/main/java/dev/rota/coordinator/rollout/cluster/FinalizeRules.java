@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.cluster;
 
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
@@ -56,7 +57,8 @@ public final class FinalizeRules {
                         node));
             }
         }
-        Optional<Quorum> members = QuorumRules.observed(s, view);
+        for (NodeGroup group : s.plan().groups()) {
+ Optional<Quorum> members = QuorumRules.observed(s, group, view);
         if (members.isEmpty()) {
             problems.add(new GateProblem(HoldCode.MEMBERS_DISAGREE, "no node reports the voting members"));
         } else if (!members.get().unobserved().isEmpty()) {
@@ -65,7 +67,8 @@ public final class FinalizeRules {
                     "the version of member " + members.get().unobserved().first()
                             + " is unknown, because it is not in the inventory"));
         }
-        return problems;
+}
+ return problems;
     }
 
     /** Why the node may not start the finalize step from this state. */

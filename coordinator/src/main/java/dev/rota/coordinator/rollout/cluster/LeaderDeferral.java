@@ -55,13 +55,13 @@ public final class LeaderDeferral {
                 .filter(NodeObservation::healthy)
                 .flatMap(NodeObservation::master)
                 .map(member.member()::equals)
-                .orElseGet(() -> NodeStatus.masters(view).contains(member.member()));
+                .orElseGet(() -> NodeStatus.isMaster(member.node(), view));
     }
 
-    /** Nodes whose turns run in parallel must share a zone. */
+    /** Both must belong to one group. Nodes whose turns run in parallel must share a zone. */
     private static boolean interchangeable(RolloutState s, String node, int later, Plan.Lane other) {
         Plan plan = s.plan();
-        if (!phases(s.lane(node)).equals(phases(other.steps())) || s.leftOut(other.node())) {
+        if (!phases(s.lane(node)).equals(phases(other.steps())) || s.leftOut(other.node()) || plan.safeguards().groups().stream().anyMatch(g -> g.has(node) != g.has(other.node()))) {
             return false;
         }
         if (plan.upgradesRota()) {

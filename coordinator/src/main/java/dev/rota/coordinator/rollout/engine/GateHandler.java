@@ -251,12 +251,16 @@ public final class GateHandler {
                 && !plan.oversight().blockers().isEmpty()
                 && blocked.compareTo(Engine.PERMIT_RETRY) > 0;
         Duration limit = asked ? blocked : Engine.PERMIT_RETRY;
-        return purpose == GatePurpose.TAKE_OUT && plan.safeguards().okToStop()
+        return purpose == GatePurpose.TAKE_OUT && asksProduct(plan)
                 ? longer(limit, plan.gate().retry())
                 : limit;
     }
 
-    private static boolean objects(Event.GateObserved e) {
+    private static boolean asksProduct(Plan plan) {
+ return plan.safeguards().okToStop() || plan.safeguards().neighbours().stream().anyMatch(n -> n.group().checks().okToStop());
+ }
+
+ private static boolean objects(Event.GateObserved e) {
         return Optional.ofNullable(e.view().get(e.node()))
                 .flatMap(NodeObservation::stopObjection)
                 .filter(objection -> !objection.isEmpty())
@@ -277,7 +281,7 @@ public final class GateHandler {
             Plan plan, Gating failing, List<GateProblem> problems, boolean objected, Instant from, Instant now) {
         Instant since = failing.failingSince().isBefore(from) ? from : failing.failingSince();
         if (failing.purpose() != GatePurpose.TAKE_OUT
-                || (plan.oversight().blockers().isEmpty() && !plan.safeguards().okToStop() && !objected)) {
+                || (plan.oversight().blockers().isEmpty() && !asksProduct(plan) && !objected)) {
             return Duration.between(since, now).compareTo(longestFailure(plan, failing.purpose())) >= 0;
         }
         boolean sick = failing.trace()

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
+import dev.rota.coordinator.rollout.cluster.NeighbourRules;
+import java.util.stream.Collectors;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NameLists;
@@ -45,7 +49,8 @@ final class HealthGate {
     /** The nodes that should currently run as cluster members, with their member names. */
     private final SortedMap<String, String> members;
 
-    private final SortedSet<String> elsewhere;
+    private final NodeGroup group;
+ private final SortedSet<String> elsewhere;
     private final List<GateProblem> problems = new ArrayList<>();
 
     private HealthGate(RolloutState state, String node, Map<String, NodeObservation> view, boolean known) {
@@ -55,6 +60,7 @@ final class HealthGate {
         this.node = node;
         this.view = view;
         this.known = known;
+ this.group = plan.groupOf(node);
         this.back = state.node(node) instanceof NodeState.Gating g && PendingEffects.rollsBack(state, node, g.step());
         this.members = new TreeMap<>();
         for (Plan.Member m : plan.members()) {
@@ -103,7 +109,8 @@ final class HealthGate {
                 }
             }
         }
-        return List.copyOf(h.problems);
+        h.problems.addAll(NeighbourRules.problems(state, gate, e, h.cures()));
+ return List.copyOf(h.problems);
     }
 
     private void quorum() {
@@ -112,8 +119,7 @@ final class HealthGate {
 
     /** A node whose backup is restored gets the later writes from its peers. One that leaves is guarded by the leave gate. */
     private void writesSurviveRestore() {
-        List<String> peers = plan.members().stream()
-                .map(Plan.Member::node)
+        List<String> peers = group.nodes().stream()
                 .filter(n -> !n.equals(node))
                 .toList();
         if (back
@@ -124,7 +130,7 @@ final class HealthGate {
             add(
                     HoldCode.NO_PEER,
                     "no other node is seen running, so the restore could lose the writes since the backup of " + node
-                            + "; start one of " + NameLists.text(peers) + " and retry, or abort");
+                            + (peers.isEmpty() ? "; abort, and plan a rollback" : "; start one of " + NameLists.text(peers) + " and retry, or abort"));
         }
     }
 
@@ -152,11 +158,25 @@ final class HealthGate {
         }
         // Without ok_to_stop, an agent objects only while the package database is locked.
         String objection =
-                own.stopObjection().orElse(plan.safeguards().okToStop() ? "its agent did not evaluate the check" : "");
-        if (!objection.isEmpty()) {
-            add(HoldCode.NOT_OK_TO_STOP, node + " is not ok to stop: " + objection, node);
-        }
-    }
+                own.stopObjection().orElse(group.checks().okToStop() ? "its agent did not evaluate the check" : "");
+        if (objection.isEmpty()) {
+ return;
+ }
+ List<String> causes = members.keySet().stream().filter(n -> group.has(n) && own.stopCauses().contains(members.get(n))).toList();
+ (causes.isEmpty() ? List.of(group.checks().okToStop() ? "" : node) : causes)
+         .forEach(cause -> add(HoldCode.NOT_OK_TO_STOP, node + " is not ok to stop: " + objection, cause));
+ }
+
+ /** The limits protect nothing once a node belongs to another group than planned, as when a replica moves to another shard. */
+ private void groupsUnchanged() {
+     for (NodeGroup planned : plan.safeguards().groups()) {
+         planned.nodes().stream()
+                 .flatMap(n -> Optional.ofNullable(view.get(n)).stream())
+                 .filter(o -> o.healthy() && !o.group().equals(planned.id()) && !plan.operation().onlyCompensates())
+                 .forEach(o -> add(HoldCode.MEMBERS_DISAGREE, o.node() + " was planned in " + planned.id().label() + ", and now reports "
+                         + (o.group().mayBe(planned.id()) ? "no shard" : o.group().label() + "; abort, and plan again")));
+     }
+ }
 
     private void takeOut() {
         quorum();
@@ -168,7 +188,8 @@ final class HealthGate {
         membersAgree(!healthy(node), elsewhere, membersOf(elsewhere));
         replicasAlike(false);
         versionsKnown();
-        productAgrees();
+ groupsUnchanged();
+ productAgrees();
     }
 
     /**
@@ -240,7 +261,7 @@ final class HealthGate {
             optional.remove(node);
         }
         membersAgree(false, elsewhere, optional);
-        if (!problems.isEmpty() && own.healthy() && QuorumRules.apply(state)) {
+        if (!problems.isEmpty() && own.healthy() && QuorumRules.apply(state, node)) {
             // Names the members that have died meanwhile, so that an operator can skip them.
             members.keySet().stream()
                     .filter(n -> !elsewhere.contains(n) && !excused(n))
@@ -255,12 +276,9 @@ final class HealthGate {
         return back || plan.operation().recovers();
     }
 
-    /** Whether clients can be expected to reach the service. While all nodes are drained, they cannot until the first one is undrained. */
+    /** Whether clients can be expected to reach the service. While all nodes of a group are drained, they cannot until the first one is undrained. */
     private boolean reachable() {
-        return !state.hasAhead(node, Phase.UNDRAIN)
-                || plan.members().stream()
-                        .map(Plan.Member::node)
-                        .anyMatch(n -> !n.equals(node) && state.facts().serving(n));
+        return plan.groups().stream().allMatch(g -> g.nodes().stream().anyMatch(n -> n.equals(node) ? !state.hasAhead(node, Phase.UNDRAIN) : state.facts().serving(n)));
     }
 
     /** A node that did not serve before the start takes a slot like one that was taken out. */
@@ -269,18 +287,18 @@ final class HealthGate {
         List<String> down = members.keySet().stream()
                 .filter(n -> !n.equals(node) && excused(n))
                 .toList();
-        List<String> blocking = down.stream().filter(n -> !state.passedOver(n)).toList();
+        List<String> blocking = down.stream().filter(n -> group.has(n) && !state.passedOver(n)).toList();
         absent.addAll(blocking);
         absent.remove(node);
-        int out = absent.size();
-        if (out > 0 && out + 1 > plan.maxUnavailable()) {
+        SortedSet<String> own = group.among(absent);
+ int out = own.size();
+ if (out > 0 && out + 1 > group.maxUnavailable()) {
             add(
                     HoldCode.NO_SLOT,
-                    NameLists.text(absent) + (out == 1 ? " is" : " are")
-                            + " already out of service, and --max-unavailable is " + plan.maxUnavailable(),
+                    NameLists.text(own) + (out == 1 ? " is" : " are") + " already out of service, and " + (group.id().equals(GroupId.NONE) ? "--max-unavailable" : "the limit" + group.id().where()) + " is " + group.maxUnavailable(),
                     blocking.isEmpty() ? "" : blocking.get(0));
         }
-        if (out == 0 && down.isEmpty()) {
+        if (absent.isEmpty() && down.isEmpty()) {
             return;
         }
         SortedSet<String> then = new TreeSet<>(absent);
@@ -292,7 +310,9 @@ final class HealthGate {
                     HoldCode.NO_SLOT,
                     "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without "
                             + NameLists.text(missing));
-        }
+ } else if (group.nodes().size() - group.among(missing).size() < group.minServing()) {
+ add(HoldCode.NO_SLOT, "fewer than " + group.minServing() + " nodes would serve" + group.id().where() + " without " + NameLists.text(group.among(missing)));
+ }
         SortedSet<String> domains = FailureDomains.among(plan, then);
         if (domains.size() > 1) {
             add(
@@ -310,8 +330,7 @@ final class HealthGate {
         NodeObservation o = view.get(n);
         // A repair, or a rollback that restores a member of a quorum, must not wait for other nodes that are down.
         boolean restoresMember = back
-                && QuorumRules.apply(state)
-                && state.node(node) instanceof Gating g
+                && QuorumRules.apply(state, node) && state.node(node) instanceof Gating g
                 && g.purpose() == GatePurpose.VERIFY;
         if (state.passedOver(n) || plan.operation().onlyCompensates() || restoresMember) {
             return !healthy(n);
@@ -345,20 +364,21 @@ final class HealthGate {
     }
 
     /**
-     * Every member must list exactly the expected members.
+     * Every member of the node's group must list exactly the expected members. It may list those of other groups too.
      *
      * @param ownOptional whether to ignore the node's own list and its presence in the other lists
      * @param unasked nodes whose own list is ignored
      * @param optional nodes that may be listed or not
      */
     private void membersAgree(boolean ownOptional, Set<String> unasked, Set<String> optional) {
-        if (!plan.membersCompared()) {
-            return;
-        }
-        SortedSet<String> expected = new TreeSet<>(members.values());
-        SortedSet<String> either = names(optional);
-        members.forEach((n, member) -> {
-            if (!n.equals(node) && excused(n)) {
+        if (!group.checks().membersCompared()) {
+ return;
+ }
+ SortedSet<String> peers = group.among(members.keySet());
+ SortedSet<String> expected = names(peers);
+ SortedSet<String> either = names(group.among(optional));
+ either.addAll(group.strangers(plan.members().stream().collect(Collectors.toMap(Plan.Member::node, Plan.Member::member))));
+ members.forEach((n, member) -> { if (!n.equals(node) && group.has(n) && excused(n)) {
                 either.add(member);
             }
         });
@@ -366,9 +386,7 @@ final class HealthGate {
             either.add(plan.member(node).member());
         }
         MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
-        for (String n : members.keySet()) {
-            NodeObservation o = view.get(n);
-            if ((n.equals(node) && ownOptional) || unasked.contains(n) || (!n.equals(node) && excused(n))) {
+        for (String n : peers) { NodeObservation o = view.get(n); if ((n.equals(node) && ownOptional) || unasked.contains(n) || (!n.equals(node) && excused(n))) {
                 continue;
             }
             if (o == null) {
@@ -398,7 +416,7 @@ final class HealthGate {
         SortedSet<String> extra = without(listed, expected);
         Safeguards safeguards = plan.safeguards();
         return listed.containsAll(expected)
-                && (safeguards.quorum() || extra.size() <= safeguards.absent().size())
+                && (group.checks().quorum() || extra.size() <= safeguards.absent().size())
                 && plan.members().stream().noneMatch(m -> extra.contains(m.member()));
     }
 
@@ -422,20 +440,18 @@ final class HealthGate {
     }
 
     /**
-     * Every member must report the same replicas. A node that answers but does not serve counts too, because it may have data that no other
+     * Every member of the group must report the same replicas. A node that answers but does not serve counts too, because it may have data that no other
      * has. Known differences come first, since a hold names its first problem.
      *
      * @param gone whether the node has already left, so that its replicas are not compared
      */
     private void replicasAlike(boolean gone) {
-        if (!plan.replicasCompared()) {
+        if (!plan.replicasCompared() || !group.checks().replicasCompared()) {
             return;
         }
         Optional<Map.Entry<String, SortedMap<String, String>>> reference = Optional.empty();
         List<String> unknown = new ArrayList<>();
-        for (String n : members.keySet()) {
-            NodeObservation o = view.get(n);
-            boolean own = n.equals(node);
+        for (String n : group.among(members.keySet())) { NodeObservation o = view.get(n); boolean own = n.equals(node);
             boolean mute = o != null && !o.healthy() && o.replicas().isEmpty();
             boolean between = elsewhere.contains(n) && (back || !healthy(n));
             if (o == null || between || (own && (gone || mute)) || (!own && mute && state.passedOver(n))) {

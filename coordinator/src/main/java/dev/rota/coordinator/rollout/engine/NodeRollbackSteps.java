@@ -258,13 +258,13 @@ public final class NodeRollbackSteps {
 
     /**
      * Whether a rollback's drain is skipped. It usually needs a working product, so it would block the rollback of a release that did not
-     * start. A master, a healthy node and a node that cannot be observed are always drained.
+     * start. A master, a healthy node, a shared host and a node that cannot be observed are always drained.
      */
     static boolean skipsDrain(RolloutState s, String node, PlannedStep step, Map<String, NodeObservation> view) {
         NodeObservation own = view.get(node);
         boolean optional =
                 step.phase() == Phase.DRAIN && s.rollbacks().containsKey(node) && !s.begun(node, Phase.UNDRAIN);
-        if (!optional || own == null || own.healthy() || NodeStatus.isMaster(node, view)) {
+        if (!optional || !s.plan().neighboursOf(node).isEmpty() || own == null || own.healthy() || NodeStatus.isMaster(node, view)) {
             return false;
         }
         boolean cameUp =

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -48,7 +49,8 @@ public final class SkipRules {
         if (s.status() instanceof Held h && h.is(HoldCode.QUORUM)) {
             return Optional.of("the quorum needs " + String.join(", ", faulty));
         }
-        if (s.plan().members().size() - faulty.size() - 1 < s.plan().minServing()) {
+        NodeGroup group = s.plan().groupOf(node);
+ if (s.plan().members().size() - faulty.size() - 1 < s.plan().minServing() || group.nodes().size() - group.among(faulty).size() - 1 < group.minServing()) {
             return Optional.of("too few nodes would serve without " + String.join(", ", faulty));
         }
         return faulty.stream()
@@ -66,7 +68,7 @@ public final class SkipRules {
         boolean clusterWide = stuck.gate().isPresent()
                 && !stepOnly(s, node, stuck)
                 && s.status() instanceof Held h
-                && h.faulty().isEmpty();
+                && h.faulty().isEmpty() && !h.is(HoldCode.NOT_OK_TO_STOP);
         boolean moreTurns = s
                 .plan()
                 .batches()
@@ -76,12 +78,11 @@ public final class SkipRules {
         return obstacle(s, node, stuck).isEmpty() && !(clusterWide && moreTurns);
     }
 
-    /** The other nodes that fail this node's gate. */
+    /** The other nodes that fail this node's gate. Skipping the cause of the product's objection would not lift it. */
     static List<String> faultyOthers(RolloutState s, String node, Stuck stuck) {
         return stuck.gate().isPresent()
                         && s.status() instanceof Held h
-                        && !h.faulty().contains(node)
-                        && !stepOnly(s, node, stuck)
+                        && !h.faulty().contains(node) && !h.is(HoldCode.NOT_OK_TO_STOP) && !stepOnly(s, node, stuck)
                 ? h.faulty()
                 : List.of();
     }
@@ -99,7 +100,10 @@ public final class SkipRules {
         if (s.changed(node)) {
             return Optional.of(ifChanged);
         }
-        if (migratesForOthers(s, node)) {
+        if (precedesRoles(s, node)) {
+ return Optional.of("other roles must not change before " + node + " has; abort, and if it stays stopped, plan again with --exclude " + node);
+ }
+ if (migratesForOthers(s, node)) {
             return Optional.of("the turn of " + node
                     + " has the migration that the other nodes need; abort, and plan again with --exclude " + node);
         }
@@ -108,6 +112,19 @@ public final class SkipRules {
                 ? Optional.empty()
                 : Optional.of("the upgrade path continues beyond " + s.hop().to() + ", and " + node
                         + " would be left behind on " + s.hop().from() + ": a cluster may run at most two versions");
+    }
+
+    /** Safety rule 26: whether the node's turn in this hop is followed by that of another role. */
+    private static boolean precedesRoles(RolloutState s, String node) {
+        Plan plan = s.plan();
+        String role = plan.groupOf(node).id().role();
+        return !role.isEmpty()
+                && !s.hop().from().equals(s.hop().to())
+                && plan.batches().subList(s.hop().firstBatch(), plan.endOf(s.hop())).stream()
+                        .flatMap(b -> b.lanes().stream())
+                        .filter(lane -> has(lane, Phase.INSTALL))
+                        .dropWhile(lane -> !lane.node().equals(node))
+                        .anyMatch(lane -> !plan.groupOf(lane.node()).id().role().equals(role));
     }
 
     /** Whether it is the only node with a migration, and another one would start the new release. */

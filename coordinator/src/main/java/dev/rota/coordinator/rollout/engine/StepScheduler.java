@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.ManualStep;
@@ -297,7 +298,7 @@ final class StepScheduler {
             case LEAVE -> Optional.of(GatePurpose.LEAVE);
             case JOIN -> Optional.of(GatePurpose.JOIN);
             case STOP ->
-                QuorumRules.apply(s) && s.facts().member(node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
+                (QuorumRules.apply(s, node) && s.facts().member(node)) || NeighbourRules.keepQuorum(s, node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
             case RESTORE ->
                 NodeRollbackSteps.restoresFromPeers(s, node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
             case FINALIZE -> Optional.of(GatePurpose.FINALIZE);

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.runtime.agents;
 
+import dev.rota.coordinator.domain.inventory.Inventory;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
@@ -33,13 +37,15 @@ public final class ObservationRounds {
     private final ScheduledExecutorService loop;
     private final Executor later;
     private final UnaryOperator<String> revision;
-    private final Map<Long, Round> open = new ConcurrentHashMap<>();
+    private final Supplier<Inventory> inventory;
+ private final Map<Long, Round> open = new ConcurrentHashMap<>();
     private long lastRequest;
 
     /** {@code later} posts a task to the loop from any thread. {@code revision} supplies the recipe digest for a node's cluster. */
     public ObservationRounds(
-            AgentLinks links, ScheduledExecutorService loop, Executor later, UnaryOperator<String> revision) {
-        this.revision = revision;
+            AgentLinks links, ScheduledExecutorService loop, Executor later, UnaryOperator<String> revision, Supplier<Inventory> inventory) {
+ this.inventory = inventory;
+ this.revision = revision;
         this.links = links;
         this.loop = loop;
         this.later = later;
@@ -67,21 +73,19 @@ public final class ObservationRounds {
     void survey(Collection<String> nodes, Observe also, Consumer<SortedMap<String, NodeObservation>> done) {
         start(
                 nodes,
-                also.toBuilder().setMaster(true).setVoters(true).setSurvey(true).setSmoke(true),
-                "",
-                done);
+                also.toBuilder().setMaster(true).setVoters(true).setSurvey(true).setSmoke(true), Set.of(), done);
     }
 
     /** Observes the nodes. {@code done} runs on the loop with the responses that arrived in time. */
     public void start(Collection<String> nodes, boolean replicas, Consumer<SortedMap<String, NodeObservation>> done) {
-        start(nodes, Observe.newBuilder().setReplicas(replicas).setMaster(true), "", done);
+        start(nodes, Observe.newBuilder().setReplicas(replicas).setMaster(true), Set.of(), done);
     }
 
-    /** Observes the nodes with the queries in {@code what}. The node {@code stopping}, if not empty, is also asked whether it may stop. */
+    /** Observes the nodes with the queries in {@code what}. The nodes {@code stopping} are also asked whether they may stop. */
     public void start(
             Collection<String> nodes,
             Observe.Builder what,
-            String stopping,
+            Set<String> stopping,
             Consumer<SortedMap<String, NodeObservation>> done) {
         long id = ++lastRequest;
         nodes.stream().findFirst().map(revision).ifPresent(what::setRecipeDigest);
@@ -93,16 +97,26 @@ public final class ObservationRounds {
         Round round = new Round(nodes, done, timeout);
         open.put(id, round);
         boolean last = nodes.isEmpty();
+        Map<String, String> roles = roles();
         for (String node : nodes) {
-            CoordinatorMessage own = node.equals(stopping)
-                    ? ask.toBuilder()
-                            .setObserve(ask.getObserve().toBuilder().setOkToStop(true))
-                            .build()
+            CoordinatorMessage own = stopping.contains(node) || roles.containsKey(node)
+                    ? ask.toBuilder().setObserve(ask.getObserve().toBuilder().setOkToStop(what.getOkToStop() || stopping.contains(node)).setRole(roles.getOrDefault(node, ""))).build()
                     : ask;
             last |= !links.send(node, own) && round.without(node);
         }
         if (last) {
             finish(id);
+        }
+    }
+
+    private Map<String, String> roles() {
+        return inventory.get().clusters().stream().flatMap(c -> c.nodes().stream()).filter(n -> !n.role().isEmpty()).collect(Collectors.toMap(Inventory.Node::name, Inventory.Node::role));
+    }
+
+    /** Tells an agent its role in the inventory, if it has reported another. Thread-safe. */
+    public void assignRole(String node, String reported) {
+        if (inventory.get().node(node).filter(n -> !n.role().isEmpty() && !n.role().equals(reported)).isPresent()) {
+            later.execute(() -> start(List.of(node), false, view -> {}));
         }
     }
 

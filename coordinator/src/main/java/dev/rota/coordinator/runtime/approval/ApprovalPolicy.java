@@ -25,13 +25,13 @@ public final class ApprovalPolicy {
 
     /**
      * A repair needs none: it only undoes the side effects of rollouts that were approved. A self-upgrade changes the hosts of all
-     * clusters, so it needs one if any of them does.
+     * clusters, so it needs one if any of them does; so does a patch for the clusters on its hosts.
      */
     public boolean required(Plan plan) {
         if (plan.upgradesRota()) {
             return config.inventory().clusters().stream().anyMatch(c -> config.requiresApproval(c.name()));
         }
-        return config.requiresApproval(plan.cluster()) && !plan.operation().onlyCompensates();
+        return plan.clusters().stream().anyMatch(config::requiresApproval) && !plan.operation().onlyCompensates();
     }
 
     /** All approvals of a plan, oldest first. */
@@ -56,7 +56,7 @@ public final class ApprovalPolicy {
             return;
         }
         String revoked = approvals(plan).stream().map(Approval::by).collect(Collectors.joining(", "));
-        throw refusal((plan.upgradesRota() ? "a self-upgrade" : "cluster " + plan.cluster()) + " requires approval"
+        throw refusal((plan.upgradesRota() ? "a self-upgrade" : "cluster " + plan.clusters().stream().filter(config::requiresApproval).findFirst().orElseThrow()) + " requires approval"
                 + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked")
                 + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + shortId(plan)
                 + (applied ? "'" : "'; then run 'rota apply " + shortId(plan) + " --wait'"));

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -213,10 +215,10 @@ public final class Dispatcher {
             }
         }
         sent.removeIf(s -> s.key().rolloutId().equals(committed.id()) && !steps.containsKey(s.key()));
-        steps.values().removeIf(r -> sent.contains(new Sent(r.key(), r.executor())));
-        if (!steps.isEmpty()) {
-            dispatch(committed, steps.values());
-        }
+        List<Effect.RunStep> unsent = steps.values().stream().flatMap(r -> HostSteps.copies(committed, r)).filter(r -> !sent.contains(new Sent(r.key(), r.executor()))).toList();
+ if (!unsent.isEmpty()) {
+ dispatch(committed, unsent);
+ }
     }
 
     private void dispatch(RolloutState rollout, Collection<Effect.RunStep> steps) {
@@ -426,6 +428,7 @@ public final class Dispatcher {
             b.setBackupHop(hopId(rollout));
         }
         RollbackStepRequests.complete(b, state.get(), rollout, step);
+ HostSteps.neighbours(rollout, step.key()).stream().filter(n -> n.node().equals(step.executor())).forEach(n -> HostSteps.address(b, n));
         return b.build();
     }
 
@@ -498,8 +501,8 @@ public final class Dispatcher {
         }
         List<String> nodes =
                 rollout.plan().members().stream().map(Plan.Member::node).toList();
-        boolean connected = nodes.stream().allMatch(links::connected);
-        if (look.purpose() == GatePurpose.METRICS) {
+        boolean connected = nodes.stream().allMatch(links::connected) && rollout.plan().neighboursOf(look.node()).stream().flatMap(n -> n.group().nodes().stream()).allMatch(links::connected);
+ if (look.purpose() == GatePurpose.METRICS) {
             metrics.evaluate(
                     rollout,
                     results -> report(
@@ -515,12 +518,12 @@ public final class Dispatcher {
             blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));
         } else if (look.purpose() == GatePurpose.VERIFY || look.purpose() == GatePurpose.STOP) {
             sharedRounds.observe(
-                    look, done -> looks.start(nodes, questions(rollout, look), "", done), (asked, view) -> {
+                    look, done -> looks.start(nodes, questions(rollout, look), Set.of(), done), (asked, view) -> {
                         recent.seen(look, asked, view);
                         looked(rollout, look, view, List.of());
                     });
         } else {
-            looks.start(nodes, questions(rollout, look), "", view -> looked(rollout, look, view, List.of()));
+            looks.start(nodes, questions(rollout, look), Set.of(), view -> looked(rollout, look, view, List.of()));
         }
     }
 
@@ -535,9 +538,9 @@ public final class Dispatcher {
         if (seen.isPresent()) {
             takeOutInTurn(rollout, look, seen.get(), answers);
         } else if (asksProduct) {
-            looks.start(nodes, questions(rollout, look), look.node(), view -> looked(rollout, look, view, answers));
+            looks.start(nodes, questions(rollout, look), Set.of(look.node()), view -> looked(rollout, look, view, answers));
         } else {
-            looks.start(nodes, questions(rollout, look), "", view -> takeOutInTurn(rollout, look, view, answers));
+            looks.start(nodes, questions(rollout, look), Set.of(), view -> takeOutInTurn(rollout, look, view, answers));
         }
     }
 
@@ -586,8 +589,24 @@ public final class Dispatcher {
             Effect.ObserveGate look,
             SortedMap<String, NodeObservation> view,
             List<BlockerResult> answers) {
-        report(rollout, look, view, new ExternalCheckResults(prober.latestResult(rollout), answers));
-    }
+        observeNeighbours(look, rollout.plan().neighboursOf(look.node()), new TreeMap<>(),
+ beside -> report(rollout, look, view, new ExternalCheckResults(prober.latestResult(rollout), answers, Map.of(), beside)));
+ }
+
+ /** Observes the clusters of these neighbours one after the other, because each has its own recipe. */
+ private void observeNeighbours(Effect.ObserveGate look, List<Neighbour> left, Map<String, NodeObservation> seen, Consumer<Map<String, NodeObservation>> done) {
+     if (left.isEmpty() || look.purpose().followsTurn()) {
+         done.accept(seen);
+         return;
+     }
+     Neighbour n = left.get(0);
+     List<String> cluster = state.get().inventory().cluster(n.cluster()).map(Inventory.Cluster::nodeNames).orElse(List.of());
+     Set<String> stopping = look.purpose() == GatePurpose.TAKE_OUT ? left.stream().map(Neighbour::node).collect(Collectors.toSet()) : Set.of();
+     looks.start(cluster, Observe.newBuilder().setVoters(true).setSmoke(look.purpose() == GatePurpose.VERIFY), stopping, view -> {
+         seen.putAll(view);
+         observeNeighbours(look, left.stream().filter(other -> !other.cluster().equals(n.cluster())).toList(), seen, done);
+     });
+ }
 
     private void report(
             RolloutState rollout,

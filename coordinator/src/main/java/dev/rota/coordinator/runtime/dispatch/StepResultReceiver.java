@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import java.util.List;
+import java.util.stream.Stream;
 import dev.rota.contract.StepCode;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -50,7 +53,8 @@ public final class StepResultReceiver {
     private final Clock clock;
     private final Changes changes;
     private final Consumer<Runnable> post;
-    private volatile Measurements measurements = Measurements.NONE;
+    private final HostSteps hosts = new HostSteps();
+ private volatile Measurements measurements = Measurements.NONE;
 
     public StepResultReceiver(
             LiveNodes nodes,
@@ -87,8 +91,7 @@ public final class StepResultReceiver {
         boolean expected = !p.getOutput().isEmpty()
                 && replica.state()
                         .rollout(key.rolloutId())
-                        .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w
-                                && w.executor().equals(node))
+                        .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w && (w.executor().equals(node) || agents(s, key).contains(node)))
                         .isPresent();
         if (expected) {
             logs.append(key, clock.now(), p.getOutput());
@@ -107,7 +110,9 @@ public final class StepResultReceiver {
         Optional<CoordinatorState> tip = replica.tip();
         Optional<RolloutState> waiting = tip.flatMap(t -> awaiting(t, node, key, r));
         if (waiting.isPresent()) {
-            accept(waiting.get(), node, key, r);
+            RolloutState s = waiting.get();
+ boolean late = UnknownSteps.find(s, key).isPresent();
+ hosts.collect(agents(s, key), node, r, late).ifPresent(whole -> accept(s, node, key, whole));
         } else if (tip.isEmpty() || awaiting(replica.state(), node, key, r).isPresent()) {
             reportAfter(replica.quiet(), node, r);
         } else {
@@ -124,12 +129,16 @@ public final class StepResultReceiver {
     private static Optional<RolloutState> awaiting(CoordinatorState state, String node, StepKey key, StepResult r) {
         return state.rollout(key.rolloutId())
                 .filter(s -> !s.status().ended())
-                .filter(s -> executor(s, key).equals(Optional.of(node)))
+                .filter(s -> agents(s, key).contains(node))
                 .filter(s -> r.getToken().isEmpty()
                         || ExecutionTokens.recorded(s, key).equals(Optional.of(r.getToken())));
     }
 
-    /** The agent from which a result is expected, in time or late. */
+    private static List<String> agents(RolloutState s, StepKey key) {
+ return executor(s, key).stream().flatMap(own -> Stream.concat(Stream.of(own), HostSteps.neighbours(s, key).stream().map(Neighbour::node))).toList();
+ }
+
+ /** The agent from which a result is expected, in time or late. */
     private static Optional<String> executor(RolloutState s, StepKey key) {
         return s.nodes().get(key.node()) instanceof NodeState.Working w
                         && w.phase() == key.phase()
@@ -167,8 +176,8 @@ public final class StepResultReceiver {
     private void commit(RolloutState rollout, String node, StepKey key, StepResult r, StepReport report) {
         Instant now = clock.now();
         changes.change(key.rolloutId(), new Event.StepReported(key, report, now), () -> {
-            acknowledge(node, r);
-            String outcome = report.outcome().label();
+ agents(rollout, key).forEach(agent -> acknowledge(agent, r));
+ String outcome = report.outcome().label();
             LOG.info(
                     "result of step {} from {}: {} after {} ms{}",
                     key,

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.drift;
 
+import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
@@ -52,7 +53,7 @@ public final class DriftMonitor {
         }
         SortedMap<String, RecordedNode> changed = new TreeMap<>();
         for (Inventory.Cluster c : config.inventory().clusters()) {
-            if (s.active(c.name()).isEmpty() && drifts(c)) {
+            if (s.active(c.name()).isEmpty() && HostExclusion.patching(s, c.name()).isEmpty() && drifts(c)) {
                 first(s, c, now, changed);
                 Set<String> down = down(c, live);
                 c.nodeNames().forEach(n -> compare(s, n, down, changed));

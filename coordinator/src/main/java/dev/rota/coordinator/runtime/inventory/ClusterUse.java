@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.inventory;
 
+import java.util.Map;
+import java.util.Objects;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
@@ -56,6 +58,20 @@ final class ClusterUse {
             }
         }
         return Optional.empty();
+    }
+
+    /** Why the inventory may not change for a rollout on shared hosts: who shares them, or the clusters whose nodes a patch takes out. */
+    static Optional<Refusal> hostsInUse(CoordinatorState state, Inventory before, Inventory after) {
+        Map<String, List<String>> was = before.neighbours();
+        Map<String, List<String>> becomes = after.neighbours();
+        return state.inOrder().stream()
+                .filter(r -> !r.status().ended() && !r.plan().upgradesRota())
+                .filter(r -> r.plan().members().stream().anyMatch(m -> !Objects.equals(was.get(m.node()), becomes.get(m.node())))
+                        || r.plan().safeguards().neighbours().stream().anyMatch(n -> !before.cluster(n.cluster()).map(Inventory.Cluster::nodes).equals(after.cluster(n.cluster()).map(Inventory.Cluster::nodes))))
+                .findFirst()
+                .map(r -> new Refusal(Refusal.Kind.REFUSED, RefusalCode.CLUSTER_BUSY,
+                        "the clusters on the hosts of rollout " + r.id() + " cannot change while it is " + r.status().label()
+                                + "; wait for its end, or abort it: rota rollouts abort " + r.id()));
     }
 
     /** Why no cluster of that name may be created. */

@@ -77,44 +77,60 @@ public final class NodeChanges {
      * Makes sure that a joining node is in the inventory. Call it in a running transaction, and read the registry again afterwards.
      *
      * @param cluster created if it is missing; if empty, the only cluster with that recipe, or a new one named after it
+     * @param joining its host is the name of a node on the same host, or empty
      * @return the node's cluster
      */
-    public String admit(String node, String recipe, String cluster, String zone, String by) throws Refusal {
-        requireRecipe(recipe);
+    public String admit(Node joining, String recipe, String cluster, String by) throws Refusal {
+ requireRecipe(recipe);
+ String node = joining.name();
         Optional<Cluster> current = config.inventory().clusterOf(node);
         if (current.isPresent()) {
             requireCluster(
                     node, current.get(), cluster.isEmpty() ? current.get().name() : cluster);
             requireSameRecipe(current.get().name(), current.get().recipe(), recipe);
-            return current.get().name();
-        }
+            Node known = config.inventory().node(node).orElseThrow();
+ Node completed = new Node(node, known.zone(), known.role().isEmpty() ? joining.role() : known.role(), known.host().isEmpty() ? hostOf(joining.host()) : known.host());
+ if (!completed.equals(known)) {
+ update("", current.get(), completed, by);
+ }
+ return current.get().name(); }
         String target = cluster.isEmpty() ? clusterFor(recipe) : cluster;
-        insert("", target, new Node(node, zone), recipe, by);
-        return target;
-    }
+        insert("", target, new Node(node, joining.zone(), joining.role(), hostOf(joining.host())), recipe, by); return target; }
 
-    /** Adds a node. If it is already in that cluster, sets its zone and admits its retired agents again. */
+ /** The name of a node's host; any other text is taken for the name of a host. */
+ private String hostOf(String name) {
+ return config.inventory().node(name).map(Node::hostName).orElse(name);
+ }
+
+ /** What {@code rota nodes add} says about a node. An empty setting stays as it is. */
+ public record Settings(Optional<String> zone, Optional<String> role, Optional<String> host) {}
+
+ private Node changed(Node node, Settings given) {
+ return new Node(node.name(), given.zone().orElse(node.zone()), given.role().orElse(node.role()), given.host().map(this::hostOf).orElse(node.host()));
+ }
+
+    /** Adds a node. If it is already in that cluster, changes its settings and admits its retired agents again. */
     public CompletableFuture<Result> add(
-            String requestId, String cluster, String node, Optional<String> zone, String recipe, String by) {
+            String requestId, String cluster, String node, Settings given, String recipe, String by) {
         return proposer.submit(() -> repeated(requestId), () -> {
             Optional<Cluster> current = config.inventory().clusterOf(node);
             if (current.isPresent()) {
                 requireCluster(node, current.get(), cluster);
                 requireSameRecipe(cluster, current.get().recipe(), recipe);
-                return update(requestId, current.get(), node, zone, by);
+                return update(requestId, current.get(), changed(config.inventory().node(node).orElseThrow(), given), by);
             }
-            insert(requestId, cluster, new Node(node, zone.orElse("")), recipe, by);
+            insert(requestId, cluster, changed(new Node(node, ""), given), recipe, by);
             return result(cluster, List.of(joinHint(node)));
         });
     }
 
-    /** Gives a node's position and zone to a new machine, which may have the same name. */
+    /** Gives a node's position, zone, role and host to a new machine, which may have the same name. */
     public CompletableFuture<Result> replace(
             String requestId, String node, String newName, Optional<String> zone, String by) {
         return proposer.submit(() -> repeated(requestId), () -> {
             Cluster cluster = clusterOf(node);
             Node old = config.inventory().node(node).orElseThrow();
-            Node successor = new Node(newName, zone.orElse(old.zone()));
+            Node successor = new Node(newName, zone.orElse(old.zone()), old.role(), !newName.equals(node) && config.inventory().neighbours().containsKey(node) ? old.hostName() : old.host());
             validate(successor);
             InventoryChanges changes = config.changes();
             if (!successor.equals(old)) {
@@ -168,6 +184,7 @@ public final class NodeChanges {
         }
         String used = existing.isEmpty() ? recipe : existing;
         requireRecipe(used);
+ requireRole(node, used);
         requireSameRecipe(cluster, used, recipe);
         boolean asConfigured = configured()
                 .cluster(cluster)
@@ -184,16 +201,16 @@ public final class NodeChanges {
                 by + " added node " + node.name());
     }
 
-    private Result update(String requestId, Cluster cluster, String name, Optional<String> zone, String by)
-            throws Refusal {
-        Node node = config.inventory().node(name).orElseThrow();
-        Node changed = new Node(name, zone.orElse(node.zone()));
-        validate(changed);
+    private Result update(String requestId, Cluster cluster, Node changed, String by) throws Refusal {
+ String name = changed.name();
+ Node node = config.inventory().node(name).orElseThrow();
+ validate(changed);
+ requireRole(changed, cluster.recipe());
         InventoryChanges changes = config.changes();
         List<String> done = new ArrayList<>();
         if (!changed.equals(node)) {
             changes = changes.with(changed, cluster.name(), cluster.recipe(), name);
-            done.add("its zone was changed");
+            done.add("its " + (!changed.zone().equals(node.zone()) ? "zone" : changed.role().equals(node.role()) ? "host" : "role") + " was changed");
         } else if (!changes.retired(name).isEmpty()) {
             changes =
                     changes.with(name, new Replacement(changes.replacedAt(name).orElseThrow(), List.of()));
@@ -256,18 +273,21 @@ public final class NodeChanges {
     private void store(String requestId, String cluster, InventoryChanges changes, String sentence) throws Refusal {
         proposer.propose(new Entry.RegistryChanged(
                 requestId, cluster, state.get().registry().with(changes)));
-        if (!state.get().inventory().equals(config.inventory())) {
-            proposer.propose(new Entry.InventoryDeclared(config.inventory()));
+        Inventory declared = config.inventory().declared();
+ if (!state.get().inventory().equals(declared)) {
+ proposer.propose(new Entry.InventoryDeclared(declared));
         }
         proposer.onCommit(() -> LOG.info("cluster {}: {}", cluster, sentence));
     }
 
     private void check(String cluster, InventoryChanges changes) throws Refusal {
-        if (featureLevel.getAsInt() < FeatureLevel.OUTCOMES) {
+        boolean grouped = changes.added().values().stream().anyMatch(p -> !(p.role() + p.host()).isEmpty());
+ int needed = grouped ? FeatureLevel.GROUPS : FeatureLevel.OUTCOMES;
+ if (featureLevel.getAsInt() < needed) {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.FEATURE_LEVEL,
-                    "changing nodes at run time needs feature level " + FeatureLevel.OUTCOMES
+                    (grouped ? "a role or a shared host" : "changing nodes at run time") + " needs feature level " + needed
                             + ", and the coordinators are at level " + featureLevel.getAsInt()
                             + "; upgrade and start every coordinator ('rota coordinators list'), or list the nodes in"
                             + " their configuration files");
@@ -277,8 +297,8 @@ public final class NodeChanges {
         Optional<Refusal> objection = before.isPresent()
                 ? ClusterUse.objection(state.get(), before.get(), after)
                 : ClusterUse.nameClash(state.get(), cluster);
-        if (objection.isPresent()) {
-            throw objection.get();
+        objection = objection.or(() -> ClusterUse.hostsInUse(state.get(), config.inventory(), changes.applyTo(configured())));
+ if (objection.isPresent()) { throw objection.get();
         }
         int size = after.map(c -> c.nodes().size()).orElse(0);
         if (size <= before.map(c -> c.nodes().size()).orElse(0)) {
@@ -373,7 +393,14 @@ public final class NodeChanges {
         }
     }
 
-    private static void requireSameRecipe(String cluster, String used, String given) throws Refusal {
+    private void requireRole(Node node, String recipe) throws Refusal {
+ Optional<String> unknown = config.recipes().find(recipe).flatMap(r -> r.unknownRole(node.role()));
+ if (unknown.isPresent()) {
+ throw new Refusal(Kind.USAGE, RefusalCode.USAGE, unknown.get());
+ }
+ }
+
+ private static void requireSameRecipe(String cluster, String used, String given) throws Refusal {
         if (!given.isEmpty() && !given.equals(used)) {
             throw new Refusal(
                     Kind.REFUSED,
@@ -384,7 +411,10 @@ public final class NodeChanges {
 
     private static void validate(Node node) throws Refusal {
         requireName("node", node.name());
-        String zone = node.zone();
+        if (!node.host().isEmpty()) {
+ requireName("host", node.host());
+ }
+ String zone = node.zone();
         if (zone.length() > Node.MAX_ZONE
                 || !zone.equals(zone.strip())
                 || zone.chars().anyMatch(Character::isISOControl)) {

@@ -34,12 +34,19 @@ public final class BlockerPoller {
 
     private record Last(BlockerResult answer, Instant at) {}
 
-    /** Polls the blockers of the rollout's plan and of the configuration. {@code done} receives all results, ordered by name. */
+    /** Polls the blockers of the rollout's plan and of the configuration, including those of its neighbours' clusters. {@code done} receives all results, ordered by name. */
     public void ask(RolloutState s, Consumer<List<BlockerResult>> done) {
         String cluster = s.plan().cluster();
         Map<String, ClusterChecks.Blocker> own = new LinkedHashMap<>();
         clusters.apply(cluster).blockers().forEach(b -> own.put(b.name(), b));
-        List<BlockerResult> all = new ArrayList<>();
+        Map<String, String> owners = new HashMap<>();
+ for (String other : s.plan().clusters().stream().skip(1).toList()) {
+ clusters.apply(other).blockers().forEach(b -> {
+ own.put(other + "/" + b.name(), b);
+ owners.put(other + "/" + b.name(), other);
+ });
+ }
+ List<BlockerResult> all = new ArrayList<>();
         for (BlockerPlan planned : s.plan().oversight().blockers()) {
             ClusterChecks.Blocker b = own.get(planned.name());
             if (b == null || !b.plan().equals(planned)) {
@@ -56,10 +63,9 @@ public final class BlockerPoller {
             done.accept(all);
             return;
         }
-        own.values()
-                .forEach(b -> ask(cluster, b, a -> {
-                    all.add(a);
-                    waiting.remove(b.name());
+        own.forEach((name, b) -> ask(owners.getOrDefault(name, cluster), b, a -> {
+ all.add(new BlockerResult(name, a.blocks(), a.said()));
+ waiting.remove(name);
                     if (waiting.isEmpty()) {
                         all.sort((x, y) -> x.name().compareTo(y.name()));
                         done.accept(all);

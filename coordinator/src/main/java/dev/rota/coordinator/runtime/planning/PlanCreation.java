@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
@@ -100,7 +101,7 @@ public final class PlanCreation {
                 preconditions.notBusy(cluster.name());
             }
             return () -> prepare(cluster, request)
-                    .thenCompose(kind -> observer.survey(cluster)
+                    .thenCompose(kind -> observer.survey(cluster, questions(revisions.product(cluster)))
                             .thenComposeAsync(
                                     seen -> {
                                         Plan plan = Futures.unchecked(() -> compute(cluster, request, kind, seen, by));
@@ -111,6 +112,12 @@ public final class PlanCreation {
                                     },
                                     planning));
         });
+    }
+
+    /** What a survey for planning asks in addition. */
+    static Observe questions(Recipe recipe) {
+        boolean objects = !recipe.availability().okToStop().isEmpty() || recipe.availability().roles().stream().anyMatch(r -> r.okToStop().isPresent());
+        return Observe.newBuilder().setOkToStop(objects).build();
     }
 
     private CompletableFuture<Plan> withMetricWarnings(Plan plan) {
@@ -183,17 +190,21 @@ public final class PlanCreation {
         Plan tested = SmokeBaseline.planned(
                 made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
         Plan plan = PlanCodec.address(bindings.bound(tested, cluster));
-        if (plan.oversight().metrics().isPresent() && featureLevel.getAsInt() < FeatureLevel.OUTCOMES) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.FEATURE_LEVEL,
-                    "the metric gates of cluster " + cluster.name() + " need feature level " + FeatureLevel.OUTCOMES
-                            + ", and the coordinators are at level " + featureLevel.getAsInt()
-                            + "; upgrade and start every coordinator ('rota coordinators list')");
+        if (plan.oversight().metrics().isPresent()) {
+            requireLevel(FeatureLevel.OUTCOMES, "the metric gates of cluster " + cluster.name());
+        }
+        if (recipe.grouped() || !plan.safeguards().neighbours().isEmpty()) {
+            requireLevel(FeatureLevel.GROUPS, "the roles, shards or shared hosts of cluster " + cluster.name());
         }
         // Fills the cache, so that the check on the loop need not expand recurrence rules.
         plan.options().binding().ifPresent(binding -> forecasts.of(plan));
         return plan;
+    }
+
+    private void requireLevel(int level, String features) throws Refusal {
+        if (featureLevel.getAsInt() < level) {
+            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.FEATURE_LEVEL, features + " need feature level " + level + ", and the coordinators are at level " + featureLevel.getAsInt() + "; upgrade and start every coordinator ('rota coordinators list')");
+        }
     }
 
     private Plan store(String requestId, PlanRequest request, Plan plan, ClusterObserver.Report seen) throws Refusal {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
@@ -79,7 +80,7 @@ public final class PlanPreconditions {
         }
     }
 
-    /** Refuses a cluster with an active rollout, because its observed state is no basis for a plan. */
+    /** Refuses a cluster with an active rollout, or whose hosts are being patched, because its observed state is no basis for a plan. */
     public void notBusy(String cluster) throws Refusal {
         Optional<RolloutState> active = state.get().active(cluster);
         if (active.isPresent()) {
@@ -90,8 +91,12 @@ public final class PlanPreconditions {
                             + active.get().status().label() + "; see 'rota why "
                             + active.get().id() + "', or end it with 'rota rollouts abort "
                             + active.get().id() + "'");
-        }
-    }
+ }
+ Optional<String> patch = HostExclusion.patching(state.get(), cluster);
+ if (patch.isPresent()) {
+ throw new Refusal(Kind.REFUSED, RefusalCode.CLUSTER_BUSY, patch.get());
+ }
+ }
 
     static Refusal stale(Plan plan, String what) {
         return new Refusal(

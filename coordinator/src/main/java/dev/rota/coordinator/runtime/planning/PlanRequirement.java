@@ -19,7 +19,9 @@ public record PlanRequirement(Kind kind, State state, String code, String senten
     public enum Kind {
         /** No other rollout or leftover blocks the plan. */
         CLUSTER,
-        /** The releases, notes, recipe and configuration are unchanged since planning. */
+        /** The other clusters on its hosts are idle, and for a patch as they were planned. */
+ HOSTS,
+ /** The releases, notes, recipe and configuration are unchanged since planning. */
         INPUTS,
         /** The nodes are unchanged since planning. */
         NODES,

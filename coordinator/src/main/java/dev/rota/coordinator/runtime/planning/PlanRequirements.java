@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -108,7 +110,11 @@ public final class PlanRequirements {
             if (rollout.isEmpty()) {
                 all.add(evaluate(Kind.CLUSTER, this::cluster));
             }
-            all.add(evaluate(Kind.INPUTS, this::inputs));
+            Map<String, List<String>> beside = config.inventory().neighbours();
+ if (!plan.upgradesRota() && (!plan.safeguards().neighbours().isEmpty() || plan.members().stream().anyMatch(m -> beside.containsKey(m.node())))) {
+ all.add(evaluate(Kind.HOSTS, () -> hosts(beside)));
+ }
+ all.add(evaluate(Kind.INPUTS, this::inputs));
             all.add(evaluate(Kind.NODES, this::nodes));
             if (rollout.isEmpty() && plan.options().binding().isPresent()) {
                 all.add(evaluate(Kind.WINDOW, this::window));
@@ -164,6 +170,23 @@ public final class PlanRequirements {
             requireFresh(unfit.filter(refused -> !plan.upgradesRota())
                     .map(refused -> "the cluster's data has changed since planning ("
                             + refused.sentence().split("; ", 2)[0] + ")"));
+        }
+
+        private void hosts(Map<String, List<String>> beside) throws Refusal {
+            Optional<String> busy = HostExclusion.conflict(state.get(), config.inventory(), plan);
+            if (busy.isPresent()) {
+                throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.CLUSTER_BUSY, busy.get());
+            }
+            requireFresh(staleness.neighbours(plan, rollout.isPresent(), beside, agents));
+            for (Neighbour n : plan.mode() == Mode.FULL_STOP ? plan.safeguards().neighbours() : List.<Neighbour>of()) {
+                // A full stop has no gate that would check them.
+                for (String node : n.group().nodes()) {
+                    LiveNode live = agents.node(node);
+                    if (!live.connected() || live.observation().filter(NodeObservation::healthy).isEmpty()) {
+                        throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NODE_UNKNOWN, "cluster " + n.cluster() + " shares the hosts, and " + node + " is not seen serving; repair it");
+                    }
+                }
+            }
         }
 
         private void inputs() throws Refusal {
@@ -284,8 +307,7 @@ public final class PlanRequirements {
                 return List.of();
             }
             return switch (known.get()) {
-                case CLUSTER_BUSY ->
-                    state.get().active(plan.cluster()).stream()
+                case CLUSTER_BUSY -> state.get().active(plan.cluster()).filter(r -> rollout.isEmpty()).stream()
                             .map(r -> new Answer("why", "show why the cluster is busy", "rota why " + r.id()))
                             .toList();
                 case STALE_PLAN, POLICY_BLOCKED -> replan("");

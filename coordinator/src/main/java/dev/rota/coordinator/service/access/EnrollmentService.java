@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.access;
 
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.JoinToken;
@@ -39,7 +40,7 @@ public final class EnrollmentService {
 
     /** Adds a node to the inventory within the running transaction, and returns its cluster. */
     public interface NodeAdmission {
-        String admit(String node, String recipe, String cluster, String zone, String by) throws Refusal;
+        String admit(Inventory.Node node, String recipe, String cluster, String by) throws Refusal;
     }
 
     public EnrollmentService(RequestGate gate, AccessRecords records, Issuer issuer, NodeAdmission nodes, Clock clock) {
@@ -113,7 +114,7 @@ public final class EnrollmentService {
             String node = nodeName(token, q.getNode());
             requireName(q.getNode().getRecipe());
             identity = new Identity.Agent(node);
-            cluster = nodes.admit(node, q.getNode().getRecipe(), token.cluster(), token.zone(), token.by());
+            cluster = nodes.admit(new Inventory.Node(node, token.zone(), token.role(), q.getNode().getBeside()), q.getNode().getRecipe(), token.cluster(), token.by());
         } else {
             identity = new Identity.Operator(
                     token.principal().name(), Role.of(token.role()).orElseThrow());

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.access;
 
+import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;
@@ -125,7 +126,7 @@ public final class TokenService {
         }
         Requests.text("a zone", q.getZone(), 63);
         Principal principal;
-        if (q.getOperator().isEmpty() && q.getRole().isEmpty()) {
+        if (q.getOperator().isEmpty() && (q.getRole().isEmpty() || (Recipe.isName(q.getRole()) && Role.of(q.getRole()).isEmpty()))) {
             principal = new Principal(Principal.Kind.AGENT, q.getNode());
         } else if (q.getOperator().isEmpty() || Role.of(q.getRole()).isEmpty()) {
             throw Requests.usage("an operator's token needs --operator NAME and --role viewer, operator or admin");

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
@@ -70,11 +71,9 @@ public final class LimitViews {
         if (plan.upgradesRota() || plan.hops().stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
             return;
         }
-        add(
-                "nodes out of service",
-                number(plan.maxUnavailable(), plan.options().maxUnavailable().percentText()),
-                asked(plan.maxUnavailable(), plan.options().maxUnavailable().percentText()),
-                "no other node is taken out");
+        for (NodeGroup group : plan.groups()) {
+ add("nodes out of service" + group.id().where(), number(group.maxUnavailable(), plan.options().maxUnavailable().percentText()), asked(group.maxUnavailable(), plan.options().maxUnavailable().percentText()), "no other node is taken out");
+ }
         add(
                 "nodes serving, at least",
                 number(plan.minServing(), plan.options().minServing().percentText()),

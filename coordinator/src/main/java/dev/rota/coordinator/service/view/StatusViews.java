@@ -244,7 +244,7 @@ public final class StatusViews {
         Node.Builder b = Node.newBuilder()
                 .setCluster(c.name())
                 .setName(n.name())
-                .setZone(n.zone())
+                .setZone(n.zone()).setRole(live.observation().map(o -> o.group().role()).filter(role -> !role.isEmpty()).orElse(n.role())).setShard(live.observation().map(o -> o.group().shard()).orElse("")).setHost(n.host())
                 .setConnected(live.connected())
                 .setAgentVersion(live.agentVersion())
                 .setServing(serving(c, n.name(), seen))

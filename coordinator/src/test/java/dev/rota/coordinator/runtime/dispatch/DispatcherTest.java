@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -78,7 +79,7 @@ class DispatcherTest {
                 nodes,
                 links,
                 new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),
-                new ObservationRounds(links, loop, loop, node -> ""),
+                new ObservationRounds(links, loop, loop, node -> "", () -> new Inventory(List.of())),
                 new Prober(checks, c -> ClusterChecks.none(), loop, clock, (r, e) -> true, (r, e) -> false),
                 new BlockerPoller(checks, c -> ClusterChecks.none(), clock),
                 new MetricQueries(checks, c -> ClusterChecks.none()),

@@ -1,0 +1,42 @@
+package dev.rota.coordinator.ledger;
+
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.FirstChange;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Safety rule 27: keeps the rollouts of clusters that share a host from overlapping. */
+public final class HostExclusion {
+    private HostExclusion() {}
+
+    /** Describes another cluster's rollout that has begun to change a cluster with which this plan shares a host. */
+    public static Optional<String> conflict(CoordinatorState s, Inventory inventory, Plan plan) {
+        Map<String, List<String>> beside = inventory.neighbours();
+        return plan.members().stream()
+                .flatMap(m -> beside.getOrDefault(m.node(), List.of()).stream())
+                .flatMap(node -> inventory.clusterOf(node).stream())
+                .map(Inventory.Cluster::name)
+                .filter(cluster -> !cluster.equals(plan.cluster()))
+                .distinct()
+                .flatMap(cluster -> s.active(cluster).stream())
+                .filter(r -> !FirstChange.ahead(r))
+                .findFirst()
+                .map(r -> describe(r, plan.cluster()));
+    }
+
+    /** Describes another cluster's patch that is taking this cluster's nodes out of service. */
+    public static Optional<String> patching(CoordinatorState s, String cluster) {
+        
+        return s.rollouts().values().stream()
+                .filter(r -> !r.status().ended() && !r.plan().cluster().equals(cluster) && r.plan().clusters().contains(cluster) && !FirstChange.ahead(r)).findFirst().map(r -> describe(r, cluster));
+    }
+
+    private static String describe(RolloutState r, String cluster) {
+        return "rollout " + r.id() + " is " + r.status().label() + " on hosts that cluster " + cluster + " shares with " + r.plan().cluster()
+                + "; see 'rota why " + r.id() + "', or end it with 'rota rollouts abort " + r.id() + "'";
+    }
+}
