@@ -25,11 +25,11 @@ phases:
     estimate: 20s
     do:
       - title: fetch the package
-        package: {do: stage, name: rota, to: /var/cache/rota/staged}
+        package: {do: stage, name: rota, to: "/var/cache/rota/staged-${node.name}"}
       - title: try the new version
-        run: [sh, "${script.host}", try, /var/cache/rota/staged, "${node.member}"]
+        run: [sh, "${script.host}", try, "/var/cache/rota/staged-${node.name}", "${node.member}"]
       - title: remove the trial copy
-        remove: {paths: [/var/cache/rota/staged]}
+        remove: {paths: ["/var/cache/rota/staged-${node.name}"]}
   install:
     within: 10m
     estimate: 20s
@@ -45,6 +45,6 @@ phases:
         run: [systemctl, restart, rota-coordinator.service]
       # The command outlives the agent. The new agent collects its result and finishes the step.
       - title: restart the agent
-        run: [systemctl, restart, rota-agent.service]
+        run: [sh, "${script.host}", restart]
 scripts:
   host: {file: rota/host.sh}

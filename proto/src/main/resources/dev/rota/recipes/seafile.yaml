@@ -89,6 +89,7 @@ parameters:
   user: {default: seafile, about: Owner of seafile-data; Seafile's scripts refuse any other user.}
   package: {default: seafile-server, about: "seafile-server, or seafile-pro-server for the professional edition."}
   web: {default: seahub.sh, about: "seahub.sh, or seafile-background-tasks.sh on the backend node of a cluster."}
+  role: {default: frontend, about: "frontend or backend; it follows from the parameter web."}
   unit: {default: "", about: "The systemd unit of the server, such as seafile; empty: its scripts are called."}
   web_unit: {default: "", about: "The systemd unit of the web part, such as seahub."}
   url: {default: "http://127.0.0.1:8000", about: "The node's own web address; empty on a backend node."}
@@ -124,6 +125,7 @@ survey:
 user: "${user}"
 member: "${node.name}"
 members: none
+roles: [{name: frontend}, {name: backend}]
 compose: {images: '(^|/)seafile(-pro)?-mc$', skip: "${skip}"}
 environment:
   ROTA_DATABASE_SERVICE: "${database_service}"

@@ -279,13 +279,12 @@ public final class RolloutHistory {
 
     /**
      * The release the rollout has left on each node. A node on which an installation failed, or whose answer is missing, may have
-     * either, and is left out.
+     * either, and is left out. A patch installs no other release.
      */
     public static SortedMap<String, Version> left(RolloutState state) {
         SortedMap<String, Version> left = new TreeMap<>();
         state.plan().members().forEach(m -> left.put(m.node(), m.version()));
-        if (state.plan().operation().keepsNodesInService()) {
-            return left;
+        if (state.plan().operation().keepsNodesInService() || state.plan().patch().isPresent()) { return left;
         }
         for (StepRecord r : state.history()) {
             if (r.phase() == Phase.INSTALL && r.gate().isEmpty()) {

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# host.sh version | health | describe | try TREE COORDINATOR: inspects and tests Rota's own installation.
+# host.sh version | health | describe | restart | try TREE COORDINATOR: inspects and tests Rota's own installation.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 home=/usr/lib/rota
@@ -35,15 +35,20 @@ configuration() {
   tr '\0' '\n' < "/proc/$(property "$1" MainPID)/cmdline" | sed -n '/^--config$/{n;p;}; s/^--config=//p'
 }
 
+# The unit of the agent that runs this script. A further product on the host has an instance of rota-agent@.
+agent_unit() {
+  sed -n 's|.*/\(rota-agent\(@[^/]*\)\{0,1\}\)\.service$|\1|p' /proc/self/cgroup | head -n 1 | grep .
+}
+
 describe() {
   installed=$(package) || fail "${installed#error: }"
   [ "$(id -u)" = 0 ] || fail "the agent does not run as root"
-  grep -q '/rota-agent\.service$' /proc/self/cgroup || fail "the agent does not run in rota-agent.service"
-  runs_from_package rota-agent || fail "rota-agent.service does not run the agent of the package"
-  [ "$(property rota-agent KillMode)" = process ] ||
-    fail "without KillMode=process in rota-agent.service, restarting the agent could kill the product"
+  unit=$(agent_unit) || fail "the agent does not run in rota-agent.service"
+  runs_from_package "$unit" || fail "$unit.service does not run the agent of the package"
+  [ "$(property "$unit" KillMode)" = process ] ||
+    fail "without KillMode=process in $unit.service, restarting the agent could kill the product"
   echo "package installed=$installed"
-  if runs_from_package rota-coordinator; then
+  if [ "$unit" = rota-agent ] && runs_from_package rota-coordinator; then
     file=$(configuration rota-coordinator)
     name=$(sed -n "s/^name:[[:space:]]*[\"']\{0,1\}\([A-Za-z0-9._-]*\).*/\1/p" "$file")
     [ -n "$name" ] || fail "cannot tell which coordinator runs here: $file has no line 'name: NAME'"
@@ -56,7 +61,7 @@ describe() {
 try() {
   user=$(property "$2" User)
   file=$(configuration "$2")
-  set -- "$1$home/bin/$2" "$home/bin/$2"
+  set -- "$1$home/bin/${2%@*}" "$home/bin/${2%@*}"
   if output=$(runuser -u "${user:-root}" -- "$1" check --config "$file" 2>&1); then return 0; fi
   runuser -u "${user:-root}" -- "$1" --version || fail "the new ${1##*/} does not start on this host"
   if runuser -u "${user:-root}" -- "$2" check --config "$file" > /dev/null 2>&1; then
@@ -77,9 +82,10 @@ case $1 in
     fi
     ;;
   describe) describe ;;
+  restart) exec systemctl restart "$(agent_unit).service" ;;
   try)
     cd /
-    try "$2" rota-agent
+    try "$2" "$(agent_unit)"
     [ -z "$3" ] || try "$2" rota-coordinator
     ;;
 esac

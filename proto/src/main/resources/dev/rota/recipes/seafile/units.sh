@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Finds the systemd units that start this installation: sh units TOP WEB CONTAINER-SCRIPT. An argument is empty unless it is configured.
+# Finds this installation's role and systemd units: sh units TOP WEB CONTAINER-SCRIPT. An argument is empty unless it is configured.
 set -eu
 [ -z "${ROTA_COMPOSE_SERVICE:-}" ] || exec sh "$3" discover
 top=${1:-/opt/seafile}
@@ -11,5 +11,6 @@ unit_of() {
     grep -m 1 -F -e "$top/seafile-server-latest/$1 " -e "$top/run_with_venv.sh $1 " | sed 's/:.*//; s|.*/||'
 }
 
+[ "${2:-}" != seafile-background-tasks.sh ] || echo role=backend
 echo "unit=$(unit_of seafile.sh)"
 echo "web_unit=$(unit_of "${2:-seahub.sh}")"

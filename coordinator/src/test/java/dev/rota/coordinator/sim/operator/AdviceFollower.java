@@ -40,7 +40,7 @@ final class AdviceFollower {
     void recover() {
         for (int round = 0; round < ROUNDS; round++) {
             world.settle();
-            if ((shop.allServe() && world.active().isEmpty()) || !shop.dataExists()) {
+            if ((shop.allServe() && world.depot().allServe() && idle()) || !shop.dataExists()) {
                 return;
             }
             if (!act()) {
@@ -53,16 +53,17 @@ final class AdviceFollower {
                 }
             }
         }
-        throw new Breach(
-                world.active().isPresent()
+        throw new Breach(!idle()
                         ? "the advice does not end a rollout"
                         : "the advice does not lead to a serving cluster",
                 situation());
     }
 
-    private String situation() {
-        return shop
-                + world.active()
+    private boolean idle() {
+ return world.active().isEmpty() && world.committed().active(Depot.NAME).isEmpty();
+ }
+
+ private String situation() { return shop.toString() + world.depot() + world.committed().active(Depot.NAME).map(r -> "; " + r.id() + " is " + r.status().label() + " in batch " + r.batch()).orElse("") + world.active()
                         .map(r -> "; " + r.id() + " is " + r.status().label() + " in batch " + r.batch())
                         .orElse("");
     }
@@ -79,8 +80,7 @@ final class AdviceFollower {
         }
         String advice = read();
         return commandsIn(advice).stream().anyMatch(command -> follow(command, DEPTH))
-                || (world.active().isEmpty()
-                        && (manually(advice)
+                || (idle() && (manually(advice)
                                 || commands.lastTarget()
                                         .filter(to -> follow("rota upgrade shop --to " + to, DEPTH))
                                         .isPresent()));
@@ -89,7 +89,10 @@ final class AdviceFollower {
     /** The output of {@code why} and {@code doctor}, and of the {@code why} commands that they name. */
     private String read() {
         List<String> questions = new ArrayList<>(List.of("rota why shop", "rota doctor"));
-        StringBuilder all = new StringBuilder();
+        if (!world.depot().members().isEmpty()) {
+ questions.add(1, "rota why depot");
+ }
+ StringBuilder all = new StringBuilder();
         for (int i = 0; i < questions.size(); i++) {
             String text = commands.run(questions.get(i)).text();
             all.append(text).append('\n');
@@ -145,7 +148,8 @@ final class AdviceFollower {
 
     /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */
     private boolean manually(String advice) {
-        String before = shop.toString();
+        String before = situation();
+ world.depot().members().forEach(m -> m.runs |= MANUAL_START.matcher(advice).find());
         // Rota upgrades no stopped node that joins, so without a peer or a restore only the operator can migrate its
         // data.
         if (shop.has(Trait.JOIN)
@@ -177,6 +181,6 @@ final class AdviceFollower {
         }
         shop.takeLostWrites();
         world.trace(() -> "# manually: " + shop);
-        return !before.equals(shop.toString());
+        return !before.equals(situation());
     }
 }

@@ -36,7 +36,9 @@ final class Events {
             case "policy" -> world.reconfigure(Requirements.NO_POLICY, a.has("off"));
             case "source" -> world.source().change(a.at(1));
             case "heal" -> heal();
-            default -> shop.server(a.at(1)).filter(s -> !s.destroyed).ifPresent(s -> strike(a.at(0), s));
+            case "crash-neighbour" -> world.depot().member(a.at(1)).ifPresent(world.depot()::crash);
+ case "stop-neighbour-agent" -> world.depot().member(a.at(1)).ifPresent(m -> world.agent(m.name).stop());
+ default -> shop.server(a.at(1)).filter(s -> !s.destroyed).ifPresent(s -> strike(a.at(0), s));
         }
     }
 
@@ -89,6 +91,6 @@ final class Events {
                 world.agent(s.name).start();
             }
         }
-        world.sleep(1_000);
-    }
+        world.depot().members().forEach(m -> world.agent(m.name).start());
+ world.sleep(1_000); }
 }

@@ -2,6 +2,8 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import dev.rota.coordinator.sim.Runs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,8 +48,13 @@ class OperatorSimulationTest {
         check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generatePolicy);
     }
 
-    @Test
-    @Tag("core")
+    @ParameterizedTest
+ @EnumSource(names = {"ROLES", "SHARDS", "SHARED_HOSTS"})
+ void noSequenceWithGroupsOrSharedHostsBreaksARule(Trait trait) {
+ check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, trait));
+ }
+
+ @Test @Tag("core")
     void noSequenceBreaksARule() {
         String only = System.getProperty("sim.only", "");
         check(

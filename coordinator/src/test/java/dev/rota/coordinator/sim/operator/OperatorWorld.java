@@ -41,7 +41,8 @@ final class OperatorWorld extends Site {
     private final Set<Trait> traits;
     private final Inventory inventory;
     private final Shop shop;
-    private final ShopSteps steps;
+    private final Depot depot;
+ private final ShopSteps steps;
     private final Requirements requirements;
     private final RolloutOracle oracle = new RolloutOracle(this);
     private final MemoryArtifacts artifacts = new MemoryArtifacts();
@@ -53,6 +54,7 @@ final class OperatorWorld extends Site {
     private Optional<RolloutState> newest = Optional.empty();
     private String working = "n1";
     private long progressMs;
+ private long depotRevision;
     private boolean policy;
     private int revision;
     private boolean approval;
@@ -64,12 +66,14 @@ final class OperatorWorld extends Site {
     OperatorWorld(long seed, Set<Trait> traits) {
         super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));
         int size = traits.contains(Trait.TWO_NODES) ? 2 : 3;
-        List<String> nodes = List.of("n1", "n2", "n3").subList(0, traits.contains(Trait.COMPOSE) ? 1 : size);
+        boolean grouped = traits.contains(Trait.ROLES) || traits.contains(Trait.SHARDS);
+ List<String> nodes = List.of("n1", "n2", "n3", "n5", "n6", "n7").subList(0, traits.contains(Trait.COMPOSE) ? 1 : grouped ? 6 : size);
+ this.depot = new Depot(this, traits.contains(Trait.SHARED_HOSTS));
         this.traits = traits;
         this.inventory = new Inventory(List.of(new Inventory.Cluster(
                 ShopRecipe.NAME,
                 product(),
-                nodes.stream().map(n -> new Inventory.Node(n, "")).toList())));
+                nodes.stream().map(n -> new Inventory.Node(n, "")).toList()), new Inventory.Cluster(Depot.NAME, Depot.NAME, depot.members().stream().map(m -> new Inventory.Node(m.name, "", "", m.host())).toList())));
         this.shop = new Shop(traits, nodes);
         this.steps = new ShopSteps(
                 shop,
@@ -87,8 +91,8 @@ final class OperatorWorld extends Site {
         this.requirements = new Requirements(schedule);
         createCoordinators();
         shop.servers().forEach(s -> addAgent(s.name, new ShopNode(this, s)));
-        boot();
-        observeForever();
+        depot.members().forEach(m -> addAgent(m.name, m));
+ boot(); observeForever();
     }
 
     private void observeForever() {
@@ -126,8 +130,15 @@ final class OperatorWorld extends Site {
     @Override
     protected void onCommit(int index) {
         Optional<RolloutState> before = newest;
-        newest = committed().inOrder().stream().reduce((a, b) -> b);
-        try {
+        newest = committed().inOrder().stream().filter(r -> r.plan().cluster().equals(ShopRecipe.NAME)).reduce((a, b) -> b);
+ try {
+ if (!depot.members().isEmpty()) {
+ committed().active(Depot.NAME).filter(r -> r.revision() != depotRevision).ifPresent(r -> {
+ depotRevision = r.revision();
+ progressMs = schedule.nowMs();
+ });
+ oracle.sharedHosts(committed());
+ }
             newest.filter(r -> before.filter(b -> b.id().equals(r.id()) && b.revision() == r.revision())
                             .isEmpty())
                     .ifPresent(r -> {
@@ -179,9 +190,7 @@ final class OperatorWorld extends Site {
     }
 
     private boolean moving() {
-        return newest.filter(r ->
-                        r.status() instanceof RolloutStatus.Running || r.status() instanceof RolloutStatus.Stopping)
-                .isPresent();
+        return Stream.concat(newest.stream(), committed().active(Depot.NAME).stream()).anyMatch(r -> r.status() instanceof RolloutStatus.Running || r.status() instanceof RolloutStatus.Stopping);
     }
 
     void begun(StepId step) {
@@ -273,7 +282,11 @@ final class OperatorWorld extends Site {
         return shop;
     }
 
-    ShopSteps steps() {
+    Depot depot() {
+ return depot;
+ }
+
+ ShopSteps steps() {
         return steps;
     }
 

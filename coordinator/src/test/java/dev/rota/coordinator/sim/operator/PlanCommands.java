@@ -43,7 +43,7 @@ final class PlanCommands {
         lastTarget = a.has("--to") ? Optional.of(q.getTo()) : lastTarget;
         last = "0000";
         boolean idle = world.active().isEmpty();
-        String master = world.shop().master();
+        Set<String> masters = world.shop().masters();
         Plan plan;
         try {
             plan = client.call(
@@ -63,8 +63,7 @@ final class PlanCommands {
         if (a.has("--accept-loss")) {
             world.acceptLoss(plan.getId());
         }
-        if (idle && a.has("--to") && master.equals(world.shop().master())) {
-            checkMasterIsLast(plan, master);
+        if (idle && a.has("--to") && masters.equals(world.shop().masters())) { masters.forEach(master -> checkMasterIsLast(plan, master));
         }
         if (a.has("--apply") || a.at(1).equals("upgrade")) {
             apply(last);
@@ -86,14 +85,13 @@ final class PlanCommands {
     }
 
     private void checkMasterIsLast(Plan plan, String master) {
-        boolean known = world.shop().running().stream()
-                .anyMatch(s -> !s.mute && world.agent(s.name).up());
+        List<Server> group = world.shop().alike(world.shop().server(master).orElseThrow());
+ boolean known = group.stream().anyMatch(s -> s.runs() && !s.mute && world.agent(s.name).up());
         List<List<String>> turns = plan.getBatchesList().stream()
                 .limit(plan.getHops(0).getBatches())
                 .map(b -> b.getLanesList().stream()
                         .filter(l -> l.getPhasesList().contains("stop"))
-                        .map(Lane::getNode)
-                        .toList())
+                        .map(Lane::getNode).filter(node -> group.stream().anyMatch(s -> s.name.equals(node))).toList())
                 .filter(nodes -> !nodes.isEmpty())
                 .toList();
         if (known
@@ -105,7 +103,7 @@ final class PlanCommands {
 
     private static CreatePlanRequest.Builder request(Arguments a) {
         CreatePlanRequest.Builder q = CreatePlanRequest.newBuilder()
-                .setCluster(ShopRecipe.NAME)
+                .setCluster(a.has(Depot.NAME) ? Depot.NAME : ShopRecipe.NAME)
                 .setTo(a.value("--to"))
                 .setMode(a.value("--mode"))
                 .addAllNodes(a.list("--nodes"))

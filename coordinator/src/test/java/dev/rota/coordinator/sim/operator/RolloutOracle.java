@@ -1,5 +1,9 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import java.util.List;
+import java.util.stream.Stream;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
@@ -36,7 +40,8 @@ final class RolloutOracle {
 
     private final OperatorWorld world;
     private final Set<String> seen = new HashSet<>();
-    private final Set<String> changing = new HashSet<>();
+    private final Set<String> known = new HashSet<>();
+ private final Set<String> changing = new HashSet<>();
     private final Set<String> beganInService = new HashSet<>();
     private final Set<StepKey> takenOut = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
@@ -67,7 +72,39 @@ final class RolloutOracle {
         }
     }
 
-    void abortAccepted(RolloutState r) {
+    /** Checks the rollouts of both products. */
+ void sharedHosts(CoordinatorState state) {
+ if (state.rollouts().keySet().stream().filter(known::add).count() > 0) {
+ world.depot().rolloutBegins();
+ }
+ Stream<String> turns = Stream.of(ShopRecipe.NAME, Depot.NAME).flatMap(cluster -> state.active(cluster).stream())
+ .filter(r -> !r.facts().outOfService().isEmpty()).map(RolloutState::id);
+ if (turns.count() > 1 && world.shop().servers().stream().anyMatch(s -> s.name.matches("n[123]"))) {
+ throw new Breach("the turns of two products on the same hosts overlap", state.rollouts().keySet().toString());
+ }
+ }
+
+ /** A soft turn keeps its group serving, and its role waits for the earlier ones. A fault since the start excuses Rota. */
+ private void requireGroups(RolloutState r, StepKey step) {
+ Shop shop = world.shop();
+ Server own = shop.server(step.node()).orElseThrow();
+ if (own.place.equals(GroupId.NONE) || r.hop().mode() != Mode.SOFT || shop.servers().stream().anyMatch(s -> s.disturbed)) {
+ return;
+ }
+ List<Server> others = shop.alike(own).stream().filter(s -> s != own).toList();
+ if (step.phase() == Phase.STOP && own.runs() && !others.isEmpty() && others.stream().noneMatch(s -> s.runs() && !r.facts().outOfService().contains(s.name))) {
+ throw new Breach("a soft turn stops the last node of a group", step.toString());
+ }
+ int direction = r.hop().to().compareTo(r.hop().from());
+ int target = ShopSteps.release(r.hop().to().text());
+ if (step.phase() == Phase.INSTALL && step.attempt() == 1 && direction != 0
+ && shop.running().stream().anyMatch(s -> direction * (Shop.rank(own) - Shop.rank(s)) > 0 && direction * (target - s.running) > 0 && r.nodes().containsKey(s.name)
+   && (r.plan().operation().kind() == OperationKind.UPGRADE || r.plan().batches().stream().anyMatch(b -> b.has(Phase.INSTALL) && b.lane(s.name).isPresent())))) {
+ throw new Breach("a role changes before an earlier one", step.toString());
+ }
+ }
+
+ void abortAccepted(RolloutState r) {
         aborted.putIfAbsent(r.id(), r.batch());
     }
 
@@ -109,8 +146,10 @@ final class RolloutOracle {
                 && r.currentBatch().orElseThrow().lanes().size() == 1) {
             requireWorking(r, "a turn begins although a node fails its users");
         }
-        if (step.phase() == Phase.STOP) {
-            requireTrial(r, step.node());
+        if (world.shop().server(step.node()).isPresent()) {
+ requireGroups(r, step);
+ }
+ if (step.phase() == Phase.STOP) { requireTrial(r, step.node());
         }
         int since = aborted.getOrDefault(r.id(), r.batch());
         if (CHANGES.contains(step.phase())

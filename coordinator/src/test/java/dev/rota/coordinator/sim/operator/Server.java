@@ -1,5 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,10 @@ final class Server {
     /** Oldest first. */
     final List<Backup> backups = new ArrayList<>();
 
-    int installed;
+    /** Its role or shard. */
+ GroupId place = GroupId.NONE;
+
+ int installed;
     /** The release that runs, or 0. */
     int running;
     /** Nodes with the same number are members of one cluster. */
@@ -39,7 +43,10 @@ final class Server {
     /** Another process holds its package lock. */
     boolean locked;
 
-    boolean moduleLoaded;
+    /** The node that lags behind it, which makes its {@code ok_to_stop} fail; empty if none does. */
+ String lagging = "";
+
+ boolean moduleLoaded;
 
     Server(String name, int release, Store store) {
         this.name = name;

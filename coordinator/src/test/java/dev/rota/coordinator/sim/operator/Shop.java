@@ -1,5 +1,8 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.domain.inventory.GroupId;
+import java.util.HashMap;
+import java.util.Map;
 import dev.rota.coordinator.sim.Breach;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -20,15 +23,33 @@ final class Shop {
     private final SortedMap<String, Server> servers = new TreeMap<>();
     private final Store shared = new Store(1);
     private final BitSet acknowledged = new BitSet();
-    private String master = "";
+    private final Map<GroupId, String> masters = new HashMap<>();
     private int writes;
     private int groups;
 
     Shop(Set<Trait> traits, List<String> nodes) {
         this.traits = traits;
         nodes.forEach(n -> servers.put(n, new Server(n, 1, has(Trait.SHARED) ? shared : new Store(1))));
-        elect();
-    }
+ List<String> roles = List.of("meta", "meta", "meta", "web", "web", "edge");
+ for (int i = 0; i < nodes.size(); i++) {
+ servers().get(i).place = new GroupId(has(Trait.ROLES) ? roles.get(i) : "", has(Trait.SHARDS) ? "p" + i % 3 : "");
+ }
+ elect(); }
+
+ /** The nodes of the same role and shard. */
+ List<Server> alike(Server of) {
+ return servers.values().stream().filter(s -> s.place.equals(of.place)).toList();
+ }
+
+ /** The position of its role in an upgrade. */
+ static int rank(Server s) {
+ return List.of("meta", "web", "edge").indexOf(s.place.role());
+ }
+
+ /** The nodes that the quorum is about. */
+ List<Server> voters() {
+ return servers.values().stream().filter(s -> rank(s) <= 0).toList();
+ }
 
     boolean has(Trait trait) {
         return traits.contains(trait);
@@ -51,16 +72,20 @@ final class Shop {
         return running().stream().filter(s -> s.group == of.group).toList();
     }
 
-    /** The name of the master, or an empty string. */
-    String master() {
-        return has(Trait.MASTER) ? master : "";
-    }
+    /** The name of the master of a node's group, or an empty string. */
+ String master(Server of) {
+ return has(Trait.MASTER) && rank(of) <= 0 ? masters.getOrDefault(of.place, "") : "";
+ }
 
-    boolean hasQuorum() {
-        return !has(Trait.QUORUM) || running().size() > servers.size() / 2;
-    }
+ Set<String> masters() {
+ return servers.values().stream().map(this::master).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
+ }
 
-    boolean serves(Server s) {
+ boolean hasQuorum() {
+ return !has(Trait.QUORUM) || voters().stream().filter(Server::runs).count() > voters().size() / 2;
+ }
+
+ boolean serves(Server s) {
         return s.runs() && !s.store.empty && (!s.drained || has(Trait.NO_UNDRAIN));
     }
 
@@ -155,21 +180,19 @@ final class Shop {
     /** Draining a master hands its role over. */
     void drain(Server s) {
         s.drained = true;
-        if (s.name.equals(master)) {
-            running().stream().filter(other -> !other.drained).findFirst().ifPresent(other -> master = other.name);
+        if (masters.containsValue(s.name)) { alike(s).stream().filter(other -> other.runs() && !other.drained).findFirst().ifPresent(other -> masters.put(s.place, other.name));
         }
     }
 
     private void elect() {
-        if (server(master).filter(Server::runs).isEmpty()) {
-            master = running().stream()
-                    .min(Comparator.comparing(s -> s.drained))
-                    .map(s -> s.name)
-                    .orElse("");
-        }
-    }
+        for (Server of : servers.values()) {
+ if (server(masters.getOrDefault(of.place, "")).filter(Server::runs).isEmpty()) {
+ masters.put(of.place, alike(of).stream().filter(Server::runs).min(Comparator.comparing(s -> s.drained)).map(s -> s.name).orElse(""));
+ }
+ }
+ }
 
-    /** The node is on its own from now on. */
+ /** The node is on its own from now on. */
     void detach(Server s) {
         s.group = ++groups;
     }
@@ -194,6 +217,7 @@ final class Shop {
     Server provision(String name, Server like) {
         Server s = new Server(name, like.running, has(Trait.SHARED) ? shared : like.store.copy());
         s.group = like.group;
+ s.place = server(name).orElse(like).place;
         if (!has(Trait.SHARED) && s.store.version > s.installed) {
             // Rota cannot know that the data of a new machine is newer than its release.
             s.store.migratedIn = "";

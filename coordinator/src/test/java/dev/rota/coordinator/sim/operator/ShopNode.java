@@ -66,7 +66,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         Observation.Builder b = Observation.newBuilder()
                 .setRequestId(ask.getRequestId())
                 .setAt(TimeCodec.timestamp(world.schedule().now()))
-                .setMember(server.name)
+                .setMember(server.name).setRole(server.place.role()).setShard(server.place.shard())
                 .setArtifactSha256(Digest.sha256(artifact(server.installed)))
                 .setHealthy(healthy)
                 .setUnhealthyReason(healthy ? "" : "/bin/ready failed")
@@ -78,8 +78,10 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (server.locked && (ask.getInstalls() || ask.getPatches())) {
             b.setStopObjection("apt-get holds the package lock");
         }
-        if (ask.getSmoke()) {
-            b.getSmokeBuilder().addTests("checkout");
+        if (ask.getOkToStop() && !b.hasStopObjection()) {
+ b.setStopObjection(server.lagging.isEmpty() ? "" : "a replica lags").addAllStopCauses(server.lagging.isEmpty() ? List.of() : List.of(server.lagging));
+ }
+ if (ask.getSmoke()) { b.getSmokeBuilder().addTests("checkout");
         }
         if (ask.getSmoke() && answers && !server.brokenIn.isEmpty()) {
             b.getSmokeBuilder().putFailures("checkout", "the cart is empty");
@@ -87,12 +89,12 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (answers) {
             b.setRunningVersion(version(server.running))
                     .setMembersKnown(true)
-                    .setMaster(ask.getMaster() ? shop.master() : "");
-            shop.members(server).forEach(m -> b.addMembers(m.name));
+                    .setMaster(ask.getMaster() ? shop.master(server) : "");
+ shop.members(server).stream().filter(m -> m.place.role().equals(server.place.role())).forEach(m -> b.addMembers(m.name));
         }
         if (answers && ask.getVoters() && shop.has(Trait.QUORUM)) {
             b.setVotersKnown(true);
-            shop.servers().forEach(s -> b.addVoters(s.name));
+            shop.voters().forEach(s -> b.addVoters(s.name));
         }
         return b.build();
     }
@@ -162,7 +164,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
 
     @Override
     public String perform(RunStep order) {
-        return world.steps().perform(order);
+        world.depot().checkPatch(order, server.name);
+ return world.steps().perform(order);
     }
 
     @Override

@@ -65,9 +65,13 @@ final class ShopRecipe {
         line(Trait.SHRINK, "full_stop: {strategy: shrink}");
         line(Trait.DOWNGRADE, "downgrade: true");
         line(Trait.FULL_STOP, "procedure: full-stop");
-        line(Trait.QUORUM, "quorum: majority\nvoters: {run: [/bin/voters], each: '(?<member>\\S+)'}");
-        line(Trait.MASTER, "master: {run: [/bin/master], capture: '(?<member>\\S+)'}");
-        line(
+        String indent = has(Trait.ROLES) ? "    " : "";
+ line(Trait.ROLES, "roles:\n  - name: meta");
+ line(Trait.QUORUM, indent + "quorum: majority\n" + indent + "voters: {run: [/bin/voters], each: '(?<member>\\S+)'}");
+ line(Trait.MASTER, indent + "master: {run: [/bin/master], capture: '(?<member>\\S+)'}");
+ line(Trait.ROLES, "  - name: web\n  - name: edge");
+ line(Trait.SHARDS, "shard: {run: [/bin/shard], capture: '(?<shard>\\S+)'}\nok_to_stop: [{run: [/bin/spare]}]");
+ line(
                 Trait.MANUAL,
                 "manual: [{release: '2.0', due: " + (has(Trait.FULL_STOP) ? "stopped" : "start")
                         + ", what: Edit a file.}]");
@@ -119,9 +123,8 @@ final class ShopRecipe {
         try {
             Path directory = Files.createTempDirectory("recipes");
             Path file = Files.writeString(directory.resolve(name + ".yaml"), text);
-            try {
-                return Recipes.load(directory);
-            } finally {
+            Path depot = Files.writeString(directory.resolve(Depot.NAME + ".yaml"), Depot.RECIPE);
+ try { return Recipes.load(directory); } finally { Files.delete(depot);
                 Files.delete(file);
                 Files.delete(directory);
             }

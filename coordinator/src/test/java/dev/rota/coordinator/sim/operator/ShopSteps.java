@@ -89,7 +89,7 @@ final class ShopSteps {
     /** Adds the facts of a step that is done. */
     StepResult ends(RunStep order, StepResult result) {
         if (result.getOutcome() != StepOutcome.STEP_OUTCOME_DONE
-                || shop.server(order.getId().getNode()).isEmpty()) {
+                || shop.server(order.getValuesOrThrow(Values.NODE_NAME)).isEmpty()) {
             return result;
         }
         Step step = new Step(order);
@@ -141,7 +141,7 @@ final class ShopSteps {
             this.phase = key.phase();
             this.rollout = key.rolloutId();
             // A command can outlive the removal of its node.
-            this.server = shop.server(key.node()).orElseGet(() -> new Server(key.node(), 1, new Store(1)));
+            this.server = shop.server(order.getValuesOrThrow(Values.NODE_NAME)).orElseGet(() -> new Server(key.node(), 1, new Store(1)));
             this.from = release(order.getValuesOrThrow(Values.RELEASE_PREVIOUS));
             this.to = release(order.getValuesOrThrow(Values.RELEASE_VERSION));
         }
@@ -225,7 +225,7 @@ final class ShopSteps {
         private void stop() {
             if (server.runs() && !server.drained && !server.store.empty) {
                 throw new Breach(
-                        server.name.equals(shop.master())
+                        server.name.equals(shop.master(server))
                                 ? "a serving master is stopped undrained"
                                 : "a serving node is stopped undrained",
                         toString());

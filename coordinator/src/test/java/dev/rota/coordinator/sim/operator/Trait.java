@@ -38,8 +38,13 @@ enum Trait {
     MANUAL,
     TWO_NODES,
     THREE_COORDINATORS,
-    /** One node, whose recipe has the name of the generic Compose recipe. Its full stop can be rolled back. */
-    COMPOSE;
+    /** One node, whose recipe has the name of the generic Compose recipe. Its full stop can be rolled back. */ COMPOSE,
+    /** Three nodes of the role meta, which alone has the quorum and the master, then two of the role web and one of the role edge. */
+    ROLES,
+    /** Three shards of two nodes, each with its own master. */
+    SHARDS,
+    /** The hosts also run the {@link Depot}. */
+    SHARED_HOSTS;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -57,14 +62,16 @@ enum Trait {
             case ONCE -> others.contains(MIGRATE) && others.contains(SHARED);
             case SLOW, REVERT -> others.contains(MIGRATE);
             case STOPPED_BACKUP, QUORUM, NO_UNDRAIN -> !others.contains(JOIN);
-            case TWO_NODES -> !others.contains(QUORUM);
+            case ROLES -> !others.contains(JOIN) && !others.contains(TWO_NODES);
+ case SHARDS -> ROLES.fits(others) && !others.contains(QUORUM) && !others.contains(ROLES);
+ case TWO_NODES -> !others.contains(QUORUM);
             default -> true;
         };
     }
 
     static Set<Trait> random(Random random) {
         Set<Trait> chosen = EnumSet.noneOf(Trait.class);
-        for (Trait trait : EnumSet.complementOf(EnumSet.of(COMPOSE))) {
+        for (Trait trait : EnumSet.range(SHARED, THREE_COORDINATORS)) {
             if (random.nextInt(100) < trait.percent() && trait.fits(chosen)) {
                 chosen.add(trait);
             }
@@ -72,7 +79,17 @@ enum Trait {
         return chosen;
     }
 
-    private int percent() {
+    /** Random traits together with this one. */
+ Set<Trait> withRandom(Random random) {
+ Set<Trait> chosen = random(random);
+ while (!fits(chosen)) {
+ chosen = random(random);
+ }
+ chosen.add(this);
+ return chosen;
+ }
+
+ private int percent() {
         return switch (this) {
             case MIGRATE, ONCE, RESTORE -> 70;
             case SHARED, SHRINK, MASTER, TWO_NODES, FULL_STOP -> 45;
@@ -80,7 +97,7 @@ enum Trait {
             case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
-            case COMPOSE -> 0;
+            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS -> 0;
         };
     }
 }
