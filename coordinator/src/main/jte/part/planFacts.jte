@@ -6,6 +6,7 @@
 @param Plan plan
 <dl class="facts">
   @template.part.fact(name = "Expected downtime", value = plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan))
+  @template.part.fact(name = "Also stops", value = PlanSummary.neighbours(plan))
   @template.part.fact(name = RollbackStatement.recovers(plan) ? "Data" : "Rollback", value = RollbackStatement.of(plan))
   @template.part.fact(name = "Evidence", value = PlanSummary.evidence(plan))
   @template.part.fact(name = "Duration", value = PlanSummary.duration(plan))

@@ -1,4 +1,4 @@
-# A sharded Redis Cluster. Each node names its own shard's primary as the master, so all primaries go after all replicas.
+# A sharded Redis Cluster.
 format: 1
 recipe: redis
 about: Shards of one primary and its replicas.
@@ -15,6 +15,7 @@ environment: {CLI: "${cli}", IP: "${ip}", PORT: "${port}"}
 member: "${ip}"
 members: {run: ["${cli}", -h, "${ip}", -p, "${port}", cluster, nodes], each: '^\w+ (?<member>[0-9.]+):\S+ (myself,)?(master|slave) .* connected'}
 master: {run: [sh, "${script.ctl}", primary], capture: '^(?<member>[0-9.]+)$'}
+shard: {run: ["${cli}", -h, "${ip}", -p, "${port}", cluster, myshardid], capture: '^(?<shard>[0-9a-f]{8})'}
 ok_to_stop:
   - {run: [sh, "${script.ctl}", spare]}
 health:

@@ -1,5 +1,9 @@
 package dev.rota.e2e;
 
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Product;
@@ -25,7 +29,8 @@ import java.util.concurrent.locks.LockSupport;
 final class RedisProduct implements Product {
     static final String OLD = "8.6.0";
     static final String NEW = "8.6.2";
-    private static final Duration WITHIN = Duration.ofMinutes(1);
+    private static final int SLOTS = 16_384;
+ private static final Duration WITHIN = Duration.ofMinutes(1);
 
     /** What moves the primary; each has a recipe in the test resources. */
     enum Failover {
@@ -41,16 +46,23 @@ final class RedisProduct implements Product {
 
     private final Site site;
     private final Failover failover;
-    private final int port;
+    private final int shards;
+ private final int port;
     /** Of the cluster bus, or of Sentinel. */
     private final int controlPort;
 
     private final List<ReleaseFile> releases = new ArrayList<>();
-    private final List<Long> acknowledged = new ArrayList<>();
+    private final List<Long> acknowledged = Collections.synchronizedList(new ArrayList<>());
     private CompletableFuture<Long> requests = CompletableFuture.completedFuture(0L);
     private volatile boolean writing;
 
     RedisProduct(Site site, Failover failover) {
+ this(site, failover, 1);
+ }
+
+ /** With several shards, each has a primary and one replica, and the primaries come first. */
+ RedisProduct(Site site, Failover failover, int shards) {
+ this.shards = shards;
         this.site = site;
         this.failover = failover;
         this.port = site.ports().next();
@@ -74,7 +86,7 @@ final class RedisProduct implements Product {
 
     @Override
     public List<String> nodes() {
-        return List.of("n1", "n2", "n3");
+        return IntStream.rangeClosed(1, Math.max(3, 2 * shards)).mapToObj(n -> "n" + n).toList();
     }
 
     @Override
@@ -151,16 +163,17 @@ final class RedisProduct implements Product {
             await(node, port, "PONG", "ping");
         }
         if (failover == Failover.CLUSTER) {
-            await("n1", port, "OK", "cluster addslotsrange 0 16383");
-            String primary = ask("n1", port, "cluster myid").strip();
-            for (String node : List.of("n2", "n3")) {
-                await(node, port, "OK", "cluster meet " + address("n1") + " " + port + " " + controlPort);
-                await(node, port, "OK", "cluster replicate " + primary);
-            }
-        }
-        await("n2", port, "master_link_status:up", "info replication");
-        await("n3", port, "master_link_status:up", "info replication");
-        if (failover == Failover.SENTINEL) {
+            for (int i = 0; i < nodes().size(); i++) {
+ String node = nodes().get(i);
+ await(node, port, "OK", "cluster meet " + address("n1") + " " + port + " " + controlPort);
+ await(node, port, "OK", i < shards ? "cluster addslotsrange " + i * SLOTS / shards + " " + ((i + 1) * SLOTS / shards - 1)
+ : "cluster replicate " + ask(nodes().get(i % shards), port, "cluster myid").strip());
+ }
+ }
+ for (String replica : nodes().subList(shards, nodes().size())) {
+ await(replica, port, "master_link_status:up", "info replication");
+ }
+ if (failover == Failover.SENTINEL) {
             for (String node : nodes()) {
                 start(node, "sentinel", "--sentinel");
             }
@@ -203,7 +216,7 @@ final class RedisProduct implements Product {
     public void startLoad() throws IOException, InterruptedException {
         writing = true;
         requests = CompletableFuture.supplyAsync(this::write, task -> new Thread(task, "redis-writer").start());
-        await("n1", port, "1", "exists k1");
+        Until.holds("a write is acknowledged", WITHIN, () -> !acknowledged.isEmpty());
     }
 
     private long write() {
@@ -226,23 +239,21 @@ final class RedisProduct implements Product {
     public LoadFigures stopLoad() throws IOException, InterruptedException {
         writing = false;
         long sent = requests.join();
-        long lost = 0;
-        try (RedisClient client = connect(primary())) {
-            for (long key : acknowledged) {
-                lost += client.call("EXISTS k" + key).equals(":1") ? 0 : 1;
-            }
-        }
-        System.out.println("redis: lost " + lost + " of " + acknowledged.size() + " acknowledged writes");
+        Set<Long> missing = new HashSet<>(acknowledged);
+ for (String node : nodes()) {
+ if (ask(node, port, "role").startsWith("master")) {
+ try (RedisClient client = connect(node)) {
+ for (long key : acknowledged) {
+ if (client.call("EXISTS k" + key).equals(":1")) {
+ missing.remove(key);
+ }
+ }
+ }
+ }
+ }
+ long lost = missing.size();
+ System.out.println("redis: lost " + lost + " of " + acknowledged.size() + " acknowledged writes");
         return new LoadFigures(sent, sent - acknowledged.size(), lost, 0);
-    }
-
-    private String primary() throws IOException, InterruptedException {
-        for (String node : nodes()) {
-            if (ask(node, port, "role").startsWith("master")) {
-                return node;
-            }
-        }
-        throw new IOException("no node is the primary");
     }
 
     @Override

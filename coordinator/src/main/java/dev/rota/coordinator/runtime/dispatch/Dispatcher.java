@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import java.util.stream.Stream;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.Phase;
@@ -537,10 +538,11 @@ public final class Dispatcher {
                 : Optional.empty();
         if (seen.isPresent()) {
             takeOutInTurn(rollout, look, seen.get(), answers);
-        } else if (asksProduct) {
-            looks.start(nodes, questions(rollout, look), Set.of(look.node()), view -> looked(rollout, look, view, answers));
         } else {
-            looks.start(nodes, questions(rollout, look), Set.of(), view -> takeOutInTurn(rollout, look, view, answers));
+            // The nodes of a batch that are asked belong to different shards, so one answer does not depend on another.
+ Set<String> stopping = Stream.concat(Stream.of(look.node()), rollout.currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node))
+ .filter(node -> asksProduct).collect(Collectors.toSet());
+ looks.start(nodes, questions(rollout, look), stopping, view -> takeOutInTurn(rollout, look, view, answers));
         }
     }
 

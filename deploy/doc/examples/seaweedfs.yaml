@@ -1,0 +1,55 @@
+# SeaweedFS from its release archives. Each role runs as the unit weed-ROLE, which starts ${root}/current/weed.
+format: 1
+recipe: seaweedfs
+about: Masters, volume servers and filers of SeaweedFS.
+version:
+  detect: {http: {get: "http://${ip}:9333/ui/index.html"}, capture: 'GB (?<version>\d+\.\d+)'}
+path: {rule: direct}
+downgrade: true
+parameters:
+  root: {default: "/opt/weed/${role}", about: Directory of this node's releases.}
+  ip: {about: The address that the server listens on.}
+  haproxy: {default: "", about: Admin socket of the filers' haproxy.}
+  sample: {default: "", about: Path of a stored file that the smoke test reads.}
+roles:
+  - name: master
+    quorum: majority
+    members: {http: {get: "http://${ip}:9333/cluster/status"}, each: '"(?<member>\d+\.\d+\.\d+\.\d+):9333'}
+    master: {http: {get: "http://${ip}:9333/cluster/status"}, capture: '"Leader":"(?<member>[0-9.]+):'}
+    health: [{http: {get: "http://${ip}:9333/cluster/status", expect: ['"Leader":"\d']}}]
+  - name: volume
+    max_unavailable: 1 # each volume has two copies
+    detect: {http: {get: "http://${ip}:8080/status"}, capture: 'GB (?<version>\d+\.\d+)'}
+    health: [{http: {get: "http://${ip}:8080/healthz"}}]
+  - name: filer
+    detect: {http: {get: "http://${ip}:8888/"}, capture: 'GB (?<version>\d+\.\d+)'}
+    health: [{http: {get: "http://${ip}:8888/healthz"}}]
+member: "${ip}"
+smoke:
+  - {title: a stored file, when: {role: filer, sample: .+}, http: {get: "http://${ip}:8888${sample}"}}
+installed: "${root}/current"
+gate: {stable: 10s}
+phases:
+  stage:
+    do:
+      - fetch: artifact
+      - unpack: {from: "${artifact.file}", to: "${root}/releases/${release.version}"}
+  drain:
+    do:
+      - when: {role: filer, haproxy: .+}
+        proxy: {haproxy: "${haproxy}", backend: filers, server: "${ip}", do: drain}
+  stop:
+    do:
+      - service: {unit: "weed-${role}", do: stop}
+        until: [{run: [systemctl, is-active, "weed-${role}"], exit: [3]}]
+  install:
+    do:
+      - link: {path: "${root}/current", to: "${root}/releases/${release.version}"}
+  start:
+    do:
+      - service: {unit: "weed-${role}", do: start}
+        until: [{version: "${release.version}"}]
+  undrain:
+    do:
+      - when: {role: filer, haproxy: .+}
+        proxy: {haproxy: "${haproxy}", backend: filers, server: "${ip}", do: ready}
