@@ -1,5 +1,6 @@
 package dev.rota.plan;
 
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.contract.Digest;
@@ -109,7 +110,7 @@ final class Planning {
                 "prod",
                 recipe.name(),
                 nodes.stream().map(n -> new Inventory.Node(n, "")).toList());
-        Map<String, NodeObservation> seen = nodes.stream().collect(Collectors.toMap(Function.identity(), this::seen));
+        Map<String, NodeObservation> seen = nodes.stream().collect(Collectors.toMap(Function.identity(), node -> Observations.inFirstRole(seen(node), recipe)));
         PlanResult result = UpgradePlanner.plan(
                 new PlanInputs(
                         cluster,

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.plan;
 
+import java.util.TreeSet;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Operation;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import dev.rota.contract.Phase;
@@ -69,7 +69,7 @@ public final class AvailabilityPlanner implements Planner {
                 .filter(i -> plan.hopOf(i).mode() == Mode.SOFT)
                 .boxed()
                 .flatMap(i -> takenOut(plan.batches().get(i)).stream())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static List<String> takenOut(Plan.Batch batch) {

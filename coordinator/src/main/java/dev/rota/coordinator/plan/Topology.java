@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import java.util.TreeSet;
 import dev.rota.contract.NodeRole;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -11,8 +12,6 @@ import dev.rota.coordinator.domain.inventory.Quorum;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public final class Topology {
     private final Recipe recipe;
     private final Map<String, NodeObservation> view;
     private final List<String> absent;
-    private final Map<String, GroupId> ids = new LinkedHashMap<>();
+    private final Map<String, GroupId> ids = new TreeMap<>();
 
     /** {@code cluster} omits the {@code absent} nodes, which are excluded and down. */
     public Topology(Inventory.Cluster cluster, Recipe recipe, Map<String, NodeObservation> view, List<String> absent) {
@@ -108,11 +107,9 @@ public final class Topology {
 
     /** The groups in the order of their roles, with the limits that these options give them. */
     public List<NodeGroup> groups(RolloutOptions options) {
-        Map<GroupId, Set<String>> nodes = new LinkedHashMap<>();
-        ids.keySet().stream()
-                .sorted(Comparator.comparingInt(this::rank))
-                .forEach(n -> nodes.computeIfAbsent(of(n), id -> new LinkedHashSet<>()).add(n));
-        return nodes.entrySet().stream().map(e -> group(e.getKey(), e.getValue(), options)).toList();
+        Map<GroupId, Set<String>> nodes = new TreeMap<>();
+        ids.keySet().forEach(n -> nodes.computeIfAbsent(of(n), id -> new TreeSet<>()).add(n));
+        return nodes.entrySet().stream().sorted(Comparator.comparingInt(e -> rank(e.getValue().iterator().next()))).map(e -> group(e.getKey(), e.getValue(), options)).toList();
     }
 
     /** One option covers groups of any size, so each group gets the nearest limit that it can keep. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import java.util.TreeSet;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.GroupId;
@@ -7,7 +8,6 @@ import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.wire.journal.v1.SafeguardsRecord;
-import java.util.LinkedHashSet;
 import dev.rota.wire.journal.v1.NeighbourRecord;
 import dev.rota.wire.journal.v1.NodeGroupRecord;
 
@@ -42,7 +42,7 @@ final class SafeguardsCodec {
     }
 
     private static NodeGroup decode(NodeGroupRecord r) {
-        return new NodeGroup(new GroupId(r.getRole(), r.getShard()), new LinkedHashSet<>(r.getNodesList()), r.getAbsent(), r.getMaxUnavailable(), r.getMinServing(),
+        return new NodeGroup(new GroupId(r.getRole(), r.getShard()), new TreeSet<>(r.getNodesList()), r.getAbsent(), r.getMaxUnavailable(), r.getMinServing(),
                 new NodeGroup.Checks(r.getQuorum(), r.getVotersListed(), r.getOkToStop(), r.getMembersCompared(), r.getReplicasCompared()));
     }
 

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.TreeMap;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class MembershipCheck {
     public static List<String> disagreements(Collection<String> nodes, Map<String, NodeObservation> view) {
         return nodes.stream()
                 .flatMap(n -> observed(view, n).filter(NodeObservation::answers).stream())
-                .collect(Collectors.groupingBy(NodeObservation::group, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(NodeObservation::group, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .flatMap(group -> disagreements(group).stream())

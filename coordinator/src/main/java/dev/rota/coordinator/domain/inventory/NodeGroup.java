@@ -3,7 +3,6 @@ package dev.rota.coordinator.domain.inventory;
 import dev.rota.contract.Recipe;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import java.util.stream.Collectors;
  */
 public record NodeGroup(GroupId id, Set<String> nodes, int absent, int maxUnavailable, int minServing, Checks checks) {
     public NodeGroup {
-        nodes = Collections.unmodifiableSet(new LinkedHashSet<>(nodes));
+        nodes = Collections.unmodifiableSet(new TreeSet<>(nodes));
     }
 
     /**

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.domain.plan;
 
+import java.util.TreeSet;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
-import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import dev.rota.contract.Phase;
@@ -351,7 +351,7 @@ public record Plan(
         if (!safeguards.groups().isEmpty()) {
             return safeguards.groups();
         }
-        Set<String> nodes = new LinkedHashSet<>();
+        Set<String> nodes = new TreeSet<>();
         members.forEach(m -> nodes.add(m.node()));
         return List.of(new NodeGroup(GroupId.NONE, nodes, safeguards.absent().size(), maxUnavailable(), minServing(),
                 new NodeGroup.Checks(safeguards.quorum(), safeguards.votersListed(), safeguards.okToStop(), membersCompared, replicasCompared)));

@@ -5,10 +5,7 @@ import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.plan.Topology;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -41,8 +38,8 @@ public final class TurnOrder {
     private final Set<String> masters;
     private final FailureDomains domains;
     /** How many nodes of its group may take their turns together with a node, itself included. */
-    private final Map<String, Integer> slots = new HashMap<>();
-    private final Map<String, String> hosts = new HashMap<>();
+    private final Map<String, Integer> slots = new TreeMap<>();
+    private final Map<String, String> hosts = new TreeMap<>();
     private final Topology topology;
     private final List<Turn> turns = new ArrayList<>();
 
@@ -174,10 +171,10 @@ public final class TurnOrder {
                         rest.stream().filter(n -> domains.of(n).equals(d)).toList()));
         boolean moved = !byDomain.stream().flatMap(List::stream).toList().equals(rest);
         for (List<String> domain : byDomain) {
-            Set<String> waiting = new LinkedHashSet<>(domain);
+            List<String> waiting = new ArrayList<>(domain);
             while (!waiting.isEmpty()) {
                 List<String> some = next(waiting, firstAlone && turns.isEmpty() ? 1 : atOnce);
-                some.forEach(waiting::remove);
+                waiting.removeAll(Set.copyOf(some));
                 if (some.size() > 1) {
                     sideBySide(some);
                 } else {
@@ -188,9 +185,9 @@ public final class TurnOrder {
     }
 
     /** The first nodes that fit into the slots of their groups, one from each host. */
-    private List<String> next(Set<String> waiting, int limit) {
-        Map<GroupId, Integer> taken = new HashMap<>();
-        Set<String> busy = new HashSet<>();
+    private List<String> next(List<String> waiting, int limit) {
+        Map<GroupId, Integer> taken = new TreeMap<>();
+        Set<String> busy = new TreeSet<>();
         List<String> some = new ArrayList<>();
         for (Iterator<String> each = waiting.iterator(); each.hasNext() && some.size() < limit; ) {
             String node = each.next();

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import java.util.TreeSet;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
@@ -16,7 +17,6 @@ import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +39,7 @@ public final class SharedHosts {
 
     /** The first of these nodes on each host. Its agent patches the host. */
     public static List<String> onePerHost(List<String> nodes, Map<String, List<String>> beside) {
-        Set<String> first = new LinkedHashSet<>();
+        List<String> first = new ArrayList<>();
         nodes.stream().filter(n -> beside.getOrDefault(n, List.of()).stream().noneMatch(first::contains)).forEachOrdered(first::add);
         return List.copyOf(first);
     }

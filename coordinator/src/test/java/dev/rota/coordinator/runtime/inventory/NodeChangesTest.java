@@ -75,7 +75,7 @@ class NodeChangesTest {
 
     @Test
     void addedNodesFollowTheConfiguredOnesAndASuccessorTakesItsPredecessorsPlace() {
-        changes.add(id(), "chat", "z9", Optional.of("b"), "", "ada").join();
+        changes.add(id(), "chat", "z9", zone(Optional.of("b")), "", "ada").join();
         add("chat", "a1", "").join();
         changes.replace(id(), "n2", "n7", NO_ZONE, "ada").join();
         changes.replace(id(), "n7", "n8", Optional.of("c"), "ada").join();
@@ -111,7 +111,7 @@ class NodeChangesTest {
 
         assertRefused(add("chat", "n 4", ""), "USAGE", "not a valid node name");
         assertRefused(add("../x", "n4", "shop"), "USAGE", "not a valid cluster name");
-        assertRefused(changes.add(id(), "chat", "n4", Optional.of("a\nb"), "", "ada"), "USAGE", "zone");
+        assertRefused(changes.add(id(), "chat", "n4", zone(Optional.of("a\nb")), "", "ada"), "USAGE", "zone");
         assertRefused(add("chat", "n4", "etcd"), "RECIPE_DIFFERS", "uses recipe shop");
         assertRefused(add("queue", "q1", "rabbit"), "NO_PRODUCT", "rabbitmq");
         assertRefused(add("queue", "n1", "rabbitmq"), "NAME_TAKEN", "already in cluster chat");
@@ -351,7 +351,7 @@ class NodeChangesTest {
     }
 
     private CompletableFuture<NodeChanges.Result> add(String cluster, String node, String recipe) {
-        return changes.add(id(), cluster, node, NO_ZONE, recipe, "ada");
+        return changes.add(id(), cluster, node, zone(NO_ZONE), recipe, "ada");
     }
 
     private CompletableFuture<NodeChanges.Result> remove(String node) {
@@ -359,7 +359,7 @@ class NodeChangesTest {
     }
 
     private CompletableFuture<String> admit(String node, String recipe, String cluster) {
-        return coordinator.proposer().submit(() -> changes.admit(node, recipe, cluster, "", "ada"));
+        return coordinator.proposer().submit(() -> changes.admit(new Inventory.Node(node, ""), recipe, cluster, "ada"));
     }
 
     private Plan plan() {
@@ -412,5 +412,9 @@ class NodeChangesTest {
             assertThat(refusal).hasMessageContaining(text);
             assertThat(refusal.code()).isEqualTo(code);
         });
+    }
+
+    private static NodeChanges.Settings zone(Optional<String> zone) {
+        return new NodeChanges.Settings(zone, Optional.empty(), Optional.empty());
     }
 }
