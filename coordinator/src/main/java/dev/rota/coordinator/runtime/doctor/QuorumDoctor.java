@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.doctor;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.Optional;
 final class QuorumDoctor {
     private QuorumDoctor() {}
 
-    /** A node without an observation may still serve, so it puts the quorum at risk but does not prove its loss. */
+    /** A node that is not proven to be stopped may still serve, so it puts the quorum at risk but does not prove its loss. */
     static Optional<Doctor.Finding> finding(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         List<String> missing = cluster.nodeNames().stream()
                 .filter(n -> Optional.ofNullable(view.get(n))
@@ -24,7 +25,10 @@ final class QuorumDoctor {
         if (missing.isEmpty() || serving > majority) {
             return Optional.empty();
         }
-        boolean lost = serving + (total - view.size()) < majority;
+        List<String> stopped = missing.stream()
+                .filter(n -> NodeStatus.of(n, view) == NodeStatus.STOPPED)
+                .toList();
+        boolean lost = total - stopped.size() < majority;
         return Optional.of(new Doctor.Finding(
                 "",
                 cluster.name(),
@@ -37,6 +41,8 @@ final class QuorumDoctor {
                 Optional.empty(),
                 "",
                 false,
-                "bring back " + String.join(", ", missing)));
+                stopped.isEmpty()
+                        ? "check " + String.join(", ", missing) + ", whose state is unknown"
+                        : "bring back " + String.join(", ", missing)));
     }
 }

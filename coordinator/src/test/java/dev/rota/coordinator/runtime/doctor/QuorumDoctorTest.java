@@ -2,10 +2,13 @@ package dev.rota.coordinator.runtime.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.plan.PlanInputs;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QuorumDoctorTest {
     @ParameterizedTest
@@ -24,5 +27,26 @@ class QuorumDoctorTest {
                         .map(Doctor.Finding::code)
                         .orElse(""))
                 .isEqualTo(code);
+    }
+
+    /** Without credentials, etcd 3.4 reports only its version, and later releases report nothing. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void runningNodesThatRefuseTheAgentDoNotProveALoss(boolean reportVersion) {
+        Situation s = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3");
+        s.inputs().observations().forEach((node, seen) -> {
+            if (reportVersion) {
+                s.unready(node);
+            } else {
+                s.see(node, Observations.unanswering(seen, Optional.of("etcd is still running")));
+            }
+        });
+        PlanInputs in = s.inputs();
+
+        assertThat(QuorumDoctor.finding(in.cluster(), in.observations())).hasValueSatisfying(found -> {
+            assertThat(found.code()).isEqualTo("QUORUM_AT_RISK");
+            assertThat(found.sentence()).startsWith("the quorum may be lost");
+            assertThat(found.advice()).isEqualTo("check n1, n2, n3, whose state is unknown");
+        });
     }
 }
