@@ -309,6 +309,13 @@ public record Recipe(
                 || (spec != null && (spec.stopped() || spec.on() == On.PEER));
     }
 
+    /** Whether a plan may include a stopped node. Joining can wipe a node, so its turn must include backup and leave. */
+    public boolean acceptsStoppedNodes() {
+        return availability.stoppedNodes()
+                && (!phases.containsKey(Phase.JOIN)
+                        || (worksWhileStopped(Phase.BACKUP) && worksWhileStopped(Phase.LEAVE)));
+    }
+
     /** A copy for a cluster that is configured with a quorum. */
     public Recipe withQuorum() {
         return copy(

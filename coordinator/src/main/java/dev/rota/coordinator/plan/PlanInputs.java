@@ -136,14 +136,9 @@ public record PlanInputs(
                 .or(this::masterUnknown);
     }
 
-    /**
-     * Refuses nodes that do not answer if the recipe needs them running. Joining can wipe a node, so its turn must include backup and
-     * leave.
-     */
+    /** Refuses nodes that do not answer if the recipe needs them running. */
     private Optional<Refused> mustRun() {
-        boolean able = recipe.availability().stoppedNodes()
-                && (!recipe.phases().containsKey(Phase.JOIN)
-                        || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE)));
+        boolean able = recipe.acceptsStoppedNodes();
         return unanswering().stream()
                 .filter(node -> !able)
                 .findFirst()

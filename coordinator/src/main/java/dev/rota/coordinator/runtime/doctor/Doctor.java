@@ -338,9 +338,17 @@ public final class Doctor {
                                                 && live.observation()
                                                         .filter(o -> !o.answers())
                                                         .isPresent()
-                                        ? ". If it is only stopped, start it, or try: rota restart " + cluster
-                                                + " --nodes " + node
+                                        ? ". If it is only stopped, start it" + orRestart(cluster, node)
                                         : "")));
+    }
+
+    private String orRestart(String cluster, String node) {
+        return config.inventory()
+                .cluster(cluster)
+                .flatMap(repairs::recipe)
+                .filter(Recipe::acceptsStoppedNodes)
+                .map(recipe -> ", or try: rota restart " + cluster + " --nodes " + node)
+                .orElse("");
     }
 
     /** Drift and membership problems cannot be detected on a node whose queries fail. */
