@@ -159,10 +159,10 @@ class ProductPlanTest {
 
     @Test
     void aMinorVersionNobodyKnowsIsNotTakenSoftly() {
-        Plan plan = Situation.of("mattermost", "11.11.1", "11.12.0", "n1", "n2").plan();
+        Plan plan = Situation.of("mattermost", "12.2.1", "12.3.0", "n1", "n2").plan();
         assertThat(of(plan, Code.PATH_SKIPS).sentence())
-                .isEqualTo("11.12.0 is not known to directly follow 11.11.1; if it does, re-add it with --follows"
-                        + " 11.11.1");
+                .isEqualTo("12.3.0 is not known to directly follow 12.2.1; if it does, re-add it with --follows"
+                        + " 12.2.1");
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
     }
 
@@ -332,11 +332,17 @@ class ProductPlanTest {
         assertThat(store.assume("authentication", authentication).plan().mode()).isEqualTo(mode);
     }
 
-    @Test
-    void mattermostKnowsTheSuccessorOf1110() {
-        Situation chat =
-                Situation.of("mattermost", "11.10.1", "11.11.0", "n1", "n2").soft("11.11.0", true, "its notes");
-        assertThat(chat.plan().mode()).isEqualTo(Mode.SOFT);
+    @ParameterizedTest
+    @CsvSource({
+        "11.10.1, 11.11.0, SOFT",
+        "11.11.1, 12.0.0, SOFT",
+        "12.0.1, 12.1.0, SOFT",
+        "12.1.1, 12.2.0, SOFT",
+        "11.10.1, 12.0.0, FULL_STOP"
+    })
+    void mattermostKnowsTheOrderOfScheduledReleases(String from, String to, Mode mode) {
+        Situation chat = Situation.of("mattermost", from, to, "n1", "n2").soft(to, true, "its notes");
+        assertThat(chat.plan().mode()).isEqualTo(mode);
     }
 
     /** The fixture's nodes report no voters. */
