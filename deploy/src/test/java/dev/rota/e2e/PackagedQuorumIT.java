@@ -104,6 +104,9 @@ class PackagedQuorumIT {
 
         assertThat(sh("systemctl is-active rabbitmq-server; rabbitmqctl list_vhosts; rota nodes rabbitmq"))
                 .contains("kept", "3.10.9");
+        assertThat(sh("rota logs rabbitmq --phase finalize"))
+                .as("the rebalancing")
+                .contains("\"result\":\"ok\"");
     }
 
     private void awaitServing(String cluster, int nodes) throws IOException, InterruptedException {

@@ -129,7 +129,7 @@ class RabbitIT {
         return site.processes().run(List.of(command), Map.of(), site.directory(), Scene.LONG, line -> {});
     }
 
-    private static Map<String, Long> processes(Product product, Path directory) {
+    static Map<String, Long> processes(Product product, Path directory) {
         Map<String, Long> processes = new TreeMap<>();
         List<String> nodes = product.nodes();
         nodes.forEach(node -> Processes.handleIn(directory.resolve(node).resolve("rabbitmq.pid"))

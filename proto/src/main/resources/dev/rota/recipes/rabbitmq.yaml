@@ -176,6 +176,8 @@ phases:
         run: [sh, "${script.node}", enable-flags]
         until: [{run: [sh, "${script.node}", flags-enabled]}]
         every: 1s
+      - title: try to rebalance the queue leaders
+        run: [sh, "${script.node}", try-rebalance]
   cleanup:
     within: 5m
     estimate: 100ms

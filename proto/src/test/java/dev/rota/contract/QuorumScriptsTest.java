@@ -64,6 +64,20 @@ class QuorumScriptsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, false", "69, true"})
+    void aFailureToRebalanceRabbitmqIsOnlyAWarning(int exit, boolean warns) throws IOException, InterruptedException {
+        RecipeRun rabbit = upgrade("rabbitmq", "3.13.7", "4.2.5");
+        rabbit.executable("current/sbin/rabbitmq-queues", "echo \"called $*\"; exit " + exit);
+
+        Ended ended = rabbit.run(Phase.FINALIZE, "try to rebalance the queue leaders");
+
+        assertThat(ended.asWanted()).as(ended.output()).isTrue();
+        assertThat(ended.output()).contains("--quiet rebalance all");
+        assertThat(ended.output().contains("warning: the queue leaders may be unbalanced"))
+                .isEqualTo(warns);
+    }
+
+    @ParameterizedTest
     @CsvSource({"true, no", "echo authentication failed; false, yes"})
     void etcdsSurveyFindsAuthenticationWithoutAPassword(String login, String fact)
             throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import dev.rota.demo.Unavailable;
 import dev.rota.load.amqp.AmqpFigures;
 import dev.rota.load.amqp.AmqpLoad;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,6 +60,11 @@ public final class RabbitProduct implements Product {
     /** The stable feature flags that are not enabled. */
     public List<String> disabledFlags() throws InterruptedException {
         return nodes.disabledFlags(nodes.all().get(0));
+    }
+
+    /** The address for a node's AMQP clients. */
+    public InetSocketAddress clients(String node) {
+        return nodes.named(node).clients();
     }
 
     @Override

@@ -144,6 +144,12 @@ drain() {
   [ -n "$others" ]
 }
 
+# Unbalanced queues still serve, so neither an error nor a slow run may hold an upgrade that is otherwise complete.
+try_rebalance() {
+  timeout 10m sh "$0" rebalance ||
+    echo "warning: the queue leaders may be unbalanced, because rebalancing failed or took over 10 minutes. Run: rabbitmq-queues rebalance all"
+}
+
 case $1 in
   survey) survey ;;
   smoke) smoke ;;
@@ -165,5 +171,7 @@ case $1 in
   start) start_server ;;
   enable-flags) cli rabbitmqctl enable_feature_flag all ;;
   flags-enabled) none "these feature flags are disabled" disabled_stable_flags ;;
+  rebalance) cli rabbitmq-queues rebalance all --formatter json ;; # the default table has terminal codes
+  try-rebalance) try_rebalance ;;
   *) fail "unknown command $1" ;;
 esac
