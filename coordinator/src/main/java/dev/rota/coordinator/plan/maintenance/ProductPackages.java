@@ -52,14 +52,19 @@ record ProductPackages(PlanInputs in) {
     private boolean belongsToProduct(String name, Version version) {
         Recipe recipe = in.recipe();
         return !recipe.name().equals(Recipes.SYSTEM)
-                && (version.parts().size() > 2 || name.contains(recipe.name()) || isMainPackage(name));
+                && (version.parts().size() > 2
+                        || name.contains(recipe.name())
+                        || packageName().filter(name::contains).isPresent());
     }
 
     private boolean isMainPackage(String name) {
-        return name.equals(in.recipe().name())
-                || Optional.ofNullable(in.recipe().parameters().get("package"))
-                        .flatMap(Recipe.Parameter::defaultValue)
-                        .equals(Optional.of(name));
+        return name.equals(in.recipe().name()) || packageName().equals(Optional.of(name));
+    }
+
+    private Optional<String> packageName() {
+        return Optional.ofNullable(in.recipe().parameters().get("package"))
+                .flatMap(Recipe.Parameter::defaultValue)
+                .filter(name -> !name.isEmpty());
     }
 
     private static Optional<Version> upstream(String packageVersion) {
