@@ -36,6 +36,7 @@ public final class Recipes {
             "etcd",
             "mattermost",
             "nextcloud",
+            "patroni",
             "rabbitmq",
             ROTA,
             "sample",

@@ -106,6 +106,7 @@ class RecipeSecretsTest {
                 "seafile | seahub_settings.py | `  'PASSWORD': 'pw-1',`",
                 "seafile | seahub_settings.py | SECRET_KEY = \"pw-1\"",
                 "etcd | ${credentials} | root:pw-1",
+                "patroni | ${config} | `      password: \"pw-1\"`",
                 "rabbitmq | cookie | pw-1",
                 "rabbitmq | environment | RABBITMQ_ERLANG_COOKIE=pw-1",
                 "rabbitmq | environment | RABBITMQ_CTL_ERL_ARGS=-setcookie pw-1 -hidden",

@@ -27,6 +27,7 @@ class RecipesTest {
                         "etcd",
                         "mattermost",
                         "nextcloud",
+                        "patroni",
                         "rabbitmq",
                         "rota",
                         "sample",
@@ -79,7 +80,7 @@ class RecipesTest {
 
     @Test
     void aDirectoryThatDoesNotExistAddsNothing() {
-        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(11);
+        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(12);
     }
 
     @Test
@@ -96,6 +97,7 @@ class RecipesTest {
                         "etcd",
                         "mattermost",
                         "nextcloud",
+                        "patroni",
                         "rabbitmq",
                         "rota",
                         "sample",

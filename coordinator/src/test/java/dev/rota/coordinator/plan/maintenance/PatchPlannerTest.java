@@ -102,6 +102,18 @@ class PatchPlannerTest {
     }
 
     @Test
+    void packagesThatAreNamedAfterTheParameterKeepTheirRelease() {
+        Patches s = Patches.of(Situation.of("patroni", "17.4", "17.4", "n1", "n2"));
+        s.packages()
+                .replaceAll((node, list) -> Patches.seen(
+                        Patches.pack("postgresql-17", "17.4-1", "17.5-1", Change.CODE, ""),
+                        Patches.pack("postgresql-client-17", "17.4-1", "17.5-1", Change.CODE, ""),
+                        Patches.pack("postgresql-common", "278", "279", Change.CODE, "")));
+
+        assertThat(s.plan(ALL).patch().orElseThrow().wanted("n1")).isEqualTo("postgresql-common=279");
+    }
+
+    @Test
     void anInterruptedInstallationIsAWarning() {
         Patches s = shop("n1", "n2");
         s.packages().put("n1", Patches.seen(new ObservedModule("tls", "", "3.1", "", Change.CODE, "", false, "dpkg")));

@@ -333,6 +333,13 @@ class ProductPlanTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"13.20, 14.1", "15.18, 17.2", "17.4, 18.0"})
+    void patroniRefusesMajorReleases(String from, String to) {
+        assertThat(Situation.of("patroni", from, to, "n1", "n2").refused().sentence())
+                .contains("a major release of PostgreSQL needs pg_upgrade");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "11.10.1, 11.11.0, SOFT",
         "11.11.1, 12.0.0, SOFT",

@@ -1,0 +1,305 @@
+# python3 member COMMAND: the queries and actions of the patroni recipe. It needs only the modules that Patroni itself needs.
+# The ROTA_* variables are the recipe's `environment`; in discovery, unconfigured ones are empty.
+import base64
+import http.client
+import json
+import os
+import pwd
+import re
+import ssl
+import subprocess
+import sys
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import yaml
+
+UNIT, CONFIG, MEMBER, DATA, MAX_LAG = (os.environ['ROTA_' + name] for name in ('UNIT', 'CONFIG', 'MEMBER', 'DATA', 'MAX_LAG'))
+PAUSED = "Patroni is paused, so it would neither stop nor start PostgreSQL. Run 'patronictl resume'"
+
+
+class Problem(Exception):
+    pass
+
+
+def output(*command):
+    return subprocess.run(command, capture_output=True, text=True).stdout.strip()
+
+
+def units():
+    """The properties of the configured unit, or of all that the package offers."""
+    shown = output('systemctl', 'show', '--property=Id,MainPID,ActiveState', '--', *([UNIT] if UNIT else ['patroni', 'patroni@*']))
+    return [dict(line.split('=', 1) for line in unit.splitlines()) for unit in shown.split('\n\n') if unit]
+
+
+def postmaster(data):
+    """The lines of postmaster.pid, or None if no server runs in the data directory."""
+    try:
+        lines = Path(data, 'postmaster.pid').read_text().split('\n')
+        return lines if Path('/proc', lines[0].lstrip('-'), 'cwd').samefile(data) else None
+    except (FileNotFoundError, PermissionError):
+        # The process has ended, or another user's has got its id. The directory itself must be readable.
+        os.listdir(data)
+        return None
+
+
+class Patroni:
+    """The running Patroni of this host. Continues as its user, who controls the configuration."""
+
+    def __init__(self):
+        running = [unit for unit in units() if unit['MainPID'] != '0']
+        if len(running) != 1:
+            raise Problem('several units of Patroni run on this host; set the parameter unit' if running
+                          else f"{UNIT or 'patroni.service'} is not running")
+        self.unit = running[0]['Id']
+        process = Path('/proc', running[0]['MainPID'])
+        self.file = CONFIG or str(process.joinpath('cwd').resolve() / process.joinpath('cmdline').read_text().split('\0')[-2])
+        self.variables = dict(entry.partition('=')[::2] for entry in process.joinpath('environ').read_text().split('\0'))
+        if os.getuid() == 0:
+            user = pwd.getpwuid(process.stat().st_uid)
+            os.initgroups(user.pw_name, user.pw_gid)
+            os.setgid(user.pw_gid)
+            os.setuid(user.pw_uid)
+        try:
+            self.config = dict(yaml.load(Path(self.file).read_text(), yaml.CSafeLoader))
+        except (OSError, TypeError, ValueError, yaml.YAMLError):
+            raise Problem(f"cannot read Patroni's configuration from {self.file}, which must be one YAML file")
+        address = self.setting('restapi.connect_address') or self.setting('restapi.listen')
+        self.url = f"{'https' if self.setting('restapi.certfile') else 'http'}://{address}"
+
+    def setting(self, path):
+        """A variable precedes the file, as in Patroni."""
+        value = self.config
+        for key in path.split('.'):
+            value = (value or {}).get(key)
+        name = path.replace('postgresql.authentication.', '').replace('.authentication', '').replace('.', '_')
+        return self.variables.get('PATRONI_' + name.upper()) or value
+
+    def client(self, key):
+        return self.setting('ctl.' + key) or self.setting('restapi.' + key)
+
+    def request(self, path, url=None, body=None, timeout=3):
+        """Returns the status and the text. Authenticates as patronictl does."""
+        url = urlsplit(url or self.url)
+        headers = {}
+        if body and self.client('authentication.username'):
+            login = f"{self.client('authentication.username')}:{self.client('authentication.password')}"
+            headers['Authorization'] = 'Basic ' + base64.b64encode(login.encode()).decode()
+        try:
+            if url.scheme == 'https':
+                tls = ssl.create_default_context(cafile=self.setting('ctl.cacert') or self.setting('restapi.cafile'))
+                if str(self.setting('ctl.insecure')).lower() in ('true', 'on', 'yes', '1'):
+                    tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
+                if self.setting('restapi.verify_client') in ('optional', 'required'):
+                    tls.load_cert_chain(self.client('certfile'), self.client('keyfile'), self.client('keyfile_password') or '')
+                connection = http.client.HTTPSConnection(url.netloc, timeout=timeout, context=tls)
+            else:
+                connection = http.client.HTTPConnection(url.netloc, timeout=timeout)
+            connection.request('POST' if body else 'GET', path, body, headers)
+            response = connection.getresponse()
+            return response.status, response.read().decode()
+        except (OSError, http.client.HTTPException) as e:
+            raise Problem(f"Patroni's REST API at {url.netloc} does not answer: {e}")
+
+    def get(self, path, url=None):
+        status, text = self.request(path, url)
+        if status != 200:
+            raise Problem(f"Patroni's REST API answers {path} with status {status}")
+        return json.loads(text)
+
+    def running(self):
+        status = self.get('/patroni')
+        if status['state'] != 'running':
+            raise Problem(f"Patroni reports PostgreSQL as '{status['state']}'")
+        return status
+
+    def members(self):
+        return [member for member in self.get('/cluster')['members'] if member['state'] in ('running', 'streaming', 'in archive recovery')]
+
+    def leads(self):
+        status = self.get('/patroni')
+        if status.get('pause'):
+            raise Problem(PAUSED)
+        return status['role'] in ('master', 'primary') and status['state'] not in ('stopped', 'start failed', 'crashed')
+
+    def replicas(self):
+        """The running replicas, each with a 'problem' unless it has caught up. Asks the members, because /cluster is a cycle old."""
+        members = sorted(self.members(), key=lambda member: member['role'] != 'leader')
+        for member in members:
+            try:
+                member['status'] = self.get('/patroni', member['api_url'])
+            except Problem as e:
+                member.update(status={}, problem=f"{member['name']}: {e}")
+        if not members or members[0]['role'] != 'leader':
+            raise Problem('the cluster has no leader')
+        leader, *replicas = members
+        if 'location' not in leader['status'].get('xlog', {}):
+            raise Problem(leader.get('problem', f"the leader {leader['name']} does not accept writes"))
+        streaming = [sender['application_name'] for member in members for sender in member['status'].get('replication', [])
+                     if sender['state'] == 'streaming']
+        for replica in replicas:
+            lag = leader['status']['xlog']['location'] - (replica['status'].get('xlog', {}).get('replayed_location') or 0)
+            if replica['name'] not in streaming:
+                replica.setdefault('problem', f"{replica['name']} is not streaming from the leader {leader['name']}")
+            elif lag > int(MAX_LAG):
+                replica.setdefault('problem', f"{replica['name']} is {lag} bytes behind the leader {leader['name']}; max_lag is {MAX_LAG}")
+        return replicas
+
+    def successor(self):
+        """Prefers the newest release, so that the replicas are not older than their leader."""
+        synchronous = self.get('/config').get('synchronous_mode') not in (None, False, 'off', 'false')
+        fit = [replica for replica in self.replicas() if 'problem' not in replica and not replica.get('tags', {}).get('nofailover')
+               and (replica['role'] != 'replica' or not synchronous)]
+        if not fit:
+            raise Problem(f'no replica can take over from {MEMBER}: it must have caught up, lack the tag nofailover, '
+                          'and be synchronous in synchronous mode')
+        return max(fit, key=lambda replica: replica['status']['server_version'])['name']
+
+
+def discover():
+    patroni = Patroni()
+    data = patroni.setting('postgresql.data_dir')
+    server = postmaster(data)
+    if not server:
+        raise Problem('PostgreSQL is not running')
+    program = os.readlink(f'/proc/{server[0]}/exe').removesuffix(' (deleted)')
+    package = output('dpkg-query', '--search', program).partition(':')[0]
+    print(f"unit={patroni.unit}\nconfig={patroni.file}\nmember={patroni.setting('name')}\ndata={data}\npackage={package}")
+
+
+def obstacle(patroni):
+    status = patroni.get('/patroni')
+    if status.get('pause'):
+        return PAUSED
+    if patroni.get('/config').get('standby_cluster') or patroni.setting('citus.group') is not None:
+        return "Patroni's standby clusters and Citus are not supported"
+    # Patroni checks the access before it rejects the empty request.
+    code, text = patroni.request('/switchover', body='{}')
+    if code in (401, 403):
+        return f"Patroni's REST API would refuse a switchover ({text}). Check authentication, allowlist and verify_client in {patroni.file}"
+    start = Path(patroni.setting('postgresql.config_dir') or DATA, 'start.conf')
+    if start.exists() and 'auto' in (line.partition('#')[0].strip() for line in start.read_text().splitlines()) \
+            and output('systemctl', 'is-enabled', 'postgresql.service') == 'enabled':
+        return f"A boot or a package update would start PostgreSQL without Patroni. Replace auto with manual in {start}"
+    return None
+
+
+def survey():
+    if any(unit['MainPID'] != '0' for unit in units()):
+        reason = obstacle(Patroni())
+        if reason:
+            print(f'unsupported_installation={reason}')
+
+
+def version():
+    print('%d.%d' % divmod(Patroni().running()['server_version'], 10000))
+
+
+def members():
+    for member in Patroni().members():
+        print(member['role'], member['name'])
+
+
+def health():
+    if Patroni().running().get('cluster_unlocked'):
+        raise Problem('Patroni sees no leader')
+
+
+def ok_to_stop():
+    patroni = Patroni()
+    leads = patroni.leads()
+    others = [replica for replica in patroni.replicas() if replica['name'] != MEMBER]
+    problems = [replica['problem'] for replica in others if 'problem' in replica]
+    if problems:
+        raise Problem('; '.join(problems))
+    if leads:
+        patroni.successor()
+    elif not others and patroni.get('/config').get('synchronous_mode_strict'):
+        raise Problem(f'{MEMBER} is the only replica, and synchronous_mode_strict would block all writes')
+
+
+def handed_over():
+    patroni = Patroni()
+    # A leader without replicas is stopped only in a full stop.
+    if patroni.leads() and patroni.replicas():
+        raise Problem(f'{MEMBER} leads')
+
+
+def switchover():
+    patroni = Patroni()
+    code, text = patroni.request('/switchover', body=json.dumps({'leader': MEMBER, 'candidate': patroni.successor()}), timeout=300)
+    # Patroni stops waiting after 20 seconds, but continues the switchover.
+    if code != 200 and 'status unknown' not in text:
+        raise Problem(f'the switchover failed with status {code}: {text}')
+    print(text)
+
+
+def follows(patroni=None):
+    own = next((replica for replica in (patroni or Patroni()).replicas() if replica['name'] == MEMBER), None)
+    if not own or 'problem' in own:
+        raise Problem(own['problem'] if own else f'{MEMBER} is not a running replica')
+
+
+def caught_up():
+    patroni = Patroni()
+    if not patroni.leads():
+        follows(patroni)
+
+
+def stopped():
+    state = units()[0]['ActiveState']
+    if state not in ('inactive', 'failed'):
+        raise Problem(f'{UNIT} is {state}')
+    if not DATA:
+        raise Problem('the data directory was never discovered; set the parameter data')
+    if postmaster(DATA):
+        raise Problem(f'PostgreSQL still runs in {DATA}, without Patroni')
+
+
+def starting():
+    """Patroni keeps running, and tries again, when PostgreSQL does not start."""
+    log = output('journalctl', '--no-pager', '--output=cat', '--lines=20', '--unit', UNIT)
+    try:
+        patroni = Patroni()
+    except Problem:
+        print(log, flush=True)
+        raise
+    try:
+        state = patroni.get('/patroni')['state']
+    except Problem:
+        return
+    if state == 'start failed':
+        print(log, flush=True)
+        causes = re.findall(r'(?:FATAL:|PANIC:|error while loading).*', log) or ['see its log']
+        raise Problem(f'PostgreSQL does not start: {causes[-1]}')
+
+
+def smoke():
+    import psycopg2
+    patroni = Patroni()
+    server = postmaster(DATA)
+    if not server:
+        raise Problem('PostgreSQL is not running')
+    port, sockets, address = server[3:6]
+    login = {key: patroni.setting('postgresql.authentication.superuser.' + key) for key in ('password', 'sslcert', 'sslkey')}
+    login['user'] = patroni.setting('postgresql.authentication.superuser.username') or 'postgres'
+    login['host'] = sockets if patroni.setting('postgresql.use_unix_socket') else 'localhost' if address in ('*', '0.0.0.0', '::') else address
+
+    def read(database, query):
+        try:
+            cursor = psycopg2.connect(dbname=database, port=port, connect_timeout=3, **login).cursor()
+            cursor.execute(query)
+            return cursor.fetchall()
+        except psycopg2.Error as e:
+            print(f"failed: {database}: {' '.join(str(e).split())}")
+            return []
+
+    names = read('postgres', 'SELECT datname FROM pg_catalog.pg_database WHERE datallowconn AND NOT datistemplate ORDER BY oid LIMIT 10')
+    if not names or not all([read(name, 'SELECT pg_catalog.count(*) FROM pg_catalog.pg_class') for name, in names]):
+        sys.exit(1)
+
+
+try:
+    globals()[sys.argv[1].replace('-', '_')]()
+except (Problem, OSError) as problem:
+    sys.exit(f'error: {problem}')
