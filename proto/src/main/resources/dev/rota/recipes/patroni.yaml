@@ -55,19 +55,13 @@ phases:
     estimate: 5s
     do:
       - package: {do: stage, name: "${package}"}
-  drain:
-    within: 10m
-    estimate: 1s
-    do:
-      - title: switch over, if this member leads
-        run: [/usr/bin/python3, -I, "${script.member}", switchover]
-        unless: [{run: [/usr/bin/python3, -I, "${script.member}", handed-over]}]
-        until: [{run: [/usr/bin/python3, -I, "${script.member}", follows]}]
-        every: 500ms
   stop:
-    within: 10m
-    estimate: 2s
+    within: 15m
+    estimate: 3s
     do:
+      # Not in drain, which a full stop runs first on all nodes: the leader must stay the node that is stopped last and started first.
+      - title: switch over, if this member leads and a replica runs
+        run: [/usr/bin/python3, -I, "${script.member}", switchover]
       - title: stop Patroni, which stops PostgreSQL
         service: {unit: "${unit}", do: stop}
         until: [{run: [/usr/bin/python3, -I, "${script.member}", stopped]}]

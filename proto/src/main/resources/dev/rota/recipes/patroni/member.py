@@ -9,6 +9,7 @@ import re
 import ssl
 import subprocess
 import sys
+import time
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -26,10 +27,18 @@ def output(*command):
     return subprocess.run(command, capture_output=True, text=True).stdout.strip()
 
 
+def enabled(value):
+    return str(value).lower() in ('true', 'on', 'yes', '1', 'quorum')
+
+
 def units():
     """The properties of the configured unit, or of all that the package offers."""
     shown = output('systemctl', 'show', '--property=Id,MainPID,ActiveState', '--', *([UNIT] if UNIT else ['patroni', 'patroni@*']))
     return [dict(line.split('=', 1) for line in unit.splitlines()) for unit in shown.split('\n\n') if unit]
+
+
+def running_units():
+    return [unit for unit in units() if unit['MainPID'] != '0']
 
 
 def postmaster(data):
@@ -47,7 +56,7 @@ class Patroni:
     """The running Patroni of this host. Continues as its user, who controls the configuration."""
 
     def __init__(self):
-        running = [unit for unit in units() if unit['MainPID'] != '0']
+        running = running_units()
         if len(running) != 1:
             raise Problem('several units of Patroni run on this host; set the parameter unit' if running
                           else f"{UNIT or 'patroni.service'} is not running")
@@ -88,7 +97,7 @@ class Patroni:
         try:
             if url.scheme == 'https':
                 tls = ssl.create_default_context(cafile=self.setting('ctl.cacert') or self.setting('restapi.cafile'))
-                if str(self.setting('ctl.insecure')).lower() in ('true', 'on', 'yes', '1'):
+                if enabled(self.setting('ctl.insecure')):
                     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
                 if self.setting('restapi.verify_client') in ('optional', 'required'):
                     tls.load_cert_chain(self.client('certfile'), self.client('keyfile'), self.client('keyfile_password') or '')
@@ -120,7 +129,7 @@ class Patroni:
         status = self.get('/patroni')
         if status.get('pause'):
             raise Problem(PAUSED)
-        return status['role'] in ('master', 'primary') and status['state'] not in ('stopped', 'start failed', 'crashed')
+        return status['role'] in ('master', 'primary') and status['state'] not in ('stopped', 'starting', 'start failed', 'crashed')
 
     def replicas(self):
         """The running replicas, each with a 'problem' unless it has caught up. Asks the members, because /cluster is a cycle old."""
@@ -147,13 +156,18 @@ class Patroni:
 
     def successor(self):
         """Prefers the newest release, so that the replicas are not older than their leader."""
-        synchronous = self.get('/config').get('synchronous_mode') not in (None, False, 'off', 'false')
+        synchronous = enabled(self.get('/config').get('synchronous_mode'))
         fit = [replica for replica in self.replicas() if 'problem' not in replica and not replica.get('tags', {}).get('nofailover')
                and (replica['role'] != 'replica' or not synchronous)]
         if not fit:
             raise Problem(f'no replica can take over from {MEMBER}: it must have caught up, lack the tag nofailover, '
                           'and be synchronous in synchronous mode')
         return max(fit, key=lambda replica: replica['status']['server_version'])['name']
+
+    def require_following(self):
+        own = next((replica for replica in self.replicas() if replica['name'] == MEMBER), {'problem': f'{MEMBER} is not a running replica'})
+        if 'problem' in own:
+            raise Problem(own['problem'])
 
 
 def discover():
@@ -185,7 +199,7 @@ def obstacle(patroni):
 
 
 def survey():
-    if any(unit['MainPID'] != '0' for unit in units()):
+    if running_units():
         reason = obstacle(Patroni())
         if reason:
             print(f'unsupported_installation={reason}')
@@ -214,36 +228,34 @@ def ok_to_stop():
         raise Problem('; '.join(problems))
     if leads:
         patroni.successor()
-    elif not others and patroni.get('/config').get('synchronous_mode_strict'):
-        raise Problem(f'{MEMBER} is the only replica, and synchronous_mode_strict would block all writes')
-
-
-def handed_over():
-    patroni = Patroni()
-    # A leader without replicas is stopped only in a full stop.
-    if patroni.leads() and patroni.replicas():
-        raise Problem(f'{MEMBER} leads')
+    if len(others) < (2 if leads else 1) and enabled(patroni.get('/config').get('synchronous_mode_strict')):
+        raise Problem(f'without {MEMBER} no replica is left, and synchronous_mode_strict would block all writes')
 
 
 def switchover():
+    if not running_units():
+        return
     patroni = Patroni()
+    if not patroni.leads() or not patroni.replicas():
+        return
     code, text = patroni.request('/switchover', body=json.dumps({'leader': MEMBER, 'candidate': patroni.successor()}), timeout=300)
     # Patroni stops waiting after 20 seconds, but continues the switchover.
     if code != 200 and 'status unknown' not in text:
         raise Problem(f'the switchover failed with status {code}: {text}')
-    print(text)
-
-
-def follows(patroni=None):
-    own = next((replica for replica in (patroni or Patroni()).replicas() if replica['name'] == MEMBER), None)
-    if not own or 'problem' in own:
-        raise Problem(own['problem'] if own else f'{MEMBER} is not a running replica')
+    print(text, flush=True)
+    # The phase's deadline ends the wait.
+    while True:
+        try:
+            return patroni.require_following()
+        except Problem as e:
+            print(e, flush=True)
+            time.sleep(1)
 
 
 def caught_up():
     patroni = Patroni()
     if not patroni.leads():
-        follows(patroni)
+        patroni.require_following()
 
 
 def stopped():
