@@ -1,0 +1,89 @@
+# shellcheck shell=bash
+# A Patroni cluster with its etcd on the hosts n1, n2 and n3 of the image bookworm-patroni, and a client for any host.
+export PGHOST=n1,n2,n3 PGUSER=postgres PGPASSWORD=super-pass PGTARGETSESSIONATTRS=read-write PGCONNECT_TIMEOUT=2
+
+address() { getent ahostsv4 "$1" | awk '{ print $1; exit }'; }
+
+start_etcd() {
+    local own
+    own=$(address "$HOSTNAME")
+    cat >> /etc/default/etcd << END
+ETCD_NAME=$HOSTNAME
+ETCD_LISTEN_CLIENT_URLS=http://$own:2379,http://127.0.0.1:2379
+ETCD_ADVERTISE_CLIENT_URLS=http://$own:2379
+ETCD_LISTEN_PEER_URLS=http://$own:2380
+ETCD_INITIAL_ADVERTISE_PEER_URLS=http://$own:2380
+ETCD_INITIAL_CLUSTER=n1=http://$(address n1):2380,n2=http://$(address n2):2380,n3=http://$(address n3):2380
+END
+    systemctl enable --now --no-block etcd
+}
+
+# Debian's template, with passwords for the REST API and the superuser, and a shorter cycle. The member is named pg-HOST.
+# n3 runs the package's other unit, patroni@15-main.
+start_patroni() {
+    local unit=patroni@15-main
+    echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/tests
+    echo "etcd3: {hosts: '$(address n1):2379,$(address n2):2379,$(address n3):2379'}" > /etc/patroni/dcs.yml
+    pg_createconfig_patroni --hostip="$(address "$HOSTNAME")" --network=samenet 15 main
+    sed -i -e 's/^name: /&pg-/; s/loop_wait: 10/loop_wait: 2/' -e "s/^      password:$/& $PGPASSWORD/" \
+        -e 's/^#\(  authentication:\|    username: username\)/\1/; s/^#    password: password/    password: rest-pass/' \
+        -e 's/^#\(.*samenet\)/\1/' /etc/patroni/15-main.yml
+    if [ "$HOSTNAME" != n3 ]; then
+        mv /etc/patroni/{15-main,config}.yml
+        unit=patroni
+    fi
+    systemctl enable --now "$unit"
+}
+
+sql() { psql -XAtq -v ON_ERROR_STOP=1 -c "$1"; }
+
+# sql_at HOST STATEMENT
+sql_at() { PGHOST=$1 PGTARGETSESSIONATTRS=any sql "$2"; }
+
+# Inserts 1, 2, ... at the leader, and appends each acknowledged number and its time to /srv/acknowledged.
+start_writer() {
+    sql 'CREATE TABLE writes (id int PRIMARY KEY)'
+    touch /srv/acknowledged
+    systemd-run --unit writer -E PGHOST -E PGUSER -E PGPASSWORD -E PGTARGETSESSIONATTRS -E PGCONNECT_TIMEOUT python3 -uc '
+import itertools, time, psycopg2
+log, cursor = open("/srv/acknowledged", "a", buffering=1), None
+for number in itertools.count(1):
+    try:
+        cursor = cursor or psycopg2.connect("").cursor()
+        cursor.execute("INSERT INTO writes VALUES (%s)", [number])
+        cursor.connection.commit()
+        print(number, time.time(), file=log)
+    except psycopg2.Error:
+        cursor = None
+    time.sleep(0.02)'
+}
+
+start_coordinator() {
+    rota-coordinator init --config /etc/rota/coordinator.yaml --data /var/lib/rota --address "$(address "$HOSTNAME")"
+    systemd-run --unit rota-coordinator "$(command -v rota-coordinator)" serve --config /etc/rota/coordinator.yaml
+}
+
+# Makes the security suite's minor release an update, as it is on a real host.
+offer_update() { printf 'Package: *\nPin: release n=bookworm-security\nPin-Priority: 500\n' > /etc/apt/preferences; }
+
+# release installed|offered: a minor release of PostgreSQL
+release() { apt-cache policy postgresql-15 | sed -n "s/^  ${1/offered/candidate}: \([0-9.]*\).*/\1/ip"; }
+
+# build_broken VERSION: builds /tmp/broken.deb, the installed package with another version and a server that exits at its start.
+build_broken() {
+    local server=/tmp/broken/usr/lib/postgresql/15/bin/postgres
+    dpkg-deb --raw-extract /srv/mirror/bookworm/postgresql-15_*.deb /tmp/broken
+    mv "$server" "$server.real"
+    # shellcheck disable=SC2016 # expanded by the wrapper
+    printf '#!/bin/sh\nexec "$0.real" "$@" $([ "$1" != -D ] || echo -c removed_setting=on)\n' > "$server"
+    chmod 755 "$server"
+    sed -i "s/^Version: .*/Version: $1-1/" /tmp/broken/DEBIAN/control
+    rm -r /tmp/broken/DEBIAN/md5sums /tmp/broken/usr/lib/postgresql/15/lib/bitcode /tmp/broken/usr/share/locale
+    dpkg-deb -Znone --build /tmp/broken
+}
+
+# join_rota COMMAND...: runs the line that 'rota tokens create' printed. The host also runs etcd, so the product must be named.
+join_rota() {
+    "$@" --recipe patroni
+    systemd-run --unit rota-agent --property KillMode=process "$(command -v rota-agent)" run --config /etc/rota/agent.yaml
+}
