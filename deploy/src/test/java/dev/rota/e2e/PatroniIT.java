@@ -52,18 +52,17 @@ class PatroniIT {
         }
         cluster.await("all nodes serve", "[ $(rota nodes -o json | grep -c '\"serving\": true') = 3 ]");
 
-        refusals(old);
+        refusals();
+        aPatchKeepsTheRelease(old, next);
         aReleaseThatDoesNotStartIsRolledBack(old);
         aLaggingReplicaHoldsTheUpgrade(old, next);
         theRollbackKeepsTheData(old);
         aFullStopKeepsTheLeader(old);
     }
 
-    private void refusals(String old) throws IOException, InterruptedException {
+    private void refusals() throws IOException, InterruptedException {
         assertThat(rota(3, "upgrade db --to 16.4 --package postgresql-16=16.4 --yes"))
                 .contains("a major release of PostgreSQL needs pg_upgrade");
-        assertThat(cluster.sh(CLIENT, "rota patch db --dry-run 2>&1 || true"))
-                .contains("postgresql-15 is kept at " + old, "postgresql-client-15 is kept at " + old);
 
         cluster.sh("n1", "patronictl -c /etc/patroni/config.yml pause --wait");
         assertThat(rota(3, "restart db --dry-run")).contains("Patroni is paused");
@@ -76,6 +75,15 @@ class PatroniIT {
         cluster.sh("n2", "echo auto > /etc/postgresql/15/main/start.conf");
         assertThat(rota(3, "restart db --dry-run")).contains("would start PostgreSQL without Patroni");
         cluster.sh("n2", "echo manual > /etc/postgresql/15/main/start.conf");
+    }
+
+    /** libpq5 is built from the same source as the server. */
+    private void aPatchKeepsTheRelease(String old, String next) throws IOException, InterruptedException {
+        rota(0, "patch db --nodes n3 --reboot never --apply" + QUICKLY);
+
+        assertThat(cluster.sh("n3", "dpkg-query -W"))
+                .contains("postgresql-15\t" + old, "postgresql-client-15\t" + old)
+                .containsPattern("libpq5\\S*\t" + next);
     }
 
     private void aReleaseThatDoesNotStartIsRolledBack(String old) throws IOException, InterruptedException {
@@ -123,7 +131,7 @@ class PatroniIT {
 
     private void theRollbackKeepsTheData(String old) throws IOException, InterruptedException {
         String plan = cluster.sh(
-                CLIENT, "rota plan db --rollback-of db-2 -o json" + QUICKLY + " | grep -om 1 '[0-9a-f]\\{64\\}'");
+                CLIENT, "rota plan db --rollback-of db-3 -o json" + QUICKLY + " | grep -om 1 '[0-9a-f]\\{64\\}'");
 
         rota(0, "apply " + plan + " --wait");
 

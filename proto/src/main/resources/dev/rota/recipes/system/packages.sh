@@ -58,9 +58,12 @@ parse() {
 
 # apt
 
+# By default apt also upgrades the packages that are built from the same source, although they may be kept.
+only_named=-oAPT::Get::Upgrade-By-Source-Package=false
+
 # Waits for another package manager's lock, and keeps edited configuration files.
 apt_get() {
-  apt-get -q -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@" </dev/null
+  apt-get -q -y $only_named -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@" </dev/null
 }
 
 apt_inventory() {
@@ -93,7 +96,7 @@ apt_refresh() {
 }
 
 apt_changes() {
-  attempt apt-get -s -o Debug::NoLocking=true "$@" || return 1
+  attempt apt-get -s $only_named -o Debug::NoLocking=true "$@" || return 1
   sed -nE -e 's/, /,/g' -e 's/^Inst ([^ ]+) (\[[^]]*\] )?\(([^ ]+) ([^[)]*).*/\1 \3 \4/p' "$out" |
     parse '{ origin = $3; for (i = 4; i <= NF; i++) origin = origin "_" $i; print $1, $2, origin }' >"$work/changes"
 }
