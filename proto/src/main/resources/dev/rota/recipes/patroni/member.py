@@ -16,6 +16,7 @@ from urllib.parse import urlsplit
 import yaml
 
 UNIT, CONFIG, MEMBER, DATA, MAX_LAG = (os.environ['ROTA_' + name] for name in ('UNIT', 'CONFIG', 'MEMBER', 'DATA', 'MAX_LAG'))
+DOWN = ('stopped', 'start failed', 'crashed')
 PAUSED = "Patroni is paused, so it would neither stop nor start PostgreSQL. Run 'patronictl resume'"
 
 
@@ -129,7 +130,7 @@ class Patroni:
         status = self.get('/patroni')
         if status.get('pause'):
             raise Problem(PAUSED)
-        return status['role'] in ('master', 'primary') and status['state'] not in ('stopped', 'starting', 'start failed', 'crashed')
+        return status['role'] in ('master', 'primary') and status['state'] not in ('starting', *DOWN)
 
     def replicas(self):
         """The running replicas, each with a 'problem' unless it has caught up. Asks the members, because /cluster is a cycle old."""
@@ -236,7 +237,8 @@ def switchover():
     if not running_units():
         return
     patroni = Patroni()
-    if not patroni.leads() or not patroni.replicas():
+    # A member that is starting could take over without the last writes, so it counts too.
+    if not patroni.leads() or all(member['name'] == MEMBER or member['state'] in DOWN for member in patroni.get('/cluster')['members']):
         return
     code, text = patroni.request('/switchover', body=json.dumps({'leader': MEMBER, 'candidate': patroni.successor()}), timeout=300)
     # Patroni stops waiting after 20 seconds, but continues the switchover.
