@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** Reads the keys {@code quorum}, {@code voters}, {@code ok_to_stop}, {@code while_stopped}, {@code roles} and {@code shard} of a recipe. */
 final class AvailabilityReader {
     private static final String REFUSE = "refuse";
+    private static final String WHILE_MIXED = "while-mixed";
+    private static final String UNTIL_LAST_DRAIN = "until-last-drain";
 
     private AvailabilityReader() {}
 
@@ -24,6 +26,9 @@ final class AvailabilityReader {
                                     "a product with 'clustered: false' has no '" + key + "'; remove one of the two"));
         }
         Optional<YamlNode> whileStopped = root.get("while_stopped");
+        Optional<YamlMap> byHop = root.get("downgrade").filter(n -> !n.isScalar()).map(YamlNode::map);
+        byHop.ifPresent(m -> m.allowOnly("update", "upgrade"));
+        Optional<String> upgrade = byHop.map(m -> m.require("upgrade").oneOf("false", WHILE_MIXED, UNTIL_LAST_DRAIN));
         return new Recipe.Availability(
                 root.get("quorum")
                         .map(AvailabilityReader::majority)
@@ -32,12 +37,15 @@ final class AvailabilityReader {
                 root.get("ok_to_stop")
                         .map(new ConditionReader(templates, membersKnown)::list)
                         .orElse(List.of()),
-                rollbackWhileMixed(root),
+                upgrade.map(value -> !value.equals("false")).orElse(downgradeIsQualified(root)),
                 whileStopped.filter(n -> n.is(REFUSE)).isEmpty(),
                 whileStopped
                         .filter(n -> !n.is(REFUSE))
                         .map(AvailabilityReader::phases)
                         .orElse(Set.of()),
+                byHop.filter(m -> m.require("update").oneOf("false", "true").equals("true"))
+                        .isPresent(),
+                upgrade.equals(Optional.of(UNTIL_LAST_DRAIN)),
  root.get("roles").map(n -> RoleReader.read(n, templates, membersKnown)).orElse(List.of()),
  root.get("shard").map(n -> new QueryReader(templates).capture(n, "shard")));
     }
@@ -46,9 +54,9 @@ final class AvailabilityReader {
         return quorum.oneOf("majority", "none").equals("majority");
     }
 
-    /** Whether the key {@code downgrade} has its third value. */
-    static boolean rollbackWhileMixed(YamlMap root) {
-        return root.get("downgrade").filter(n -> n.is("while-mixed")).isPresent();
+    /** Whether the key {@code downgrade} is more than a flag. */
+    static boolean downgradeIsQualified(YamlMap root) {
+        return root.get("downgrade").filter(n -> n.is(WHILE_MIXED) || !n.isScalar()).isPresent();
     }
 
     private static Set<Phase> phases(YamlNode node) {

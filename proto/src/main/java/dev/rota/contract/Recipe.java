@@ -278,6 +278,8 @@ public record Recipe(
      * @param rollbackWhileMixed the old release reads a node's data as long as some node has not run the new one
      * @param stoppedNodes whether a node may take its turn while its product is stopped
      * @param whileStopped those of {@link #NEED_PRODUCT} that also work on a stopped node
+     * @param downgradeWithinSeries {@link Recipe#downgradeAllowed} applies between the releases of a series
+     * @param mixEndsAtDrain {@code rollbackWhileMixed} needs a node of the old release that has not been drained
      * @param roles in upgrade order; empty if all nodes are alike
      * @param shard finds the group of replicas that the node belongs to; group {@code shard}
      */
@@ -287,18 +289,29 @@ public record Recipe(
             List<Condition> okToStop,
             boolean rollbackWhileMixed,
             boolean stoppedNodes,
-            Set<Phase> whileStopped, List<NodeRole> roles, Optional<Query> shard) {
-        /** Without roles and shards. */
-        public Availability(boolean quorum, Optional<Query> voters, List<Condition> okToStop, boolean rollbackWhileMixed, boolean stoppedNodes, Set<Phase> whileStopped) {
-            this(quorum, voters, okToStop, rollbackWhileMixed, stoppedNodes, whileStopped, List.of(), Optional.empty());
-        }
-
+Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, List<NodeRole> roles, Optional<Query> shard) {
         /** The phases that usually talk to the running product. */
         public static final List<Phase> NEED_PRODUCT = List.of(Phase.CHECK, Phase.BACKUP, Phase.DRAIN, Phase.LEAVE);
 
         /** No requirements. */
         public static final Availability NONE =
                 new Availability(false, Optional.empty(), List.of(), false, true, Set.of());
+
+        /** For a recipe whose {@code downgrade} is the same for every hop. */
+        public Availability(
+                boolean quorum,
+                Optional<Query> voters,
+                List<Condition> okToStop,
+                boolean rollbackWhileMixed,
+                boolean stoppedNodes,
+                Set<Phase> whileStopped) {
+            this(quorum, voters, okToStop, rollbackWhileMixed, stoppedNodes, whileStopped, false, false);
+        }
+    }
+
+    /** Whether the older of two releases runs on the data of the newer one. */
+    public boolean downgradeAllowed(Version one, Version other) {
+        return downgradeAllowed || (availability.downgradeWithinSeries() && one.sameSeries(other, seriesParts));
     }
 
     /** Whether a phase can be part of the turn of a node whose product is stopped. */
@@ -328,7 +341,7 @@ public record Recipe(
                         availability.okToStop(),
                         availability.rollbackWhileMixed(),
                         availability.stoppedNodes(),
-                        availability.whileStopped(), availability.roles(), availability.shard()));
+                        availability.whileStopped(), availability.downgradeWithinSeries(), availability.mixEndsAtDrain(), availability.roles(), availability.shard()));
     }
 
     /** Whether the recipe divides a cluster into roles or shards. */
@@ -361,7 +374,7 @@ public record Recipe(
                 role.okToStop().orElse(availability.okToStop()),
                 availability.rollbackWhileMixed(),
                 availability.stoppedNodes(),
-                availability.whileStopped(),
+                availability.whileStopped(), availability.downgradeWithinSeries(), availability.mixEndsAtDrain(),
                 availability.roles(),
                 role.shard().or(availability::shard));
         return copy(hazards, parameters, phases, needs, watching, Optional.of(role));

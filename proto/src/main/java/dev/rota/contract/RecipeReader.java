@@ -138,7 +138,7 @@ final class RecipeReader {
                 root.get("hazards").map(HazardReader::read).orElse(List.of()),
                 root.get("manual").map(ManualReader::read).orElse(List.of()),
                 fullStop(),
-                !AvailabilityReader.rollbackWhileMixed(root) && flag("downgrade", false),
+                !AvailabilityReader.downgradeIsQualified(root) && flag("downgrade", false),
                 flag("shared_data", false),
                 parameters(),
                 environment(),

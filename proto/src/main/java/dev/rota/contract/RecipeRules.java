@@ -102,7 +102,7 @@ final class RecipeRules {
                                             : "a phase uses " + value + ", which only "
                                                     + PathRule.Kind.CHAIN_MIGRATIONS.label() + " has"));
         }
-        if (chain && recipe.downgradeAllowed()) {
+        if (chain && (recipe.downgradeAllowed() || recipe.availability().downgradeWithinSeries())) {
             root.require("downgrade").problem("a migration chain cannot run backwards; remove 'downgrade'");
         }
     }

@@ -46,6 +46,8 @@ class AvailabilityReaderTest {
             quorum: 2                               | majority
             quorum: true                            | majority
             voters: {run: [l], each: '(?<name>.+)'} | member
+            downgrade: {update: true, upgrade: true} | until-last-drain
+            downgrade: {update: true}               | upgrade
             while_stopped: [install]                | backup
             rollback: {finalize: {do: [{run: [f]}]}} | not allowed in a rollback
             """)

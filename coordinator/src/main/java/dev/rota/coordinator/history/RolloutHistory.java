@@ -120,6 +120,7 @@ public final class RolloutHistory {
                 backups,
                 done.byHand(),
                 done.changed(),
+                done.drained(),
                 done.converted() || mixEnded(all, state, done));
     }
 
@@ -179,6 +180,7 @@ public final class RolloutHistory {
                 done.backups(),
                 done.byHand(),
                 done.changed(),
+                done.drained(),
                 done.converted());
     }
 
@@ -559,7 +561,8 @@ public final class RolloutHistory {
                         started(hop),
                         backups(hop),
                         byHand(hop),
-                        changed(hop),
+                        begun(hop, HopProgress.CHANGES),
+                        begun(hop, HopProgress.TAKES_OUT),
                         missed.converts(state.plan(), hop) || halfMigrated(hop)));
             }
         }
@@ -603,19 +606,20 @@ public final class RolloutHistory {
         return phases;
     }
 
-    private Set<String> changed(PlannedHop hop) {
+    /** The nodes that have begun one of these phases, and were not rolled back. */
+    private Set<String> begun(PlannedHop hop, List<Phase> phases) {
         Set<String> changed = new TreeSet<>();
         ended(hop)
                 .filter(r -> r.outcome() != StepReport.Outcome.REFUSED
                         && !r.back()
-                        && HopProgress.CHANGES.contains(r.phase()))
+                        && phases.contains(r.phase()))
                 .forEach(r -> changed.add(r.node()));
         if (state.hop().equals(hop)) {
             state.nodes().forEach((node, n) -> {
-                if ((n instanceof NodeState.Working w && HopProgress.CHANGES.contains(w.phase()))
+                if ((n instanceof NodeState.Working w && phases.contains(w.phase()))
                         || (n instanceof NodeState.Stuck s
                                 && s.gate().isEmpty()
-                                && HopProgress.CHANGES.contains(s.phase()))) {
+                                && phases.contains(s.phase()))) {
                     changed.add(node);
                 }
             });

@@ -84,6 +84,7 @@ final class HopCodec {
                 .setReadsNewerData(w.readsNewerData())
                 .setWhileMixed(w.whileMixed())
                 .setNeedsBackup(w.needsBackup())
+                .setEndsAtDrain(w.endsAtDrain())
                 .setObstacle(w.obstacle());
         w.steps().forEach(step -> b.addSteps(PlanCodec.encode(step)));
         w.artifact().ifPresent(a -> b.setArtifact(PlanCodec.encode(a)));
@@ -97,7 +98,8 @@ final class HopCodec {
                 r.getReadsNewerData(),
                 r.getWhileMixed(),
                 r.getObstacle(),
-                r.getNeedsBackup());
+                r.getNeedsBackup(),
+                r.getEndsAtDrain());
     }
 
     static Mode mode(String label) {

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param whileMixed {@code readsNewerData} applies only until every node has run the new release
  * @param obstacle why that release cannot be installed again; empty when no node reported an obstacle
  * @param needsBackup a rehearsal found that the new release converts the data, although the releases can run together
+ * @param endsAtDrain a node that is rolled back gets its data from a node of the previous release that has not been drained
  */
 public record RollbackPath(
         List<Plan.PlannedStep> steps,
@@ -20,7 +21,8 @@ public record RollbackPath(
         boolean readsNewerData,
         boolean whileMixed,
         String obstacle,
-        boolean needsBackup) {
+        boolean needsBackup,
+        boolean endsAtDrain) {
     public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
 
     public RollbackPath {
@@ -28,6 +30,6 @@ public record RollbackPath(
     }
 
     public RollbackPath(List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData) {
-        this(steps, artifact, readsNewerData, false, "", false);
+        this(steps, artifact, readsNewerData, false, "", false, false);
     }
 }

@@ -62,11 +62,13 @@ public final class PathFinder {
 
     private PathResult down(Version from, Version to, boolean allowed) {
         String older = to + " is older than " + from;
-        if (!recipe.downgradeAllowed()) {
+        if (!recipe.downgradeAllowed(from, to)) {
             return new Refused(
                     RefusalCode.DOWNGRADE,
                     older + ", and the recipe of " + recipe.name()
-                            + " does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade",
+                            + " does not allow downgrades"
+                            + (recipe.availability().downgradeWithinSeries() ? " to another series" : "")
+                            + "; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade",
                     List.of());
         }
         if (!allowed) {

@@ -268,7 +268,7 @@ public final class BackupRollbackPlanner {
                         .filter(release::equals)
                         .map(DataState::of))
                 .filter(own -> own.version().compareTo(release) <= 0
-                        || in.recipe().downgradeAllowed()
+                        || in.recipe().downgradeAllowed(own.version(), release)
                         || (in.recipe().dataShared()
                                 && in.data().backups().stream()
                                         .anyMatch(b -> b.node().equals(node)

@@ -201,6 +201,7 @@ public final class RollbackPlanner {
                 first.backups(),
                 byHand,
                 first.changed(),
+                first.drained(),
                 first.converted());
     }
 
@@ -322,8 +323,10 @@ public final class RollbackPlanner {
             if (ofAll.reversibility() != Reversibility.REVERSIBLE) {
                 return Optional.of(new Refused(
                         RefusalCode.NO_WAY_BACK,
-                        "a full stop would also roll back nodes that ran " + hop.to() + " before rollout " + past.id()
-                                + ", and " + hop.from() + " cannot run on their data"));
+                        hop.rollbackPath().endsAtDrain()
+                                ? ofAll.why()
+                                : "a full stop would also roll back nodes that ran " + hop.to() + " before rollout "
+                                        + past.id() + ", and " + hop.from() + " cannot run on their data"));
             }
         }
         if (decided.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {

@@ -69,6 +69,7 @@ public record RolloutSummary(
      * @param backups verified backups that were taken, by node
      * @param byHand manual steps that an operator confirmed after nodes had been changed
      * @param changed see {@link HopProgress#changed}
+     * @param drained see {@link HopProgress#drained}
      * @param converted a hazard that the plan did not allow for has changed the data irreversibly
      */
     public record Done(
@@ -79,6 +80,7 @@ public record RolloutSummary(
             SortedMap<String, RollbackSource.Backup> backups,
             List<ManualStep> byHand,
             Set<String> changed,
+            Set<String> drained,
             boolean converted) {
         /** Creates the progress of a hop that changed exactly the nodes it started, and was not finalized. */
         public Done(
@@ -96,12 +98,13 @@ public record RolloutSummary(
                     backups,
                     byHand,
                     Set.copyOf(started),
+                    Set.copyOf(started),
                     false);
         }
 
         /** The input of {@link RollbackFeasibility#decide}. */
         public HopProgress progress() {
-            return new HopProgress(phases, changed, backups.keySet());
+            return new HopProgress(phases, changed, backups.keySet(), drained);
         }
     }
 

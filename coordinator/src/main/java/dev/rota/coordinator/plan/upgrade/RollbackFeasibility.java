@@ -93,7 +93,13 @@ public record RollbackFeasibility(
     /** Returns a copy that assumes the old release can be installed, from the catalogue or the nodes' disks. */
     public RollbackFeasibility withOldRelease() {
         RollbackPath open = new RollbackPath(
-                path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "", path.needsBackup());
+                path.steps(),
+                path.artifact(),
+                path.readsNewerData(),
+                path.whileMixed(),
+                "",
+                path.needsBackup(),
+                path.endsAtDrain());
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -117,7 +123,8 @@ public record RollbackFeasibility(
                 path.readsNewerData() || mixed,
                 false,
                 path.obstacle(),
-                path.needsBackup());
+                path.needsBackup(),
+                path.endsAtDrain());
         return new RollbackFeasibility(from, to, mode, known, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -133,6 +140,12 @@ public record RollbackFeasibility(
         if (!path.obstacle().isEmpty() && progress.phases().contains(Phase.INSTALL)) {
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK, from + " cannot be reinstalled (" + path.obstacle() + ")");
+        }
+        if (path.endsAtDrain() && !oldNodeServes(progress, scope)) {
+            return Verdict.impossible(
+                    RefusalCode.NO_WAY_BACK,
+                    from + " can get its data only from a node that still serves with it, and "
+                            + (scope == Scope.ALL_NODES ? "a full stop leaves none" : "the last one has been drained"));
         }
         if (path.needsBackup() && scope == Scope.NODE && progress.touchedData()) {
             return Verdict.impossible(
@@ -173,6 +186,14 @@ public record RollbackFeasibility(
                 : Verdict.impossible(
                         RefusalCode.NO_BACKUP,
                         "there is no verified backup of " + String.join(", ", missing) + " to restore");
+    }
+
+    private boolean oldNodeServes(HopProgress progress, Scope scope) {
+        return scope != Scope.ALL_NODES
+                && holders.stream()
+                        .anyMatch(n -> !progress.drained().contains(n)
+                                && !progress.changed().contains(n)
+                                && !upgradedBefore.contains(n));
     }
 
     /** Whether the old release can no longer use the data of the nodes that have come this far. */

@@ -74,8 +74,8 @@ final class RollbackNotes {
                         .map(Inventory.Node::name)
                         .toList());
         if (feasibility.path().whileMixed()) {
-            u.can("nodes can be rolled back to " + hop.from() + " with their data until the last node starts "
-                    + hop.to());
+            u.can("nodes can be rolled back to " + hop.from() + " with their data until the last node "
+                    + (feasibility.path().endsAtDrain() ? "is drained" : "starts " + hop.to()));
         } else {
             u.turn(hop, mode, feasibility.decide(planned, Scope.NODE));
         }
@@ -106,7 +106,7 @@ final class RollbackNotes {
             cannot("a plan with --rollback-of is refused once the data has changed: " + verdict.why());
         } else if (verdict.reversibility() == Reversibility.REVERSIBLE) {
             can(
-                    recipe.downgradeAllowed()
+                    recipe.downgradeAllowed(hop.from(), hop.to())
                             ? recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade"
                             : "a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
         } else if (planned.phases().contains(Phase.CONTRACT)) {

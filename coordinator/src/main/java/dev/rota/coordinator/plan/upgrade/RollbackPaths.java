@@ -45,7 +45,8 @@ public final class RollbackPaths {
                 path.readsNewerData(),
                 path.whileMixed(),
                 obstacle,
-                path.needsBackup());
+                path.needsBackup(),
+                path.endsAtDrain());
     }
 
     static RollbackPath of(
@@ -57,6 +58,8 @@ public final class RollbackPaths {
             String obstacle,
             boolean converts) {
         boolean kept = !converts && keepsData(recipe, hop);
+        boolean downgrades = recipe.downgradeAllowed(hop.from(), hop.to());
+        boolean whileMixed = !converts && !downgrades && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT;
         // One node's revert would change the shared data that upgraded nodes use. The old release runs on it unchanged.
         boolean revertsShared = mode == Mode.SOFT && recipe.dataShared() && !new DataFit(recipe).migratesOnce();
         return new RollbackPath(
@@ -65,10 +68,11 @@ public final class RollbackPaths {
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,
-                !converts && (kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT)),
-                !converts && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
+                !converts && (kept || downgrades || (recipe.dataShared() && mode == Mode.SOFT)),
+                whileMixed,
                 obstacle,
-                converts && mode == Mode.SOFT);
+                converts && mode == Mode.SOFT,
+                whileMixed && recipe.availability().mixEndsAtDrain());
     }
 
     /** Whether all the hop runs is the script for hops within a series, which leaves the data as it is. */

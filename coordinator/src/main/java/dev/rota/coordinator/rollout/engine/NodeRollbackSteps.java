@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -185,9 +186,13 @@ public final class NodeRollbackSteps {
                 .map(Plan.Member::node)
                 .filter(n -> state.begun(n, Phase.START))
                 .toList();
+        Set<String> drained = state.plan().members().stream()
+                .map(Plan.Member::node)
+                .filter(n -> HopProgress.TAKES_OUT.stream().anyMatch(phase -> state.begun(n, phase)))
+                .collect(Collectors.toSet());
         return RollbackFeasibility.of(state.plan(), hop)
                 .given(started)
-                .decide(new HopProgress(phases, Set.of(node), facts.backedUp()), Scope.NODE);
+                .decide(new HopProgress(phases, Set.of(node), facts.backedUp(), drained), Scope.NODE);
     }
 
     private boolean finalizing() {

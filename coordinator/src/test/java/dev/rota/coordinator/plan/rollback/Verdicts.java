@@ -18,7 +18,7 @@ final class Verdicts {
         HopProgress all = feasibility.planned();
         return feasibility
                 .decide(
-                        new HopProgress(Set.copyOf(begun), all.changed(), all.backedUp()),
+                        new HopProgress(Set.copyOf(begun), all.changed(), all.backedUp(), all.drained()),
                         RollbackFeasibility.Scope.CHANGED_NODES)
                 .reversibility();
     }
