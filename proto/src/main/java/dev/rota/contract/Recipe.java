@@ -305,7 +305,7 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
                 boolean rollbackWhileMixed,
                 boolean stoppedNodes,
                 Set<Phase> whileStopped) {
-            this(quorum, voters, okToStop, rollbackWhileMixed, stoppedNodes, whileStopped, false, false);
+            this(quorum, voters, okToStop, rollbackWhileMixed, stoppedNodes, whileStopped, false, false, List.of(), Optional.empty());
         }
     }
 

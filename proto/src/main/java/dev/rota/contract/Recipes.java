@@ -38,6 +38,7 @@ public final class Recipes {
             "nextcloud",
             "patroni",
             "rabbitmq",
+            "redis",
             ROTA,
             "sample",
             "seafile",

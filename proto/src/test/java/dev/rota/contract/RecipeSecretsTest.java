@@ -111,6 +111,8 @@ class RecipeSecretsTest {
                 "rabbitmq | environment | RABBITMQ_ERLANG_COOKIE=pw-1",
                 "rabbitmq | environment | RABBITMQ_CTL_ERL_ARGS=-setcookie pw-1 -hidden",
                 "ejabberd | ${secrets_file} | `  sql_password: \"pw-1\" # production`",
+                "redis | ${flavour}.conf | requirepass \"pw-1\"",
+                "redis | sentinel.conf | sentinel auth-pass mymaster pw-1",
                 "ejabberd | ${secrets_file} | sql_password: pw-1",
                 "ejabberd | environment | EJABBERD_MACRO_SQL_PASSWORD=pw-1"
             })
