@@ -1,13 +1,13 @@
 # shellcheck shell=bash
 # Redis or Valkey with Sentinel on hosts of the image trixie-redis. The first host is the primary, and also runs the coordinator.
-export REDISCLI_AUTH='open\sesame#1'
+export REDISCLI_AUTH='open%sesame#1'
 flavour=${FLAVOUR:-redis}
 
 cli() { "$flavour-cli" -e "$@"; }
 
 # set_up SUITE: installs that suite's release, with passwords and without persistence.
 set_up() {
-    local password='"open\\ses\x61me#1"'
+    local password='"open%ses\x61me#1"'
     DEBIAN_FRONTEND=noninteractive apt-get -qq -y install "$flavour"-{server,sentinel,tools}/"$1"
     systemctl stop "$flavour"-{server,sentinel}
     rm -f "/var/lib/$flavour/dump.rdb"

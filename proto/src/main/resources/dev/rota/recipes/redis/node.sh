@@ -29,6 +29,9 @@ survey() {
   case $ROTA_MEMBER in 127.* | ::1) unsupported "Sentinel knows this server as $ROTA_MEMBER, which the other hosts cannot reach" ;; esac
   [ -z "$(setting "$server_conf" requirepass)" ] || [ -n "$(setting "$server_conf" '(master|primary)auth')" ] ||
     unsupported "$server_file has requirepass but no masterauth, so this server could not become a replica"
+  case $product:$server_password in
+    valkey:*\\*) unsupported "The password has a backslash, which Valkey 8.1 corrupts when a failover rewrites $server_file" ;;
+  esac
   down_after=$(setting "$sentinel_conf" 'sentinel down-after-milliseconds [^ ]+')
   [ "${down_after:-30000}" -ge 5000 ] ||
     echo "warning=down-after-milliseconds is $down_after: Sentinels may start a second failover while the handover pauses writes. Set it to 5000 or more"
