@@ -87,3 +87,16 @@ join_rota() {
     "$@" --recipe patroni
     systemd-run --unit rota-agent --property KillMode=process "$(command -v rota-agent)" run --config /etc/rota/agent.yaml
 }
+
+# Prints five times a second how many hosts accept connections for etcd, and how many for PostgreSQL.
+count_members() {
+    exec python3 -uc '
+import socket, time
+def listens(host, port):
+    with socket.socket() as probe:
+        probe.settimeout(0.5)
+        return probe.connect_ex((host, port)) == 0
+while True:
+    print(*(sum(listens(host, port) for host in ("n1", "n2", "n3")) for port in (2379, 5432)))
+    time.sleep(0.2)'
+}

@@ -224,9 +224,11 @@ def ok_to_stop():
     patroni = Patroni()
     leads = patroni.leads()
     others = [replica for replica in patroni.replicas() if replica['name'] != MEMBER]
-    problems = [replica['problem'] for replica in others if 'problem' in replica]
+    problems = {replica['name']: replica['problem'] for replica in others if 'problem' in replica}
+    for name in problems:
+        print('cause:', name, flush=True)
     if problems:
-        raise Problem('; '.join(problems))
+        raise Problem('; '.join(problems.values()))
     if leads:
         patroni.successor()
     if len(others) < (2 if leads else 1) and enabled(patroni.get('/config').get('synchronous_mode_strict')):

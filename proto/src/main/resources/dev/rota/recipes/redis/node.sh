@@ -67,8 +67,9 @@ sentinels_suffice() {
   left=$((all - 1 - $(echo "$silent" | wc -w)))
   needed=$((all / 2 + 1))
   [ "$needed" -ge "${monitor##* }" ] || needed=${monitor##* }
-  [ "$left" -ge "$needed" ] ||
-    fail "${silent:+the Sentinel of $(echo "$silent" | paste -sd ' ' -) does not answer; }a failover needs $needed Sentinels, and $left would remain"
+  [ "$left" -lt "$needed" ] || return 0
+  for address in $silent; do echo "cause: $address" >&2; done
+  fail "${silent:+the Sentinel of $(echo "$silent" | paste -sd ' ' -) does not answer; }a failover needs $needed Sentinels, and $left would remain"
 }
 
 # in_sync PRIMARY: waits briefly until the other replicas have applied all that the primary has now, and lists them in $replicas.
@@ -83,7 +84,11 @@ in_sync() {
       NF && $6 != primary { print $1 " does not replicate from the primary " primary; exit }
       NF && $5 < offset { printf "the replica %s is %.0f bytes behind the primary %s\n", $1, offset - $5, primary; exit }')
     [ -n "$behind" ] || return 0
-    [ "$(date +%s)" -lt "$deadline" ] || fail "$behind"
+    if [ "$(date +%s)" -ge "$deadline" ]; then
+      address=${behind#the replica }
+      echo "cause: ${address%% *}" >&2
+      fail "$behind"
+    fi
     sleep 0.1
   done
 }
