@@ -37,7 +37,7 @@ final class SeafileArchives extends SeafileSetup {
     /** The directory that a variable names; skips the test if it is not set. */
     static Path directory(String variable) {
         String value = System.getenv().getOrDefault(variable, "");
-        assumeTrue(!value.isEmpty(), variable + " is not set; see deploy/doc/products/seafile.md");
+        assumeTrue(!value.isEmpty(), variable + " is not set; see deploy/doc/contributing/product-tests.md");
         return Path.of(value).toAbsolutePath();
     }
 
