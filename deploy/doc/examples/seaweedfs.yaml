@@ -14,7 +14,8 @@ parameters:
 roles:
   - name: master
     quorum: majority
-    members: {http: {get: "http://${ip}:9333/cluster/status"}, each: '"(?<member>\d+\.\d+\.\d+\.\d+):9333'}
+    voters: {run: [sh, "${script.masters}", "${ip}", all], each: '^(?<member>\S+)$'}
+    members: {run: [sh, "${script.masters}", "${ip}", running], each: '^(?<member>\S+)$'}
     master: {http: {get: "http://${ip}:9333/cluster/status"}, capture: '"Leader":"(?<member>[0-9.]+):'}
     health: [{http: {get: "http://${ip}:9333/cluster/status", expect: ['"Leader":"\d']}}]
   - name: volume
@@ -53,3 +54,10 @@ phases:
     do:
       - when: {role: filer, haproxy: .+}
         proxy: {haproxy: "${haproxy}", backend: filers, server: "${ip}", do: ready}
+scripts:
+  masters: |
+    status() { curl -fsS -m 2 "http://$1:9333/cluster/status"; }
+    own=$(status "$1") || exit 1
+    for master in "$1" $(echo "$own" | grep -o '[0-9.]*:9333' | cut -d: -f1); do
+      if [ "$2" = all ] || status "$master" > /dev/null 2>&1; then echo "$master"; fi
+    done

@@ -81,7 +81,7 @@ class RecipesTest {
 
     @Test
     void aDirectoryThatDoesNotExistAddsNothing() {
-        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(12);
+        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(13);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.rota.agent.link;
 
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.secret.MessageRedactor;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
@@ -98,9 +101,11 @@ final class LinkSession implements ClientResponseObserver<AgentMessage, Coordina
         Status status = Status.fromThrowable(t);
         Optional<String> leader =
                 Optional.ofNullable(Status.trailersFromThrowable(t)).map(trailers -> trailers.get(LEADER));
-        String cause = Optional.ofNullable(status.getCause())
+        // A rejected certificate is explained only by a deeper cause.
+        String cause = Stream.iterate(status.getCause(), Objects::nonNull, Throwable::getCause)
                 .map(c -> ": " + c.getMessage())
-                .orElse("");
+                .distinct()
+                .collect(Collectors.joining());
         end(
                 status.getCode(),
                 status.getCode() + " "

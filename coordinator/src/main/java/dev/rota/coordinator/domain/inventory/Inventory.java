@@ -106,6 +106,9 @@ public record Inventory(List<Cluster> clusters) {
     /** For each node that shares its host, the other nodes on it. */
     public SortedMap<String, List<String>> neighbours() {
         SortedMap<String, List<String>> byHost = new TreeMap<>();
+ if (clusters.stream().flatMap(c -> c.nodes().stream()).allMatch(n -> n.host().isEmpty())) {
+ return byHost;
+ }
         clusters.forEach(c -> c.nodes().forEach(n -> byHost.computeIfAbsent(n.hostName(), h -> new ArrayList<>()).add(n.name())));
         SortedMap<String, List<String>> byNode = new TreeMap<>();
         byHost.values().stream()

@@ -81,7 +81,7 @@ public final class SafetyRules {
             return Optional.empty();
         }
         var out = after.facts().outOfService();
-        for (NodeGroup group : out.isEmpty() ? List.<NodeGroup>of() : plan.groups()) {
+        for (NodeGroup group : out.size() > plan.maxUnavailable() ? plan.groups() : plan.safeguards().groups()) {
             int count = group.among(out).size();
             if (count > group.maxUnavailable()) {
                 return broken(1, after, count + " nodes would be out of service" + group.id().where() + ", the limit is " + group.maxUnavailable());

@@ -39,7 +39,10 @@ public final class ObservationRounds {
     private final UnaryOperator<String> revision;
     private final Supplier<Inventory> inventory;
  private final Map<Long, Round> open = new ConcurrentHashMap<>();
-    private long lastRequest;
+    private volatile Roles known = new Roles(new Inventory(List.of()), Map.of());
+ private long lastRequest;
+
+ private record Roles(Inventory inventory, Map<String, String> byNode) {}
 
     /** {@code later} posts a task to the loop from any thread. {@code revision} supplies the recipe digest for a node's cluster. */
     public ObservationRounds(
@@ -110,12 +113,18 @@ public final class ObservationRounds {
     }
 
     private Map<String, String> roles() {
-        return inventory.get().clusters().stream().flatMap(c -> c.nodes().stream()).filter(n -> !n.role().isEmpty()).collect(Collectors.toMap(Inventory.Node::name, Inventory.Node::role));
+        Inventory now = inventory.get();
+        Roles last = known;
+        if (!last.inventory().equals(now)) {
+            last = new Roles(now, now.clusters().stream().flatMap(c -> c.nodes().stream()).filter(n -> !n.role().isEmpty()).collect(Collectors.toMap(Inventory.Node::name, Inventory.Node::role)));
+            known = last;
+        }
+        return last.byNode();
     }
 
     /** Tells an agent its role in the inventory, if it has reported another. Thread-safe. */
     public void assignRole(String node, String reported) {
-        if (inventory.get().node(node).filter(n -> !n.role().isEmpty() && !n.role().equals(reported)).isPresent()) {
+        if (!roles().getOrDefault(node, reported).equals(reported)) {
             later.execute(() -> start(List.of(node), false, view -> {}));
         }
     }

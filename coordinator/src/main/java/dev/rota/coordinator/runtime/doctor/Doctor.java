@@ -127,9 +127,8 @@ public final class Doctor {
                     .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
                     .forEach(all::add);
         }
-        if (repairs.hasQuorum(cluster)
-                && active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
-            QuorumDoctor.finding(cluster, view(cluster)).ifPresent(all::add);
+        if (active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
+            repairs.recipe(cluster).ifPresent(recipe -> all.addAll(QuorumDoctor.findings(cluster, recipe, view(cluster))));
         }
         return List.copyOf(all);
     }

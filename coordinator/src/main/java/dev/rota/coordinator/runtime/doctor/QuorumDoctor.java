@@ -1,5 +1,10 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -12,14 +17,24 @@ import java.util.Optional;
 final class QuorumDoctor {
     private QuorumDoctor() {}
 
+    /** One finding for each group in danger. A node whose group is unknown counts in every group that it may belong to. */
+    static List<Doctor.Finding> findings(Inventory.Cluster cluster, Recipe recipe, Map<String, NodeObservation> view) {
+        Topology topology = new Topology(cluster, recipe, view, List.of());
+        return topology.groups(RolloutOptions.DEFAULT).stream()
+                .filter(NodeGroup::keepsQuorum)
+                .map(NodeGroup::id)
+                .flatMap(id -> finding(cluster, id, cluster.nodeNames().stream().filter(n -> topology.of(n).mayBe(id)).toList(), view).stream())
+                .toList();
+    }
+
     /** A node that is not proven to be stopped may still serve, so it puts the quorum at risk but does not prove its loss. */
-    static Optional<Doctor.Finding> finding(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
-        List<String> missing = cluster.nodeNames().stream()
+    private static Optional<Doctor.Finding> finding(Inventory.Cluster cluster, GroupId group, List<String> nodes, Map<String, NodeObservation> view) {
+ List<String> missing = nodes.stream()
                 .filter(n -> Optional.ofNullable(view.get(n))
                         .filter(NodeObservation::healthy)
                         .isEmpty())
                 .toList();
-        int total = cluster.nodes().size();
+        int total = nodes.size();
         int majority = total / 2 + 1;
         int serving = total - missing.size();
         if (missing.isEmpty() || serving > majority) {
@@ -37,7 +52,7 @@ final class QuorumDoctor {
                 (lost
                                 ? "the quorum is lost"
                                 : serving == majority ? "one more failure breaks the quorum" : "the quorum may be lost")
-                        + ": " + serving + " of " + total + " nodes are known to serve, and it needs " + majority,
+                        + group.where() + ": " + serving + " of " + total + " nodes are known to serve, and it needs " + majority,
                 Optional.empty(),
                 "",
                 false,

@@ -160,10 +160,6 @@ public final class Repairs {
         return advice;
     }
 
-    boolean hasQuorum(Inventory.Cluster cluster) {
-        return recipe(cluster).filter(recipe -> recipe.availability().quorum()).isPresent();
-    }
-
     /** Empty if the coordinator has no recipe of that name. */
     Optional<Recipe> recipe(Inventory.Cluster cluster) {
         return config.recipes().find(cluster.recipe()).map(known -> revisions.product(cluster));

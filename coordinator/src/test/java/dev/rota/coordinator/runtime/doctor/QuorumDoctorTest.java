@@ -23,7 +23,7 @@ class QuorumDoctorTest {
         }
         PlanInputs in = s.inputs();
 
-        assertThat(QuorumDoctor.finding(in.cluster(), in.observations())
+        assertThat(QuorumDoctor.findings(in.cluster(), in.recipe().withQuorum(), in.observations()).stream().findFirst()
                         .map(Doctor.Finding::code)
                         .orElse(""))
                 .isEqualTo(code);
@@ -43,7 +43,7 @@ class QuorumDoctorTest {
         });
         PlanInputs in = s.inputs();
 
-        assertThat(QuorumDoctor.finding(in.cluster(), in.observations())).hasValueSatisfying(found -> {
+        assertThat(QuorumDoctor.findings(in.cluster(), in.recipe().withQuorum(), in.observations()).stream().findFirst()).hasValueSatisfying(found -> {
             assertThat(found.code()).isEqualTo("QUORUM_AT_RISK");
             assertThat(found.sentence()).startsWith("the quorum may be lost");
             assertThat(found.advice()).isEqualTo("check n1, n2, n3, whose state is unknown");

@@ -52,6 +52,7 @@ class GroupsTest {
     void theQuorumCountsOnlyItsOwnRole() {
         Scripted.run(ROLES, s -> {
             s.run("crash n3", "sleep 6");
+ assertThat(s.output("rota doctor")).contains("one more failure breaks the quorum in role meta: 2 of 3 nodes");
             assertThat(s.output("rota restart shop --exclude n3")).contains("role meta: the quorum needs 2 of 3", "[QUORUM]");
             s.run("rota restart shop --nodes n3 --apply", "settle");
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
