@@ -17,6 +17,9 @@ public final class FeatureLevel {
     /** The first level that stores smoke gates, and what rehearsals find out about the old release. */
     public static final int SMOKE_TESTS = 8;
 
+    /** The first level that stores a rollback which ends at the last drain. */
+    public static final int ROLLBACK_BY_HOP = 8;
+
     /** The first level that stores checks of release sources. */
     public static final int RELEASE_CHECKS = 8;
 

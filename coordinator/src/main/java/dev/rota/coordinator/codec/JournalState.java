@@ -114,6 +114,11 @@ public final class JournalState {
         if (entry instanceof Entry.NodesRecorded e && e.restored() && featureLevel < FeatureLevel.DATA_RECORD) {
             return needs(FeatureLevel.DATA_RECORD);
         }
+        if (entry instanceof Entry.PlanMade e
+                && featureLevel < FeatureLevel.ROLLBACK_BY_HOP
+                && e.plan().hops().stream().anyMatch(hop -> hop.rollbackPath().endsAtDrain())) {
+            return needs(FeatureLevel.ROLLBACK_BY_HOP);
+        }
         if (legacy.isPresent()) {
             return decideLegacy(entry);
         }

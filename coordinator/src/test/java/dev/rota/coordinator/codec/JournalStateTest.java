@@ -67,6 +67,21 @@ class JournalStateTest {
     }
 
     @Test
+    void aRollbackThatEndsAtTheLastDrainNeedsItsLevel() {
+        Plan plan = Situation.of("vault", "1.0", "1.1", "n1", "n2", "n3")
+                .recipeText(t -> t.replace("downgrade: true", "downgrade: {update: true, upgrade: until-last-drain}"))
+                .plan();
+        Entry made = new Entry.PlanMade("q", plan);
+
+        assertThat(initial.decide(made, CoordinatorStateMachine::apply).outcome())
+                .asString()
+                .contains("needs feature level 8");
+        assertThat(raised.decide(made, CoordinatorStateMachine::apply).outcome())
+                .asString()
+                .doesNotContain("needs feature level");
+    }
+
+    @Test
     void metricGatesAreRefusedBelowTheLevelAndSurviveRecordsAndSnapshotsAtIt() {
         Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2");
         MetricGate bounded = new MetricGate(
