@@ -25,6 +25,9 @@ public final class Values {
     /** {@code yes}; {@link #STOPPED_BACKUP} if the backup is made with all nodes stopped; empty if the hop makes none, as for a restart. */
     public static final String HOP_BACKUP = "hop.backup";
 
+    /** The mode of the hop: {@code soft} or {@code full-stop}. */
+    public static final String HOP_MODE = "hop.mode";
+
     /** See {@link #HOP_BACKUP}. */
     public static final String STOPPED_BACKUP = "stopped";
 
@@ -68,6 +71,7 @@ public final class Values {
             HOP_MIGRATIONS,
             MIGRATION_ACCEPTED,
             HOP_BACKUP,
+            HOP_MODE,
             ROLLOUT_ID,
             HOP_ID,
             ARTIFACT_FILE,

@@ -50,6 +50,7 @@ phases:
     estimate: 1s
     do:
       - title: hand the primary role over, if the server has it
+        when: {hop.mode: soft} # in a full stop, the primary must stay the node that stops last
         run: [sh, "${script.node}", hand-over, "${release.version}"]
         until: [{run: [sh, "${script.node}", handed-over]}]
   stop:

@@ -172,6 +172,7 @@ public record ContextFactory(
         // The node's own configuration wins: a coordinator cannot opt in to SQL, or name another program.
         order.getValuesMap().forEach(values::putIfAbsent);
         values.putIfAbsent(Values.MIGRATION_ACCEPTED, "");
+ values.putIfAbsent(Values.HOP_MODE, "soft");
         values.putIfAbsent(Values.BACKUP_SHARED, "yes");
         values.put(Values.SQL_DIR, statements().toString());
         Optional<ArtifactRef> artifact = Optional.empty();

@@ -469,6 +469,7 @@ public final class Dispatcher {
             }
         }
         v.put(Values.HOP_BACKUP, backup(plan, hop));
+ v.put(Values.HOP_MODE, hop.mode().label());
         v.put(
                 Values.BACKUP_SHARED,
                 plan.sharedBackupNode(hop).equals(Optional.of(step.key().node())) ? "yes" : "");
