@@ -58,7 +58,9 @@ final class PatroniHosts implements AutoCloseable {
         await("n1 leads", "sql 'SELECT 1'");
         sh("n2", "start_patroni");
         sh("n3", "start_patroni");
-        await("two replicas stream", "[ $(sql \"SELECT count(*) FROM pg_stat_replication WHERE application_name LIKE 'pg-%' AND state = 'streaming'\") = 2 ]");
+        await(
+                "two replicas stream",
+                "[ $(sql \"SELECT count(*) FROM pg_stat_replication WHERE application_name LIKE 'pg-%' AND state = 'streaming'\") = 2 ]");
         sh(CLIENT, "start_writer");
     }
 

@@ -99,8 +99,8 @@ class PatroniIT {
     private void aLaggingReplicaHoldsTheUpgrade(String old, String next) throws IOException, InterruptedException {
         add(old, next, "--package postgresql-15=%s --package postgresql-client-15=%s".formatted(next, next));
         // Patroni would undo pg_wal_replay_pause().
-        String replay = cluster.sh(
-                CLIENT, "sql_at n3 \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'\"");
+        String replay =
+                cluster.sh(CLIENT, "sql_at n3 \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'\"");
         cluster.sh("n3", "kill -STOP " + replay);
         cluster.sh(CLIENT, "sql 'CREATE TABLE bulk AS SELECT generate_series(1, 100000)'");
         // Any start of this unit by a maintainer script would also start the clusters of the host.
@@ -163,7 +163,9 @@ class PatroniIT {
 
     private String rota(int exit, String arguments) throws IOException, InterruptedException {
         Outcome outcome = cluster.hosts().run(CLIENT, "rota " + arguments);
-        assertThat(outcome.exit()).as("rota %s: %s", arguments, outcome.output()).isEqualTo(exit);
+        assertThat(outcome.exit())
+                .as("rota %s: %s", arguments, outcome.output())
+                .isEqualTo(exit);
         return outcome.output().replaceAll("\\s+", " ");
     }
 }

@@ -93,7 +93,9 @@ class RabbitMajorUpgradeIT {
             assertThat(load.lostWrites()).isZero();
             assertThat(product.verify(NEW)).isEmpty();
             assertThat(product.disabledFlags()).isEmpty();
-            assertThat(leaders.lines().collect(groupingBy(identity(), counting())).values())
+            assertThat(leaders.lines()
+                            .collect(groupingBy(identity(), counting()))
+                            .values())
                     .as(leaders)
                     .containsExactly(3L, 3L, 3L);
         }
@@ -101,8 +103,8 @@ class RabbitMajorUpgradeIT {
 
     /** Puts the plugin into the old release's own directory. The stand-in is an application without code. */
     private void addPlugin(String node) throws IOException {
-        Path ebin = Files.createDirectories(
-                directory.resolve(node + "/root/current/plugins/" + PLUGIN + "-3.13.0/ebin"));
+        Path ebin =
+                Files.createDirectories(directory.resolve(node + "/root/current/plugins/" + PLUGIN + "-3.13.0/ebin"));
         if (REAL_PLUGIN.isEmpty()) {
             Files.writeString(
                     ebin.resolve(PLUGIN + ".app"),
@@ -163,8 +165,8 @@ class RabbitMajorUpgradeIT {
     }
 
     private String run(String node, String program, String... arguments) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of(directory.resolve(node + "/bin/" + program).toString()));
+        List<String> command = new ArrayList<>(
+                List.of(directory.resolve(node + "/bin/" + program).toString()));
         command.addAll(List.of(arguments));
         try (Processes processes = new Processes(directory.resolve("commands"))) {
             Processes.Outcome outcome = processes.run(command, Map.of(), directory, Scene.LONG, line -> {});

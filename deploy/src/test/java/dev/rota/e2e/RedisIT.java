@@ -2,16 +2,16 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.e2e.RedisProduct.Failover;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,34 +47,38 @@ class RedisIT {
     }
 
     @Test
- void threeShardsUpgradeTheirReplicasAtOnceAndNeverLoseBothMembers() throws IOException, InterruptedException {
- try (Scene<RedisProduct> scene = Scene.started(directory, site -> new RedisProduct(site, Failover.CLUSTER, 3))) {
- scene.product().startLoad();
- scene.apply(scene.plan(RedisProduct.NEW), Scene.DONE);
- scene.stopLoad();
- scene.assertRuns(RedisProduct.NEW);
+    void threeShardsUpgradeTheirReplicasAtOnceAndNeverLoseBothMembers() throws IOException, InterruptedException {
+        try (Scene<RedisProduct> scene =
+                Scene.started(directory, site -> new RedisProduct(site, Failover.CLUSTER, 3))) {
+            scene.product().startLoad();
+            scene.apply(scene.plan(RedisProduct.NEW), Scene.DONE);
+            scene.stopLoad();
+            scene.assertRuns(RedisProduct.NEW);
 
- Map<String, Instant> out = new TreeMap<>();
- Map<String, Instant> back = new TreeMap<>();
- for (JsonObject node : Json.objects(scene.rollout(), "nodes")) {
- for (JsonObject step : Json.objects(node, "steps")) {
- Map<String, Instant> times = switch (Json.text(step, "phase")) {
- case "drain" -> out;
- case "start" -> back;
- default -> new TreeMap<>();
- };
- times.put(Json.text(node, "node"), Instant.parse(Json.text(step, times == out ? "startedAt" : "finishedAt")));
- }
- }
- List<String> replicas = List.of("n4", "n5", "n6");
- replicas.forEach(a -> replicas.forEach(b -> assertThat(out.get(a)).isBefore(back.get(b))));
- for (int shard = 1; shard <= 3; shard++) {
- assertThat(back.get("n" + (shard + 3))).isBefore(out.get("n" + shard));
- }
- }
- }
+            Map<String, Instant> out = new TreeMap<>();
+            Map<String, Instant> back = new TreeMap<>();
+            for (JsonObject node : Json.objects(scene.rollout(), "nodes")) {
+                for (JsonObject step : Json.objects(node, "steps")) {
+                    Map<String, Instant> times = switch (Json.text(step, "phase")) {
+                        case "drain" -> out;
+                        case "start" -> back;
+                        default -> new TreeMap<>();
+                    };
+                    times.put(
+                            Json.text(node, "node"),
+                            Instant.parse(Json.text(step, times == out ? "startedAt" : "finishedAt")));
+                }
+            }
+            List<String> replicas = List.of("n4", "n5", "n6");
+            replicas.forEach(a -> replicas.forEach(b -> assertThat(out.get(a)).isBefore(back.get(b))));
+            for (int shard = 1; shard <= 3; shard++) {
+                assertThat(back.get("n" + (shard + 3))).isBefore(out.get("n" + shard));
+            }
+        }
+    }
 
- @Test void aRollbackHandsOverThePrimaryAlthoughTheRecipeHasNoUndrain() throws IOException, InterruptedException {
+    @Test
+    void aRollbackHandsOverThePrimaryAlthoughTheRecipeHasNoUndrain() throws IOException, InterruptedException {
         try (Scene<RedisProduct> scene = Scene.started(directory, site -> new RedisProduct(site, Failover.SENTINEL))) {
             scene.product().injectFault("start", "n1", RedisProduct.NEW);
             scene.product().startLoad();

@@ -1,9 +1,5 @@
 package dev.rota.e2e;
 
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.stream.IntStream;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Product;
@@ -19,18 +15,22 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** Real Redis without persistence, on three loopback addresses: n1 is the primary of n2 and n3. A restart without failover loses everything. */
 final class RedisProduct implements Product {
     static final String OLD = "8.6.0";
     static final String NEW = "8.6.2";
     private static final int SLOTS = 16_384;
- private static final Duration WITHIN = Duration.ofMinutes(1);
+    private static final Duration WITHIN = Duration.ofMinutes(1);
 
     /** What moves the primary; each has a recipe in the test resources. */
     enum Failover {
@@ -47,7 +47,7 @@ final class RedisProduct implements Product {
     private final Site site;
     private final Failover failover;
     private final int shards;
- private final int port;
+    private final int port;
     /** Of the cluster bus, or of Sentinel. */
     private final int controlPort;
 
@@ -57,12 +57,12 @@ final class RedisProduct implements Product {
     private volatile boolean writing;
 
     RedisProduct(Site site, Failover failover) {
- this(site, failover, 1);
- }
+        this(site, failover, 1);
+    }
 
- /** With several shards, each has a primary and one replica, and the primaries come first. */
- RedisProduct(Site site, Failover failover, int shards) {
- this.shards = shards;
+    /** With several shards, each has a primary and one replica, and the primaries come first. */
+    RedisProduct(Site site, Failover failover, int shards) {
+        this.shards = shards;
         this.site = site;
         this.failover = failover;
         this.port = site.ports().next();
@@ -86,7 +86,9 @@ final class RedisProduct implements Product {
 
     @Override
     public List<String> nodes() {
-        return IntStream.rangeClosed(1, Math.max(3, 2 * shards)).mapToObj(n -> "n" + n).toList();
+        return IntStream.rangeClosed(1, Math.max(3, 2 * shards))
+                .mapToObj(n -> "n" + n)
+                .toList();
     }
 
     @Override
@@ -164,16 +166,23 @@ final class RedisProduct implements Product {
         }
         if (failover == Failover.CLUSTER) {
             for (int i = 0; i < nodes().size(); i++) {
- String node = nodes().get(i);
- await(node, port, "OK", "cluster meet " + address("n1") + " " + port + " " + controlPort);
- await(node, port, "OK", i < shards ? "cluster addslotsrange " + i * SLOTS / shards + " " + ((i + 1) * SLOTS / shards - 1)
- : "cluster replicate " + ask(nodes().get(i % shards), port, "cluster myid").strip());
- }
- }
- for (String replica : nodes().subList(shards, nodes().size())) {
- await(replica, port, "master_link_status:up", "info replication");
- }
- if (failover == Failover.SENTINEL) {
+                String node = nodes().get(i);
+                await(node, port, "OK", "cluster meet " + address("n1") + " " + port + " " + controlPort);
+                await(
+                        node,
+                        port,
+                        "OK",
+                        i < shards
+                                ? "cluster addslotsrange " + i * SLOTS / shards + " " + ((i + 1) * SLOTS / shards - 1)
+                                : "cluster replicate "
+                                        + ask(nodes().get(i % shards), port, "cluster myid")
+                                                .strip());
+            }
+        }
+        for (String replica : nodes().subList(shards, nodes().size())) {
+            await(replica, port, "master_link_status:up", "info replication");
+        }
+        if (failover == Failover.SENTINEL) {
             for (String node : nodes()) {
                 start(node, "sentinel", "--sentinel");
             }
@@ -240,19 +249,19 @@ final class RedisProduct implements Product {
         writing = false;
         long sent = requests.join();
         Set<Long> missing = new HashSet<>(acknowledged);
- for (String node : nodes()) {
- if (ask(node, port, "role").startsWith("master")) {
- try (RedisClient client = connect(node)) {
- for (long key : acknowledged) {
- if (client.call("EXISTS k" + key).equals(":1")) {
- missing.remove(key);
- }
- }
- }
- }
- }
- long lost = missing.size();
- System.out.println("redis: lost " + lost + " of " + acknowledged.size() + " acknowledged writes");
+        for (String node : nodes()) {
+            if (ask(node, port, "role").startsWith("master")) {
+                try (RedisClient client = connect(node)) {
+                    for (long key : acknowledged) {
+                        if (client.call("EXISTS k" + key).equals(":1")) {
+                            missing.remove(key);
+                        }
+                    }
+                }
+            }
+        }
+        long lost = missing.size();
+        System.out.println("redis: lost " + lost + " of " + acknowledged.size() + " acknowledged writes");
         return new LoadFigures(sent, sent - acknowledged.size(), lost, 0);
     }
 

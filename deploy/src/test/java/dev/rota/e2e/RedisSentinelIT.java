@@ -55,13 +55,15 @@ class RedisSentinelIT {
         aReleaseThatDoesNotStartIsRolledBackOnBothReplicas();
         aLaggingReplicaHoldsTheTurnOfTheOneWithADeadSentinel();
 
-        assertThat(sh("n1", "rota plan redis --rollback-of redis-2 2>&1 || true")).contains("NO_WAY_BACK", "the last one has been drained");
- sh("n1", "rota restart redis --mode full-stop --stable 0s --apply");
- sh("n1", "stop_writer");
+        assertThat(sh("n1", "rota plan redis --rollback-of redis-2 2>&1 || true"))
+                .contains("NO_WAY_BACK", "the last one has been drained");
+        sh("n1", "rota restart redis --mode full-stop --stable 0s --apply");
+        sh("n1", "stop_writer");
         assertThat(Files.readAllLines(hosts.shared().resolve("acknowledged"))).hasSizeGreaterThan(1000);
         for (String node : NODES) {
             assertThat(sh(node, "cli info server")).contains("redis_version:8.0.2");
-            assertThat(sh(node, "lost")).as("writes missing on " + node).isEqualTo("0"); }
+            assertThat(sh(node, "lost")).as("writes missing on " + node).isEqualTo("0");
+        }
     }
 
     private void aDeadSentinelOnThePrimaryRefusesThePlan() throws IOException, InterruptedException {
@@ -96,7 +98,8 @@ class RedisSentinelIT {
         sh("n2", "cli client pause 600000 write");
 
         assertThat(sh("n1", UPGRADE + " --gate-retry 30s --again repaired 2>&1 || true"))
-                .contains("NOT_OK_TO_STOP", "n3 is not ok to stop", "the replica 10.77.0.12 is").containsPattern("at fault +n2");
+                .contains("NOT_OK_TO_STOP", "n3 is not ok to stop", "the replica 10.77.0.12 is")
+                .containsPattern("at fault +n2");
 
         sh("n2", "cli client unpause");
         sh("n1", "rota rollouts retry redis; rota rollouts watch redis");
@@ -123,7 +126,8 @@ class RedisSentinelIT {
     }
 
     private void await(String host, String condition) throws IOException, InterruptedException {
-        Until.holds(condition, Scene.LONG, () -> hosts.run(host, script(condition)).exit() == 0);
+        Until.holds(
+                condition, Scene.LONG, () -> hosts.run(host, script(condition)).exit() == 0);
     }
 
     private String sh(String host, String commands) throws IOException, InterruptedException {

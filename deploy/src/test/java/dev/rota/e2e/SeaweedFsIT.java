@@ -1,5 +1,8 @@
 package dev.rota.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
@@ -20,9 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 /** The example of the guide to roles, on real SeaweedFS. Each host runs all three roles, so it joins three times. */
 @Tag("quorum")
@@ -49,7 +49,10 @@ class SeaweedFsIT {
             for (String version : List.of(OLD, NEW)) {
                 CondaEnvironment release = new CondaEnvironment(site, "seaweedfs", version);
                 release.prepare();
-                Files.copy(release.prefix().resolve("bin/weed"), hosts.shared().resolve(version), StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(
+                        release.prefix().resolve("bin/weed"),
+                        hosts.shared().resolve(version),
+                        StandardCopyOption.COPY_ATTRIBUTES);
             }
         } catch (Unavailable e) {
             abort(String.valueOf(e.getMessage()));
@@ -74,14 +77,23 @@ class SeaweedFsIT {
             }
         }
         await("all nodes serve", "test $(rota nodes --output json | grep -c 'serving.: true') = 9");
-        sh(CLIENT, "release " + NEW + " /tmp/new; tar -cf /tmp/new.tar -C /tmp/new weed; rota releases add seaweedfs " + NEW + " --file /tmp/new.tar");
+        sh(
+                CLIENT,
+                "release " + NEW + " /tmp/new; tar -cf /tmp/new.tar -C /tmp/new weed; rota releases add seaweedfs "
+                        + NEW + " --file /tmp/new.tar");
+        sh(CLIENT, "rota releases review seaweedfs " + NEW + " --from " + OLD + " --accept");
         sh(CLIENT, "systemd-run --unit load bash -c '. /opt/rota/deploy/src/test/resources/hosts/seaweedfs.sh; load'");
 
         String output = sh(CLIENT, "rota upgrade seaweedfs --to " + NEW + " --yes");
         System.out.println(output);
 
-        assertThat(output).contains("none expected: out of service at most 1 of 3 (quorum) in role master, 1 of 3 in role volume");
-        assertThat(Pattern.compile("Z +h\\d-?(\\w*) +turn +done").matcher(output).results().map(turn -> turn.group(1)))
+        assertThat(output)
+                .contains(
+                        "none expected: out of service at most 1 of 3 (quorum) in role master, 1 of 3 in role volume");
+        assertThat(Pattern.compile("Z +h\\d-?(\\w*) +turn +done")
+                        .matcher(output)
+                        .results()
+                        .map(turn -> turn.group(1)))
                 .containsExactly("", "", "", "volume", "volume", "volume", "filer", "filer", "filer");
         sh(CLIENT, "touch /srv/stop");
         await("the client has ended", "! systemctl is-active load");
@@ -90,11 +102,15 @@ class SeaweedFsIT {
         assertThat(writes).isGreaterThan(100);
         assertThat(sh(CLIENT, "cat /srv/failed")).isEmpty();
         await("every filer has every file", "test -z \"$(lost)\"");
-        assertThat(sh(CLIENT, "rota nodes").lines().filter(line -> line.contains(NEW))).hasSize(9);
+        assertThat(sh(CLIENT, "rota nodes").lines().filter(line -> line.contains(NEW)))
+                .hasSize(9);
     }
 
     private void await(String what, String script) throws IOException, InterruptedException {
-        Until.holds(what, Duration.ofMinutes(3), () -> hosts.run(CLIENT, fixture(script)).exit() == 0);
+        Until.holds(
+                what,
+                Duration.ofMinutes(3),
+                () -> hosts.run(CLIENT, fixture(script)).exit() == 0);
     }
 
     private String sh(String host, String script) throws IOException, InterruptedException {

@@ -1,5 +1,8 @@
 package dev.rota.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,9 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 /** Three hosts that each run Debian's Patroni and etcd, with one agent for each product. */
 @Tag("quorum")
@@ -47,7 +47,8 @@ class SharedHostsIT {
         for (String node : PatroniHosts.NODES) {
             cluster.sh(node, "offer_update; . /opt/rota/deploy/src/test/resources/hosts/rota.sh; install_units");
             join(node, "db", "patroni");
-            assertThat(join(node, "dcs", "etcd")).contains("as node " + node + "-etcd", "started rota-agent@etcd.service");
+            assertThat(join(node, "dcs", "etcd"))
+                    .contains("as node " + node + "-etcd", "started rota-agent@etcd.service");
             boots.put(node, bootId(node));
         }
         awaitServing();
@@ -64,19 +65,26 @@ class SharedHostsIT {
         System.out.println(output);
 
         assertThat(output).contains("cluster dcs: n1-etcd with n1");
-        List<String> samples = cluster.sh(CLIENT, "systemctl stop members; cat /srv/members").lines().toList();
-        System.out.println("members of etcd and PostgreSQL that listen: " + samples.stream().collect(Collectors.groupingBy(s -> s, TreeMap::new, Collectors.counting())));
+        List<String> samples = cluster.sh(CLIENT, "systemctl stop members; cat /srv/members")
+                .lines()
+                .toList();
+        System.out.println("members of etcd and PostgreSQL that listen: "
+                + samples.stream().collect(Collectors.groupingBy(s -> s, TreeMap::new, Collectors.counting())));
         assertThat(samples).contains("2 2").allMatch(sample -> sample.matches("[23] [23]"));
         for (String node : PatroniHosts.NODES) {
             assertThat(bootId(node)).isNotEqualTo(boots.get(node));
-            assertThat(cluster.sh(node, "dpkg-query -W")).contains("postgresql-15\t" + release).doesNotContainPattern("libpq5\\S*\t" + release);
+            assertThat(cluster.sh(node, "dpkg-query -W"))
+                    .contains("postgresql-15\t" + release)
+                    .doesNotContainPattern("libpq5\\S*\t" + release);
         }
         cluster.assertNoWriteLost();
         awaitServing();
     }
 
     private String join(String node, String name, String recipe) throws IOException, InterruptedException {
-        return cluster.sh(node, cluster.sh(CLIENT, "rota tokens create --cluster " + name + " 2>/dev/null") + " --recipe " + recipe);
+        return cluster.sh(
+                node,
+                cluster.sh(CLIENT, "rota tokens create --cluster " + name + " 2>/dev/null") + " --recipe " + recipe);
     }
 
     private String bootId(String node) throws IOException, InterruptedException {

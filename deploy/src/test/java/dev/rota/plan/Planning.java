@@ -1,6 +1,5 @@
 package dev.rota.plan;
 
-import dev.rota.coordinator.fixture.Observations;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.contract.Digest;
@@ -12,6 +11,7 @@ import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.text.Note;
@@ -110,7 +110,8 @@ final class Planning {
                 "prod",
                 recipe.name(),
                 nodes.stream().map(n -> new Inventory.Node(n, "")).toList());
-        Map<String, NodeObservation> seen = nodes.stream().collect(Collectors.toMap(Function.identity(), node -> Observations.inFirstRole(seen(node), recipe)));
+        Map<String, NodeObservation> seen = nodes.stream()
+                .collect(Collectors.toMap(Function.identity(), node -> Observations.inFirstRole(seen(node), recipe)));
         PlanResult result = UpgradePlanner.plan(
                 new PlanInputs(
                         cluster,

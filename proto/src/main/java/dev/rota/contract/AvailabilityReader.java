@@ -26,13 +26,12 @@ final class AvailabilityReader {
                                     "a product with 'clustered: false' has no '" + key + "'; remove one of the two"));
         }
         Optional<YamlNode> whileStopped = root.get("while_stopped");
-        Optional<YamlMap> byHop = root.get("downgrade").filter(n -> !n.isScalar()).map(YamlNode::map);
+        Optional<YamlMap> byHop =
+                root.get("downgrade").filter(n -> !n.isScalar()).map(YamlNode::map);
         byHop.ifPresent(m -> m.allowOnly("update", "upgrade"));
         Optional<String> upgrade = byHop.map(m -> m.require("upgrade").oneOf("false", WHILE_MIXED, UNTIL_LAST_DRAIN));
         return new Recipe.Availability(
-                root.get("quorum")
-                        .map(AvailabilityReader::majority)
-                        .orElse(false),
+                root.get("quorum").map(AvailabilityReader::majority).orElse(false),
                 root.get("voters").map(n -> new QueryReader(templates).each(n, "member")),
                 root.get("ok_to_stop")
                         .map(new ConditionReader(templates, membersKnown)::list)
@@ -46,8 +45,10 @@ final class AvailabilityReader {
                 byHop.filter(m -> m.require("update").oneOf("false", "true").equals("true"))
                         .isPresent(),
                 upgrade.equals(Optional.of(UNTIL_LAST_DRAIN)),
- root.get("roles").map(n -> RoleReader.read(n, templates, membersKnown)).orElse(List.of()),
- root.get("shard").map(n -> new QueryReader(templates).capture(n, "shard")));
+                root.get("roles")
+                        .map(n -> RoleReader.read(n, templates, membersKnown))
+                        .orElse(List.of()),
+                root.get("shard").map(n -> new QueryReader(templates).capture(n, "shard")));
     }
 
     static boolean majority(YamlNode quorum) {
@@ -56,7 +57,9 @@ final class AvailabilityReader {
 
     /** Whether the key {@code downgrade} is more than a flag. */
     static boolean downgradeIsQualified(YamlMap root) {
-        return root.get("downgrade").filter(n -> n.is(WHILE_MIXED) || !n.isScalar()).isPresent();
+        return root.get("downgrade")
+                .filter(n -> n.is(WHILE_MIXED) || !n.isScalar())
+                .isPresent();
     }
 
     private static Set<Phase> phases(YamlNode node) {

@@ -289,7 +289,11 @@ public record Recipe(
             List<Condition> okToStop,
             boolean rollbackWhileMixed,
             boolean stoppedNodes,
-Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, List<NodeRole> roles, Optional<Query> shard) {
+            Set<Phase> whileStopped,
+            boolean downgradeWithinSeries,
+            boolean mixEndsAtDrain,
+            List<NodeRole> roles,
+            Optional<Query> shard) {
         /** The phases that usually talk to the running product. */
         public static final List<Phase> NEED_PRODUCT = List.of(Phase.CHECK, Phase.BACKUP, Phase.DRAIN, Phase.LEAVE);
 
@@ -305,7 +309,17 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
                 boolean rollbackWhileMixed,
                 boolean stoppedNodes,
                 Set<Phase> whileStopped) {
-            this(quorum, voters, okToStop, rollbackWhileMixed, stoppedNodes, whileStopped, false, false, List.of(), Optional.empty());
+            this(
+                    quorum,
+                    voters,
+                    okToStop,
+                    rollbackWhileMixed,
+                    stoppedNodes,
+                    whileStopped,
+                    false,
+                    false,
+                    List.of(),
+                    Optional.empty());
         }
     }
 
@@ -341,7 +355,11 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
                         availability.okToStop(),
                         availability.rollbackWhileMixed(),
                         availability.stoppedNodes(),
-                        availability.whileStopped(), availability.downgradeWithinSeries(), availability.mixEndsAtDrain(), availability.roles(), availability.shard()));
+                        availability.whileStopped(),
+                        availability.downgradeWithinSeries(),
+                        availability.mixEndsAtDrain(),
+                        availability.roles(),
+                        availability.shard()));
     }
 
     /** Whether the recipe divides a cluster into roles or shards. */
@@ -359,7 +377,10 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
         List<String> names = availability.roles().stream().map(NodeRole::name).toList();
         return role.isEmpty() || names.contains(role)
                 ? Optional.empty()
-                : Optional.of("recipe " + name + (names.isEmpty() ? " has no roles" : " has no role '" + role + "'; its roles are " + String.join(", ", names)));
+                : Optional.of("recipe " + name
+                        + (names.isEmpty()
+                                ? " has no roles"
+                                : " has no role '" + role + "'; its roles are " + String.join(", ", names)));
     }
 
     /** The recipe as it applies to the nodes of a role, with the same digest. Unchanged if it has no such role. */
@@ -374,7 +395,9 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
                 role.okToStop().orElse(availability.okToStop()),
                 availability.rollbackWhileMixed(),
                 availability.stoppedNodes(),
-                availability.whileStopped(), availability.downgradeWithinSeries(), availability.mixEndsAtDrain(),
+                availability.whileStopped(),
+                availability.downgradeWithinSeries(),
+                availability.mixEndsAtDrain(),
                 availability.roles(),
                 role.shard().or(availability::shard));
         return copy(hazards, parameters, phases, needs, watching, Optional.of(role));
@@ -429,8 +452,17 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
             Map<String, Parameter> declared,
             Map<Phase, PhaseSpec> others,
             Availability needs,
-            Watching checks, Optional<NodeRole> role) {
- return new Recipe(name, digest, source, about, clustered, scheme, seriesParts, role.flatMap(NodeRole::detect).orElse(detect),
+            Watching checks,
+            Optional<NodeRole> role) {
+        return new Recipe(
+                name,
+                digest,
+                source,
+                about,
+                clustered,
+                scheme,
+                seriesParts,
+                role.flatMap(NodeRole::detect).orElse(detect),
                 path,
                 procedure,
                 notes,
@@ -443,7 +475,13 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
                 environment,
                 user,
                 member,
-                role.flatMap(NodeRole::members).or(() -> members), role.flatMap(NodeRole::replicas).or(() -> replicas), role.flatMap(NodeRole::master).or(() -> master), role.flatMap(NodeRole::health).orElse(health), installed, gate, others,
+                role.flatMap(NodeRole::members).or(() -> members),
+                role.flatMap(NodeRole::replicas).or(() -> replicas),
+                role.flatMap(NodeRole::master).or(() -> master),
+                role.flatMap(NodeRole::health).orElse(health),
+                installed,
+                gate,
+                others,
                 rollback,
                 checks,
                 modules,
@@ -499,7 +537,8 @@ Set<Phase> whileStopped, boolean downgradeWithinSeries, boolean mixEndsAtDrain, 
                 parameters,
                 phases,
                 availability,
-                new Watching(watching.betweenStable(), tests, watching.doctor()), Optional.empty());
+                new Watching(watching.betweenStable(), tests, watching.doctor()),
+                Optional.empty());
     }
 
     /**

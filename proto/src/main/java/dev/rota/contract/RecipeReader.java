@@ -1,12 +1,12 @@
 package dev.rota.contract;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +43,9 @@ final class RecipeReader {
             own.addAll(Values.OF_SYSTEM);
         }
         if (root.has("roles")) {
- own.add(NodeRole.PARAMETER);
- }
- Set<String> files = keys(scripts);
+            own.add(NodeRole.PARAMETER);
+        }
+        Set<String> files = keys(scripts);
         if (root.has("compose")) {
             files.add(Compose.SCRIPT);
         }
@@ -104,7 +104,10 @@ final class RecipeReader {
                 "sql",
                 "secrets",
                 "compose",
-                "rehearsal", "releases", "roles", "shard");
+                "rehearsal",
+                "releases",
+                "roles",
+                "shard");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
@@ -122,8 +125,10 @@ final class RecipeReader {
         Map<Phase, Recipe.PhaseSpec> phases =
                 new PhaseReader(templates, membersKnown, isSystem()).read(required("phases"));
         Recipe.Availability availability = AvailabilityReader.read(root, templates, clustered, membersKnown);
- boolean healthByRole = !root.has("health") && root.has("roles") && availability.roles().stream().allMatch(role -> role.health().isPresent());
- Recipe recipe = new Recipe(
+        boolean healthByRole = !root.has("health")
+                && root.has("roles")
+                && availability.roles().stream().allMatch(role -> role.health().isPresent());
+        Recipe recipe = new Recipe(
                 name(),
                 Digest.sha256(whole),
                 source,
@@ -174,7 +179,8 @@ final class RecipeReader {
                         root.get("rehearsal").map(new PhaseReader(templates, membersKnown, false)::readRehearsal),
                         root.get("releases")
                                 .map(n -> Publication.read(n.map(), templates))
-                                .orElse(Publication.NONE)), availability);
+                                .orElse(Publication.NONE)),
+                availability);
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
             declared.ifPresent(map -> ParameterReader.refuseUnused(map, templates.used()));
@@ -184,10 +190,12 @@ final class RecipeReader {
     }
 
     private Map<String, Recipe.Parameter> parameters() {
-        Map<String, Recipe.Parameter> all = new LinkedHashMap<>(declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()));
+        Map<String, Recipe.Parameter> all = new LinkedHashMap<>(
+                declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()));
         if (root.has("roles")) {
             templates.used().add(NodeRole.PARAMETER);
-            all.putIfAbsent(NodeRole.PARAMETER, new Recipe.Parameter(NodeRole.PARAMETER, Optional.of(""), "The node's role."));
+            all.putIfAbsent(
+                    NodeRole.PARAMETER, new Recipe.Parameter(NodeRole.PARAMETER, Optional.of(""), "The node's role."));
         }
         return Collections.unmodifiableMap(all);
     }

@@ -1,11 +1,11 @@
 package dev.rota.contract;
 
-import java.util.List;
-import java.util.stream.Stream;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks the consistency rules between a recipe's sections. */
 final class RecipeRules {
@@ -27,7 +27,7 @@ final class RecipeRules {
         RecipeRules rules = new RecipeRules(recipe, root, used);
         rules.membership();
         rules.groups();
- rules.backup();
+        rules.backup();
         rules.shrink();
         rules.migrations();
         rules.rollback();
@@ -66,7 +66,8 @@ final class RecipeRules {
     private void groups() {
         Stream.of(Phase.LEAVE, Phase.JOIN)
                 .filter(phase -> recipe.grouped() && recipe.phases().containsKey(phase))
-                .forEach(phase -> problem(phase, "a recipe with 'roles' or 'shard' cannot have the phase '" + phase.label() + "'"));
+                .forEach(phase -> problem(
+                        phase, "a recipe with 'roles' or 'shard' cannot have the phase '" + phase.label() + "'"));
         List<NodeRole> roles = recipe.availability().roles();
         Stream.concat(
                         Stream.concat(recipe.phases().values().stream(), recipe.rollback().values().stream())
@@ -74,8 +75,10 @@ final class RecipeRules {
                                 .map(Recipe.Action::when),
                         recipe.watching().smoke().stream().map(Recipe.SmokeTest::when))
                 .map(when -> when.getOrDefault(NodeRole.PARAMETER, ".*"))
-                .filter(pattern -> !roles.isEmpty() && roles.stream().noneMatch(role -> role.name().matches(pattern)))
-                .forEach(pattern -> root.require("roles").problem("'when: {role: " + pattern + "}' matches none of the roles"));
+                .filter(pattern -> !roles.isEmpty()
+                        && roles.stream().noneMatch(role -> role.name().matches(pattern)))
+                .forEach(pattern ->
+                        root.require("roles").problem("'when: {role: " + pattern + "}' matches none of the roles"));
     }
 
     /** Without a member list, leaving and joining cannot be proven. */

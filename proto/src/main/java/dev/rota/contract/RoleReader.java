@@ -29,16 +29,30 @@ final class RoleReader {
 
     private NodeRole role(YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("name", "detect", "health", "members", "replicas", "master", "quorum", "voters", "ok_to_stop", "shard",
-                "max_unavailable", "min_serving");
+        map.allowOnly(
+                "name",
+                "detect",
+                "health",
+                "members",
+                "replicas",
+                "master",
+                "quorum",
+                "voters",
+                "ok_to_stop",
+                "shard",
+                "max_unavailable",
+                "min_serving");
         YamlNode name = map.require("name", "name: master");
         if (!name.word().isEmpty() && !Recipe.isName(name.word())) {
-            name.problem("'" + name.word() + "' is not a valid role name: lower-case letters, digits and -, at most 32");
+            name.problem(
+                    "'" + name.word() + "' is not a valid role name: lower-case letters, digits and -, at most 32");
         } else if (!names.add(name.word())) {
             name.problem("role '" + name.word() + "' is listed twice");
         }
         boolean listed = membersKnown || map.has("members");
-        map.get("master").filter(n -> !listed).ifPresent(n -> n.problem("'master' needs the list of members; add 'members'"));
+        map.get("master")
+                .filter(n -> !listed)
+                .ifPresent(n -> n.problem("'master' needs the list of members; add 'members'"));
         QueryReader queries = new QueryReader(templates);
         ConditionReader conditions = new ConditionReader(templates, listed);
         return new NodeRole(
@@ -53,6 +67,8 @@ final class RoleReader {
                 map.get("ok_to_stop").map(conditions::list),
                 map.get("shard").map(n -> queries.capture(n, "shard")),
                 map.get("max_unavailable").map(n -> n.integer(1, ClusterLimits.MAX_NODES)),
-                map.get("min_serving").map(n -> n.integer(1, ClusterLimits.MAX_NODES)).orElse(0));
+                map.get("min_serving")
+                        .map(n -> n.integer(1, ClusterLimits.MAX_NODES))
+                        .orElse(0));
     }
 }

@@ -1,11 +1,11 @@
 package dev.rota.summary;
 
-import dev.rota.wire.operator.v1.PlannedNeighbour;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.ManualStep;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.PlannedNeighbour;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,12 +27,12 @@ public final class DowntimeForecast {
             return "none expected: only Rota restarts, and the products keep running";
         }
         String partial = partialOutages(plan);
- if (stops.isEmpty() && plan.getModulesCount() > 0) {
- return "none expected: no node leaves service";
- }
- if (stops.isEmpty()) {
- return (partial.isEmpty() ? "none expected: " : partial + "; otherwise ") + PlanSummary.bounds(plan);
- }
+        if (stops.isEmpty() && plan.getModulesCount() > 0) {
+            return "none expected: no node leaves service";
+        }
+        if (stops.isEmpty()) {
+            return (partial.isEmpty() ? "none expected: " : partial + "; otherwise ") + PlanSummary.bounds(plan);
+        }
         List<Batch> outage = stops.stream()
                 .flatMap(hop -> outage(PlanSummary.batches(plan, hop)).stream())
                 .toList();
@@ -47,28 +47,33 @@ public final class DowntimeForecast {
                 + (known ? " of " + Durations.about(ms) + (stops.size() == 1 ? "" : " in total") : " of unknown length")
                 + (manual.isEmpty()
                         ? ""
-                        : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual)) + (partial.isEmpty() ? "" : "; " + partial);
- }
+                        : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual))
+                + (partial.isEmpty() ? "" : "; " + partial);
+    }
 
- /** The roles and shards that have no other node during a soft turn, and the clusters that run only on the patched hosts. */
- private static String partialOutages(Plan plan) {
-     List<Lane> turns = PlanSummary.hops(plan).stream()
-             .filter(hop -> hop.getMode().equals("soft"))
-             .flatMap(hop -> lanes(PlanSummary.batches(plan, hop)))
-             .filter(lane -> lane.getPhasesList().stream().anyMatch(TAKES_OUT::contains))
-             .toList();
-     Stream<String> groups = plan.getGroupsList().stream()
-             .filter(g -> g.getNodesCount() == 1)
-             .flatMap(g -> turns.stream()
-                     .filter(lane -> lane.getNode().equals(g.getNodes(0)))
-                     .limit(1)
-                     .map(lane -> PlanSummary.group(g) + " is down during the turn of its only node, " + lane.getNode()
-                             + (lane.getEstimateMs() > 0 ? " (" + Durations.about(lane.getEstimateMs()) + ")" : "")));
-     Stream<String> neighbours = plan.getNeighboursList().stream()
-             .filter(PlannedNeighbour::getOutage)
-             .map(n -> "no node stands in for " + n.getNode() + " of cluster " + n.getCluster() + " while its host is patched");
-     return Stream.concat(groups, neighbours).collect(Collectors.joining("; "));
- }
+    /** The roles and shards that have no other node during a soft turn, and the clusters that run only on the patched hosts. */
+    private static String partialOutages(Plan plan) {
+        List<Lane> turns = PlanSummary.hops(plan).stream()
+                .filter(hop -> hop.getMode().equals("soft"))
+                .flatMap(hop -> lanes(PlanSummary.batches(plan, hop)))
+                .filter(lane -> lane.getPhasesList().stream().anyMatch(TAKES_OUT::contains))
+                .toList();
+        Stream<String> groups = plan.getGroupsList().stream()
+                .filter(g -> g.getNodesCount() == 1)
+                .flatMap(g -> turns.stream()
+                        .filter(lane -> lane.getNode().equals(g.getNodes(0)))
+                        .limit(1)
+                        .map(lane ->
+                                PlanSummary.group(g) + " is down during the turn of its only node, " + lane.getNode()
+                                        + (lane.getEstimateMs() > 0
+                                                ? " (" + Durations.about(lane.getEstimateMs()) + ")"
+                                                : "")));
+        Stream<String> neighbours = plan.getNeighboursList().stream()
+                .filter(PlannedNeighbour::getOutage)
+                .map(n -> "no node stands in for " + n.getNode() + " of cluster " + n.getCluster()
+                        + " while its host is patched");
+        return Stream.concat(groups, neighbours).collect(Collectors.joining("; "));
+    }
 
     /** From the batch that takes the last node out to the one that returns the first. Both count in full. */
     private static List<Batch> outage(List<Batch> batches) {

@@ -1,9 +1,5 @@
 package dev.rota.summary;
 
-import java.util.LinkedHashMap;
-import java.util.TreeMap;
-import dev.rota.wire.operator.v1.PlannedGroup;
-import dev.rota.wire.operator.v1.PlannedNeighbour;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipes;
 import dev.rota.wire.operator.v1.Batch;
@@ -12,12 +8,16 @@ import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.MetricGate;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.PlannedGroup;
+import dev.rota.wire.operator.v1.PlannedNeighbour;
 import dev.rota.wire.operator.v1.Undo;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,13 +122,18 @@ public final class PlanSummary {
 
     /** The availability limits as node counts, each with the requested percentage, if any. */
     public static String bounds(Plan plan) {
-        if (plan.getGroupsCount() > 0 && (plan.getGroupsCount() > 1 || plan.getGroups(0).getNodesCount() > 1)) {
+        if (plan.getGroupsCount() > 0
+                && (plan.getGroupsCount() > 1 || plan.getGroups(0).getNodesCount() > 1)) {
             return groupBounds(plan);
         }
-        String serial = plan.getOkToStop() ? "'ok_to_stop' is asked for one node at a time" : plan.getNeighboursCount() > 0 ? "hosts are shared" : "";
-        return "at most " + (serial.isEmpty() || plan.getMaxUnavailable() == 1
-                ? nodes(plan.getMaxUnavailable()) + " out of service" + asked(plan.getMaxUnavailableAsked())
-                : "1 node taken out of service (not " + plan.getMaxUnavailable() + ": " + serial + ")") + ", at least " + plan.getMinServing() + " serving"
+        String serial = plan.getOkToStop()
+                ? "'ok_to_stop' is asked for one node at a time"
+                : plan.getNeighboursCount() > 0 ? "hosts are shared" : "";
+        return "at most "
+                + (serial.isEmpty() || plan.getMaxUnavailable() == 1
+                        ? nodes(plan.getMaxUnavailable()) + " out of service" + asked(plan.getMaxUnavailableAsked())
+                        : "1 node taken out of service (not " + plan.getMaxUnavailable() + ": " + serial + ")")
+                + ", at least " + plan.getMinServing() + " serving"
                 + asked(plan.getMinServingAsked()) + (plan.getQuorum() ? " and never less than a majority" : "");
     }
 
@@ -136,12 +141,20 @@ public final class PlanSummary {
     private static String groupBounds(Plan plan) {
         Map<String, List<PlannedGroup>> alike = plan.getGroupsList().stream()
                 .filter(g -> g.getNodesCount() > 1)
-                .collect(Collectors.groupingBy(g -> g.getRole() + " " + limit(g), LinkedHashMap::new, Collectors.toList()));
-        return "out of service at most " + alike.values().stream()
-                .map(same -> limit(same.get(0)) + " in " + (same.size() == 1 ? group(same.get(0))
-                        : "each of " + same.size() + " shards" + (same.get(0).getRole().isEmpty() ? "" : " of role " + same.get(0).getRole())))
-                .reduce((a, b) -> a + ", " + b)
-                .orElse("1 node");
+                .collect(Collectors.groupingBy(
+                        g -> g.getRole() + " " + limit(g), LinkedHashMap::new, Collectors.toList()));
+        return "out of service at most "
+                + alike.values().stream()
+                        .map(same -> limit(same.get(0)) + " in "
+                                + (same.size() == 1
+                                        ? group(same.get(0))
+                                        : "each of " + same.size() + " shards"
+                                                + (same.get(0).getRole().isEmpty()
+                                                        ? ""
+                                                        : " of role "
+                                                                + same.get(0).getRole())))
+                        .reduce((a, b) -> a + ", " + b)
+                        .orElse("1 node");
     }
 
     private static String limit(PlannedGroup g) {
@@ -150,15 +163,20 @@ public final class PlanSummary {
 
     /** Such as {@code role volume}. */
     static String group(PlannedGroup g) {
-        return ((g.getRole().isEmpty() ? "" : "role " + g.getRole() + " ") + (g.getShard().isEmpty() ? "" : "shard " + g.getShard())).strip();
+        return ((g.getRole().isEmpty() ? "" : "role " + g.getRole() + " ")
+                        + (g.getShard().isEmpty() ? "" : "shard " + g.getShard()))
+                .strip();
     }
 
     /** The nodes of other products that a patch takes out of service with their hosts; empty if there are none. */
     public static String neighbours(Plan plan) {
         return plan.getNeighboursList().stream()
-                .collect(Collectors.groupingBy(PlannedNeighbour::getCluster, TreeMap::new,
+                .collect(Collectors.groupingBy(
+                        PlannedNeighbour::getCluster,
+                        TreeMap::new,
                         Collectors.mapping(n -> n.getNode() + " with " + n.getBeside(), Collectors.joining(", "))))
-                .entrySet().stream()
+                .entrySet()
+                .stream()
                 .map(e -> "cluster " + e.getKey() + ": " + e.getValue())
                 .collect(Collectors.joining("; "));
     }

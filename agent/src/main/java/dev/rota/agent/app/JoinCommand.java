@@ -1,12 +1,12 @@
 package dev.rota.agent.app;
 
-import dev.rota.contract.Recipe;
 import dev.rota.agent.app.ProductDetector.Found;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.enrollment.Enrollment;
 import dev.rota.enrollment.EnrollmentException;
@@ -87,7 +87,11 @@ final class JoinCommand implements Callable<Integer> {
             description = "A parameter of the recipe. May be repeated.")
     private Map<String, String> parameters;
 
-    @Option(names = "--instance", paramLabel = "NAME", description = "The name of a further agent on this host. Default: the recipe's name, if the first agent has another recipe.")
+    @Option(
+            names = "--instance",
+            paramLabel = "NAME",
+            description =
+                    "The name of a further agent on this host. Default: the recipe's name, if the first agent has another recipe.")
     private String instance = "";
 
     @Option(names = "--recipes", paramLabel = "DIR", description = "A directory with recipes of your own.")
@@ -122,8 +126,11 @@ final class JoinCommand implements Callable<Integer> {
         Path file = first;
         Enrollment enrollment = Enrollment.with(coordinators, fingerprint);
         try {
-            Optional<Settings> host = Files.exists(first) ? Optional.of(SettingsLoader.load(first, HostChecks.withoutTls())) : Optional.empty();
-            if (instance.isEmpty() && host.filter(h -> !h.recipe().name().equals(recipe)).isPresent()) {
+            Optional<Settings> host = Files.exists(first)
+                    ? Optional.of(SettingsLoader.load(first, HostChecks.withoutTls()))
+                    : Optional.empty();
+            if (instance.isEmpty()
+                    && host.filter(h -> !h.recipe().name().equals(recipe)).isPresent()) {
                 instance = recipe;
             }
             if (!instance.isEmpty()) {
@@ -165,16 +172,18 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /** {@code host} is the configuration of the agent that already runs here. */
-    private void join(Enrollment enrollment, Path file, Optional<Settings> host) throws IOException, InterruptedException {
+    private void join(Enrollment enrollment, Path file, Optional<Settings> host)
+            throws IOException, InterruptedException {
         Path directory = Objects.requireNonNull(file.getParent());
-        Path dataDirectory = Objects.requireNonNullElse(data, Path.of(host.map(h -> h.data() + "-" + instance).orElse(DATA)))
+        Path dataDirectory = Objects.requireNonNullElse(
+                        data, Path.of(host.map(h -> h.data() + "-" + instance).orElse(DATA)))
                 .toAbsolutePath()
                 .normalize();
         if (host.filter(h -> h.data().equals(dataDirectory)).isPresent()) {
- throw refused("the first agent uses " + dataDirectory + "; give another --data");
- }
- String name = host.map(h -> h.node() + "-" + instance).orElse(LocalHost.shortName());
- Files.createDirectories(directory);
+            throw refused("the first agent uses " + dataDirectory + "; give another --data");
+        }
+        String name = host.map(h -> h.node() + "-" + instance).orElse(LocalHost.shortName());
+        Files.createDirectories(directory);
         DurableFiles.directories(dataDirectory, DataLock.MODE);
         // A recipe's user must reach its scripts, also in a directory that the operator has created.
         Set<PosixFilePermission> mode = EnumSet.copyOf(DataLock.MODE);
@@ -205,7 +214,8 @@ final class JoinCommand implements Callable<Integer> {
                 + ".");
     }
 
-    private void rejoin(Enrollment enrollment, Path file, Optional<Settings> host) throws IOException, InterruptedException {
+    private void rejoin(Enrollment enrollment, Path file, Optional<Settings> host)
+            throws IOException, InterruptedException {
         Settings settings = SettingsLoader.load(file, HostChecks.withoutTls());
         if (!(node.isEmpty() || node.equals(settings.node()))
                 || !(recipe.isEmpty() || recipe.equals(settings.recipe().name()))
@@ -214,10 +224,13 @@ final class JoinCommand implements Callable<Integer> {
                 || data != null) {
             throw invalid(
                     file + " exists and is never overwritten; move it away, or join with only --coordinator, --token"
-                            + " and --ca-fingerprint to get a new certificate for node " + settings.node() + ". For a further node on this host, give --instance NAME");
+                            + " and --ca-fingerprint to get a new certificate for node " + settings.node()
+                            + ". For a further node on this host, give --instance NAME");
         }
         IssuedCertificate issued = enrollment.enroll(
-                token, joining(settings.node(), settings.node(), settings.recipe().name(), host), Wiring.identity(settings));
+                token,
+                joining(settings.node(), settings.node(), settings.recipe().name(), host),
+                Wiring.identity(settings));
         say("Node " + issued.getName() + " of cluster " + issued.getCluster() + " has a new certificate. " + file
                 + " is unchanged.");
     }
@@ -238,7 +251,9 @@ final class JoinCommand implements Callable<Integer> {
         if (found.size() > 1) {
             throw refused("found several products: "
                     + found.stream().map(JoinCommand::choice).collect(Collectors.joining(", "))
-                    + "; choose one with --recipe" + (found.stream().allMatch(one -> one.service().isEmpty()) ? "" : " and --parameter") + ", then join each of the others with a token of its own");
+                    + "; choose one with --recipe"
+                    + (found.stream().allMatch(one -> one.service().isEmpty()) ? "" : " and --parameter")
+                    + ", then join each of the others with a token of its own");
         }
         if (found.isEmpty() || (found.get(0).version().isEmpty() && !refusals.isEmpty())) {
             throw refused(refusals.isEmpty() ? nothingFound(detector, draft) : refusals.get(0));
@@ -281,7 +296,12 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     private static Optional<JoiningNode> joining(String name, String proposed, String recipe, Optional<Settings> host) {
-        return Optional.of(JoiningNode.newBuilder().setName(name).setHostName(proposed).setRecipe(recipe).setBeside(host.map(Settings::node).orElse("")).build());
+        return Optional.of(JoiningNode.newBuilder()
+                .setName(name)
+                .setHostName(proposed)
+                .setRecipe(recipe)
+                .setBeside(host.map(Settings::node).orElse(""))
+                .build());
     }
 
     private static EnrollmentException invalid(String message) {

@@ -1,6 +1,5 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.NodeRole;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
@@ -10,6 +9,7 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.contract.NodeRole;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
@@ -172,7 +172,7 @@ public record ContextFactory(
         // The node's own configuration wins: a coordinator cannot opt in to SQL, or name another program.
         order.getValuesMap().forEach(values::putIfAbsent);
         values.putIfAbsent(Values.MIGRATION_ACCEPTED, "");
- values.putIfAbsent(Values.HOP_MODE, "soft");
+        values.putIfAbsent(Values.HOP_MODE, "soft");
         values.putIfAbsent(Values.BACKUP_SHARED, "yes");
         values.put(Values.SQL_DIR, statements().toString());
         Optional<ArtifactRef> artifact = Optional.empty();
@@ -238,7 +238,8 @@ public record ContextFactory(
     }
 
     private StepContext context(Map<String, String> values, Optional<ArtifactRef> artifact) {
-        return new StepContext(recipe.forRole(values.getOrDefault(NodeRole.PARAMETER, "")),
+        return new StepContext(
+                recipe.forRole(values.getOrDefault(NodeRole.PARAMETER, "")),
                 new TemplateExpander(values),
                 user,
                 places,

@@ -1,14 +1,14 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.NodeRole;
-import dev.rota.agent.action.api.DataLayout;
-import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductQueries;
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.contract.NodeRole;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.yaml.Problems;
@@ -53,7 +53,8 @@ public final class NodeParameters {
 
     /** Reads the discovery stored in an agent's data directory, if there is one. */
     public void load(Path data) throws IOException {
- roleFile = Optional.of(new DataLayout(data).role()).filter(file -> !recipe.availability().roles().isEmpty());
+        roleFile = Optional.of(new DataLayout(data).role())
+                .filter(file -> !recipe.availability().roles().isEmpty());
         if (recipe.installation().discover().isPresent()) {
             Properties stored = new Properties();
             stored.load(new StringReader(DurableFiles.readText(file(data)).orElse("")));
@@ -80,10 +81,12 @@ public final class NodeParameters {
     /** A value for every parameter. */
     public Map<String, String> values() {
         Map<String, String> known = new TreeMap<>(discovered);
-        roleFile.map(RememberedValue::read).filter(role -> !role.isEmpty()).ifPresent(role -> known.put(NodeRole.PARAMETER, role));
- known.putAll(configured);
- return Parameters.resolve(recipe, node, known, name -> name, new Problems());
- }
+        roleFile.map(RememberedValue::read)
+                .filter(role -> !role.isEmpty())
+                .ifPresent(role -> known.put(NodeRole.PARAMETER, role));
+        known.putAll(configured);
+        return Parameters.resolve(recipe, node, known, name -> name, new Problems());
+    }
 
     /** The discovered values that are in use. */
     public Map<String, String> discovered() {

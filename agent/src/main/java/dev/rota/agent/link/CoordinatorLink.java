@@ -1,8 +1,8 @@
 package dev.rota.agent.link;
 
-import dev.rota.agent.file.RememberedValue;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.JobManager;
@@ -285,7 +285,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             case PREFETCH -> steps.prefetch(message.getPrefetch());
             case RESULT_ACK -> steps.acknowledge(message.getResultAck().getId());
             case OBSERVE -> {
- RememberedValue.write(steps.subjects().product().places().role(), message.getObserve().getRole());
+                RememberedValue.write(
+                        steps.subjects().product().places().role(),
+                        message.getObserve().getRole());
                 looks.use(steps.subjects()
                         .of(identity.recipe(), message.getObserve().getRecipeDigest()));
                 looks.request(

@@ -1,8 +1,5 @@
 package dev.rota.agent.link;
 
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.secret.MessageRedactor;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
@@ -13,7 +10,10 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

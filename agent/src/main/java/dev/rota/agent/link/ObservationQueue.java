@@ -168,7 +168,7 @@ final class ObservationQueue {
         }
         if (objection.isPresent()) {
             StopChecks.Objection found = objection.get().get();
- b.setStopObjection(found.text()).addAllStopCauses(found.causes());
+            b.setStopObjection(found.text()).addAllStopCauses(found.causes());
         }
         if (b.getStopObjection().isEmpty()
                 && (also.patches() || (also.installs() && StopChecks.installsPackages(context)))) {
@@ -209,7 +209,9 @@ final class ObservationQueue {
 
     private static Observation.Builder encode(ProductObserver.Result seen) {
         Observation.Builder b = Observation.newBuilder()
-                .setMember(seen.member()).setRole(seen.role()).setShard(seen.shard())
+                .setMember(seen.member())
+                .setRole(seen.role())
+                .setShard(seen.shard())
                 .setRunningVersion(seen.version())
                 .setArtifactSha256(seen.artifact())
                 .setHealthy(seen.unhealthy().isEmpty())

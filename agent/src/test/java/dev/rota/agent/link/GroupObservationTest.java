@@ -1,5 +1,7 @@
 package dev.rota.agent.link;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
@@ -25,8 +27,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class GroupObservationTest {
     private static final Recipe RECIPE = RecipeLoader.load("""
@@ -94,7 +94,8 @@ class GroupObservationTest {
             throw new ArtifactSource.UnavailableException("there is none");
         };
         Clock clock = Clock.systemUTC();
-        ContextFactory contexts = new ContextFactory("n1", RECIPE, configured, RunAs.self(), layout(), none, 65_536, 0, clock);
+        ContextFactory contexts =
+                new ContextFactory("n1", RECIPE, configured, RunAs.self(), layout(), none, 65_536, 0, clock);
         contexts.parameters().load(layout().data());
         CompletableFuture<Observation> sent = new CompletableFuture<>();
         ExecutorService pool = Executors.newCachedThreadPool();
@@ -106,7 +107,10 @@ class GroupObservationTest {
             public void progress(StepProgress progress) {}
         })) {
             new ObservationQueue(contexts, jobs.stale(), pool, Runnable::run, sent::complete, clock)
-                    .request(1, new ObservationQueue.Questions(false, true, false, false, true, false, false, false, false));
+                    .request(
+                            1,
+                            new ObservationQueue.Questions(
+                                    false, true, false, false, true, false, false, false, false));
             return sent.get(1, TimeUnit.MINUTES);
         } finally {
             pool.shutdownNow();

@@ -23,7 +23,9 @@ final class InventoryChangesCodec {
                         .setRecipe(p.recipe())
                         .setZone(p.zone())
                         .setSlot(p.slot())
-                        .setSequence(p.sequence()).setRole(p.role()).setHost(p.host()));
+                        .setSequence(p.sequence())
+                        .setRole(p.role())
+                        .setHost(p.host()));
         Deltas.diff(before.removed(), after.removed(), b::addNoLongerRemoved)
                 .forEach((node, at) -> b.addRemovedBuilder().setNode(node).setAtUs(TimeCodec.micros(at)));
         Deltas.diff(before.replaced(), after.replaced(), b::addNoLongerReplaced)
@@ -39,7 +41,14 @@ final class InventoryChangesCodec {
         for (PlacementRecord p : change.getAddedList()) {
             added.put(
                     p.getNode(),
-                    new Placement(p.getCluster(), p.getRecipe(), p.getZone(), p.getSlot(), p.getSequence(), p.getRole(), p.getHost()));
+                    new Placement(
+                            p.getCluster(),
+                            p.getRecipe(),
+                            p.getZone(),
+                            p.getSlot(),
+                            p.getSequence(),
+                            p.getRole(),
+                            p.getHost()));
         }
         Map<String, Instant> removed = new TreeMap<>();
         change.getRemovedList().forEach(r -> removed.put(r.getNode(), TimeCodec.instant(r.getAtUs())));

@@ -80,8 +80,10 @@ final class InventoryReader {
                 "approval",
                 "rehearsal",
                 "review");
-        Optional<Recipe> product = map.get("recipe").filter(YamlNode::isScalar).flatMap(n -> recipes.flatMap(all -> all.find(n.string())));
- List<Node> members = map.get("nodes").map(list -> list.list(n -> node(n, product))).orElse(List.of());
+        Optional<Recipe> product =
+                map.get("recipe").filter(YamlNode::isScalar).flatMap(n -> recipes.flatMap(all -> all.find(n.string())));
+        List<Node> members =
+                map.get("nodes").map(list -> list.list(n -> node(n, product))).orElse(List.of());
         Optional<YamlNode> recipe = members.isEmpty() ? map.get("recipe") : Optional.of(map.require("recipe"));
         if (members.size() > ClusterLimits.MAX_NODES) {
             map.require("nodes")
@@ -150,8 +152,14 @@ final class InventoryReader {
         if (earlier != null) {
             nameNode.problem("node '" + name + "' is listed twice, first at " + earlier);
         }
-        map.get("role").ifPresent(role -> recipe.flatMap(r -> r.unknownRole(role.word())).ifPresent(role::problem));
- return new Node(name, map.get("zone").map(InventoryReader::zone).orElse(""), map.get("role").map(YamlNode::word).orElse(""), map.get("host").map(ConfigReader::name).orElse(""));
+        map.get("role")
+                .ifPresent(
+                        role -> recipe.flatMap(r -> r.unknownRole(role.word())).ifPresent(role::problem));
+        return new Node(
+                name,
+                map.get("zone").map(InventoryReader::zone).orElse(""),
+                map.get("role").map(YamlNode::word).orElse(""),
+                map.get("host").map(ConfigReader::name).orElse(""));
     }
 
     private static String zone(YamlNode node) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.history;
 
-import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Version;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -228,7 +228,7 @@ public final class RolloutHistory {
                             .filter(x -> x.plan().cluster().equals(r.plan().cluster()))
                             .allMatch(RolloutHistory::leftAllAsItWas))
                     .flatMap(r -> release(all, r, c.node()))
- .ifPresent(version -> untouched.put(c.node(), version));
+                    .ifPresent(version -> untouched.put(c.node(), version));
         }
         return untouched;
     }
@@ -241,7 +241,8 @@ public final class RolloutHistory {
         return r.plan().safeguards().neighbours().stream()
                 .filter(n -> n.node().equals(node))
                 .filter(n -> all.inOrder().stream()
-                        .filter(x -> x.plan().cluster().equals(n.cluster()) && x.startedAt().isAfter(r.startedAt()))
+                        .filter(x -> x.plan().cluster().equals(n.cluster())
+                                && x.startedAt().isAfter(r.startedAt()))
                         .allMatch(RolloutHistory::leftAllAsItWas))
                 .map(Neighbour::version)
                 .findFirst();
@@ -286,7 +287,9 @@ public final class RolloutHistory {
     public static SortedMap<String, Version> left(RolloutState state) {
         SortedMap<String, Version> left = new TreeMap<>();
         state.plan().members().forEach(m -> left.put(m.node(), m.version()));
-        if (state.plan().operation().keepsNodesInService() || state.plan().patch().isPresent()) { return left;
+        if (state.plan().operation().keepsNodesInService()
+                || state.plan().patch().isPresent()) {
+            return left;
         }
         for (StepRecord r : state.history()) {
             if (r.phase() == Phase.INSTALL && r.gate().isEmpty()) {
@@ -610,16 +613,12 @@ public final class RolloutHistory {
     private Set<String> begun(PlannedHop hop, List<Phase> phases) {
         Set<String> changed = new TreeSet<>();
         ended(hop)
-                .filter(r -> r.outcome() != StepReport.Outcome.REFUSED
-                        && !r.back()
-                        && phases.contains(r.phase()))
+                .filter(r -> r.outcome() != StepReport.Outcome.REFUSED && !r.back() && phases.contains(r.phase()))
                 .forEach(r -> changed.add(r.node()));
         if (state.hop().equals(hop)) {
             state.nodes().forEach((node, n) -> {
                 if ((n instanceof NodeState.Working w && phases.contains(w.phase()))
-                        || (n instanceof NodeState.Stuck s
-                                && s.gate().isEmpty()
-                                && phases.contains(s.phase()))) {
+                        || (n instanceof NodeState.Stuck s && s.gate().isEmpty() && phases.contains(s.phase()))) {
                     changed.add(node);
                 }
             });

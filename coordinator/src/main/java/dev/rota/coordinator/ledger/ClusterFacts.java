@@ -1,6 +1,5 @@
 package dev.rota.coordinator.ledger;
 
-import java.util.stream.Stream;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -10,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The pending compensations and expected node states that outlive rollouts.
@@ -81,6 +81,10 @@ public record ClusterFacts(
 
     /** A patch can leave something in a neighbour's cluster, even while a rollout of that cluster waits. */
     ClusterFacts withMoreLeftOver(String cluster, List<Compensation> more) {
-        return withLeftOver(cluster, Stream.concat(leftOver(cluster).stream(), more.stream()).distinct().toList());
+        return withLeftOver(
+                cluster,
+                Stream.concat(leftOver(cluster).stream(), more.stream())
+                        .distinct()
+                        .toList());
     }
 }

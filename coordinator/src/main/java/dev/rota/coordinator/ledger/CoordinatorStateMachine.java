@@ -1,10 +1,10 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.engine.Compensations;
@@ -364,10 +364,14 @@ public final class CoordinatorStateMachine {
         ClusterFacts facts = DataRecords.ended(before, r).clusterFacts();
         facts = facts.withMoreLeftOver(r.plan().cluster(), r.compensations());
         for (Neighbour n : r.plan().safeguards().neighbours()) {
-            facts = facts.withMoreLeftOver(n.cluster(), r.compensations().stream()
-                    .filter(c -> c.rollout().equals(r.id()) && c.node().equals(n.beside()) && n.phases().contains(c.phase()))
-                    .map(c -> new Compensation(c.rollout(), n.node(), c.phase(), c.since()))
-                    .toList());
+            facts = facts.withMoreLeftOver(
+                    n.cluster(),
+                    r.compensations().stream()
+                            .filter(c -> c.rollout().equals(r.id())
+                                    && c.node().equals(n.beside())
+                                    && n.phases().contains(c.phase()))
+                            .map(c -> new Compensation(c.rollout(), n.node(), c.phase(), c.since()))
+                            .toList());
         }
         return before.withClusterFacts(Drift.ended(facts, r));
     }

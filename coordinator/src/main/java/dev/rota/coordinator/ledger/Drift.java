@@ -132,7 +132,8 @@ public final class Drift {
             // Gates tolerate members that the plan does not know, so a quorum product's lists are not the plan's.
             boolean exact = whole
                     && r.plan().safeguards().absent().isEmpty()
-                    && r.plan().safeguards().groups().isEmpty() && !r.plan().safeguards().quorum();
+                    && r.plan().safeguards().groups().isEmpty()
+                    && !r.plan().safeguards().quorum();
             List<String> members = exact ? members(r.plan()) : List.of();
             r.plan().members().forEach(m -> recorded.computeIfPresent(m.node(), (n, x) -> x.withMembers(members)));
         }

@@ -7,7 +7,6 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Safety rule 27: keeps the rollouts of clusters that share a host from overlapping. */
 public final class HostExclusion {
@@ -30,13 +29,19 @@ public final class HostExclusion {
 
     /** Describes another cluster's patch that is taking this cluster's nodes out of service. */
     public static Optional<String> patching(CoordinatorState s, String cluster) {
-        
+
         return s.rollouts().values().stream()
-                .filter(r -> !r.status().ended() && !r.plan().cluster().equals(cluster) && r.plan().clusters().contains(cluster) && !FirstChange.ahead(r)).findFirst().map(r -> describe(r, cluster));
+                .filter(r -> !r.status().ended()
+                        && !r.plan().cluster().equals(cluster)
+                        && r.plan().clusters().contains(cluster)
+                        && !FirstChange.ahead(r))
+                .findFirst()
+                .map(r -> describe(r, cluster));
     }
 
     private static String describe(RolloutState r, String cluster) {
-        return "rollout " + r.id() + " is " + r.status().label() + " on hosts that cluster " + cluster + " shares with " + r.plan().cluster()
-                + "; see 'rota why " + r.id() + "', or end it with 'rota rollouts abort " + r.id() + "'";
+        return "rollout " + r.id() + " is " + r.status().label() + " on hosts that cluster " + cluster + " shares with "
+                + r.plan().cluster() + "; see 'rota why " + r.id() + "', or end it with 'rota rollouts abort " + r.id()
+                + "'";
     }
 }

@@ -1,30 +1,30 @@
 package dev.rota.coordinator.plan;
 
-import java.util.TreeSet;
-import dev.rota.coordinator.domain.inventory.GroupId;
-import dev.rota.coordinator.domain.inventory.NodeGroup;
-import dev.rota.coordinator.domain.plan.Operation;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.Quorum;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.NodeSelection;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Applies a request's node selection before another planner runs, and refuses its plan if that would break the quorum or leave a node serving in a full stop. */
@@ -46,21 +46,25 @@ public final class AvailabilityPlanner implements Planner {
         }
         PlanInputs in = whole.without(selection);
         Optional<Refused> unassigned = in.topology().refusal();
- if (unassigned.isPresent()) {
- return unassigned.get();
- }
- PlanResult result = planner.plan(in, request.with(bounded(in, request.options())));
+        if (unassigned.isPresent()) {
+            return unassigned.get();
+        }
+        PlanResult result = planner.plan(in, request.with(bounded(in, request.options())));
         if (!(result instanceof PlanResult.Planned planned)) {
             return result;
         }
         Plan plan = planned.plan();
         Optional<Refused> refused = stopsExcluded(in, plan)
-                .or(() -> plan.groups().stream().flatMap(g -> breaksQuorum(in, plan, g, request.options()).or(() -> tooFew(plan, g)).stream()).findFirst())
- .or(() -> outOfOrder(in, plan))
+                .or(() -> plan.groups().stream()
+                        .flatMap(g -> breaksQuorum(in, plan, g, request.options()).or(() -> tooFew(plan, g)).stream())
+                        .findFirst())
+                .or(() -> outOfOrder(in, plan))
                 .or(() -> absentMayServe(plan, in.recipe(), in.observations())
                         .map(why -> new Refused(RefusalCode.NODE_UNKNOWN, why)));
         List<String> objections = AvailabilityWarnings.objections(in, takingTurns(plan));
- return refused.isPresent() ? refused.get() : new PlanResult.Planned(objections.isEmpty() ? plan : plan.withWarnings(objections));
+        return refused.isPresent()
+                ? refused.get()
+                : new PlanResult.Planned(objections.isEmpty() ? plan : plan.withWarnings(objections));
     }
 
     /** The nodes that a soft hop takes out of service. */
@@ -74,18 +78,24 @@ public final class AvailabilityPlanner implements Planner {
 
     private static List<String> takenOut(Plan.Batch batch) {
         return batch.lanes().stream()
-                .filter(lane -> lane.steps().stream().anyMatch(step -> !step.undo() && TAKES_OUT.contains(step.phase())))
+                .filter(lane ->
+                        lane.steps().stream().anyMatch(step -> !step.undo() && TAKES_OUT.contains(step.phase())))
                 .map(Plan.Lane::node)
                 .toList();
     }
 
     private static Optional<Refused> tooFew(Plan plan, NodeGroup g) {
-        if (g.id().equals(GroupId.NONE) || g.nodes().size() > g.minServing() || g.among(takingTurns(plan)).isEmpty()) {
+        if (g.id().equals(GroupId.NONE)
+                || g.nodes().size() > g.minServing()
+                || g.among(takingTurns(plan)).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Refused(RefusalCode.MIN_SERVING,
-                g.id().label() + " needs " + g.minServing() + " serving, and only " + (g.nodes().size() - 1) + " would serve during a turn; "
-                        + (g.absent() > 0 ? "start the excluded nodes" : "add a node") + ", or accept an outage with --mode full-stop"));
+        return Optional.of(new Refused(
+                RefusalCode.MIN_SERVING,
+                g.id().label() + " needs " + g.minServing() + " serving, and only "
+                        + (g.nodes().size() - 1) + " would serve during a turn; "
+                        + (g.absent() > 0 ? "start the excluded nodes" : "add a node")
+                        + ", or accept an outage with --mode full-stop"));
     }
 
     /** Safety rule 26: no role changes its release while a running node of a role that must go first stays behind. */
@@ -96,15 +106,21 @@ public final class AvailabilityPlanner implements Planner {
         Topology topology = in.topology();
         NodeSelection selection = plan.options().selection();
         int direction = Integer.signum(plan.to().compareTo(plan.from()));
-        List<String> behind = plan.members().stream().filter(m -> !m.version().equals(plan.to())).map(Plan.Member::node).toList();
+        List<String> behind = plan.members().stream()
+                .filter(m -> !m.version().equals(plan.to()))
+                .map(Plan.Member::node)
+                .toList();
         Comparator<String> order = Comparator.comparingInt(n -> direction * topology.rank(n));
         Optional<String> last = behind.stream().filter(selection::includes).max(order);
         return behind.stream()
-                .filter(n -> !selection.includes(n) && last.filter(l -> order.compare(n, l) < 0).isPresent())
+                .filter(n -> !selection.includes(n)
+                        && last.filter(l -> order.compare(n, l) < 0).isPresent())
                 .findFirst()
-                .map(n -> new Refused(RefusalCode.SELECTION,
-                        "role " + topology.of(n).role() + " goes before role " + topology.of(last.orElseThrow()).role() + ", and " + n
-                                + " does not run " + plan.to() + " yet; include it, or leave out " + last.orElseThrow()));
+                .map(n -> new Refused(
+                        RefusalCode.SELECTION,
+                        "role " + topology.of(n).role() + " goes before role "
+                                + topology.of(last.orElseThrow()).role() + ", and " + n + " does not run " + plan.to()
+                                + " yet; include it, or leave out " + last.orElseThrow()));
     }
 
     /**
@@ -113,9 +129,9 @@ public final class AvailabilityPlanner implements Planner {
      */
     private static RolloutOptions bounded(PlanInputs in, RolloutOptions asked) {
         if (in.recipe().grouped()) {
- return asked;
- }
- int present = in.cluster().nodes().size();
+            return asked;
+        }
+        int present = in.cluster().nodes().size();
         int all = present + in.absent().size();
         int max = asked.maxUnavailable().atMost(all);
         int slots = Math.max(Math.min(max, 1), max - excludedOut(in, asked.selection()));
@@ -186,8 +202,7 @@ public final class AvailabilityPlanner implements Planner {
         }
         Optional<Quorum> quorum = in.topology().quorum(group);
         if (plan.hops().stream().noneMatch(hop -> hop.mode() == Mode.SOFT)) {
-            int size = quorum.map(Quorum::size)
-                    .orElse(group.nodes().size() + group.absent());
+            int size = quorum.map(Quorum::size).orElse(group.nodes().size() + group.absent());
             int started =
                     quorum.map(q -> q.voting().size()).orElse(group.nodes().size());
             return started > size / 2
@@ -195,14 +210,18 @@ public final class AvailabilityPlanner implements Planner {
                     : Optional.of(
                             new Refused(
                                     RefusalCode.QUORUM,
-                                    "a full stop would start only " + started + " of " + size
-                                            + " members" + group.id().where() + ", too few for a quorum; start the others, or remove dead members from the product"));
+                                    "a full stop would start only " + started + " of " + size + " members"
+                                            + group.id().where()
+                                            + ", too few for a quorum; start the others, or remove dead members from the product"));
         }
         return quorum.map(q -> tooManyAtOnce(in, q, asked).or(() -> lostInTurn(in, q, plan, group)))
                 .orElseGet(
                         () -> Optional.of(
                                 "no node reports the voting members, so the quorum cannot be checked; see 'rota-agent observe'"))
-                .map(why -> new Refused(RefusalCode.QUORUM, (group.id().label().isEmpty() ? "" : group.id().label() + ": ") + why + ", or accept an outage with --mode full-stop"));
+                .map(why -> new Refused(
+                        RefusalCode.QUORUM,
+                        (group.id().label().isEmpty() ? "" : group.id().label() + ": ") + why
+                                + ", or accept an outage with --mode full-stop"));
     }
 
     private static Optional<String> tooManyAtOnce(PlanInputs in, Quorum quorum, RolloutOptions asked) {
@@ -220,8 +239,9 @@ public final class AvailabilityPlanner implements Planner {
         Quorum quorum = now;
         List<String> stopped = in.stopped();
         for (int i = 0; i < plan.batches().size(); i++) {
-            List<String> turn = takenOut(plan.batches().get(i)).stream().filter(group::has).toList();
-boolean alreadyDown = plan.hopOf(i).firstBatch() == 0 && stopped.containsAll(turn);
+            List<String> turn =
+                    takenOut(plan.batches().get(i)).stream().filter(group::has).toList();
+            boolean alreadyDown = plan.hopOf(i).firstBatch() == 0 && stopped.containsAll(turn);
             Optional<String> lost =
                     turn.isEmpty() || alreadyDown || plan.hopOf(i).mode() != Mode.SOFT
                             ? Optional.empty()

@@ -1,16 +1,16 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.plan.RolloutOptions;
-import java.util.Collection;
-import java.util.Optional;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class AvailabilityWarnings {
     private static final int MAX_OBJECTIONS = 5;
 
- private AvailabilityWarnings() {}
+    private AvailabilityWarnings() {}
 
     /** The warnings for a plan that works on these nodes. */
     public static List<String> of(PlanInputs in, List<Inventory.Node> nodes, boolean upgrade) {
@@ -64,7 +64,8 @@ public final class AvailabilityWarnings {
                 .flatMap(n -> Optional.ofNullable(in.observations().get(n)).stream())
                 .filter(o -> o.healthy() && !o.stopObjection().orElse("").isEmpty())
                 .limit(MAX_OBJECTIONS)
-                .map(o -> o.node() + " is not ok to stop now, and its turn waits until it is: " + o.stopObjection().orElseThrow())
+                .map(o -> o.node() + " is not ok to stop now, and its turn waits until it is: "
+                        + o.stopObjection().orElseThrow())
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -33,8 +33,8 @@ public final class PlanBuilder {
     private List<String> absent = List.of();
     private Optional<MetricPolicy> metrics = Optional.empty();
     private Optional<Topology> topology = Optional.empty();
- private List<Neighbour> neighbours = List.of();
- private Evidence evidence =  Evidence.none();
+    private List<Neighbour> neighbours = List.of();
+    private Evidence evidence = Evidence.none();
     private final SortedMap<String, String> basis = new TreeMap<>();
 
     public PlanBuilder(
@@ -51,7 +51,9 @@ public final class PlanBuilder {
         this.by = by;
         this.options = options;
         this.gate = options.gate().applyTo(recipe.gate());
-        this.replicasCompared = recipe.replicas().isPresent() || recipe.availability().roles().stream().anyMatch(r -> r.replicas().isPresent());
+        this.replicasCompared = recipe.replicas().isPresent()
+                || recipe.availability().roles().stream()
+                        .anyMatch(r -> r.replicas().isPresent());
     }
 
     /** Creates a builder for a request, and adds the cluster's monitoring to its options. */
@@ -59,7 +61,7 @@ public final class PlanBuilder {
         RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
         PlanBuilder builder = new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
         builder.absent = in.absent();
- builder.topology(in.topology());
+        builder.topology(in.topology());
         builder.basis.putAll(PlanBasis.unanswering(in.unanswering()));
         builder.metrics = in.monitoring().metrics();
         return builder;
@@ -71,16 +73,16 @@ public final class PlanBuilder {
     }
 
     public PlanBuilder topology(Topology value) {
- topology = Optional.of(value).filter(any -> recipe.grouped());
- return this;
- }
+        topology = Optional.of(value).filter(any -> recipe.grouped());
+        return this;
+    }
 
- public PlanBuilder neighbours(List<Neighbour> value) {
- neighbours = value;
- return this;
- }
+    public PlanBuilder neighbours(List<Neighbour> value) {
+        neighbours = value;
+        return this;
+    }
 
- public PlanBuilder gate(GateSettings value) {
+    public PlanBuilder gate(GateSettings value) {
         gate = value;
         return this;
     }
@@ -120,7 +122,8 @@ public final class PlanBuilder {
                 turns,
                 recipe.members().isPresent(),
                 replicasCompared,
-                Safeguards.of(recipe, absent, topology.map(t -> t.groups(options)).orElse(List.of()), neighbours),
+                Safeguards.of(
+                        recipe, absent, topology.map(t -> t.groups(options)).orElse(List.of()), neighbours),
                 evidence,
                 options.with(options.monitoring().withMetrics(metrics.filter(m -> operation.gatedByMetrics()))),
                 basis,

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -13,11 +12,10 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
-import dev.rota.coordinator.domain.inventory.Quorum;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.plan.Safeguards;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.PlanResult.Refused;
@@ -250,17 +248,20 @@ public record PlanInputs(
                 .filter(n -> !selection.includes(n)
                         && Optional.ofNullable(observations.get(n))
                                 .flatMap(NodeObservation::version)
-                                .isEmpty()).toList();
- return without(down);
+                                .isEmpty())
+                .toList();
+        return without(down);
     }
 
     /** Returns a copy in which the nodes that are not seen serving are {@link #absent}. */
     public PlanInputs serving() {
-        return without(cluster.nodeNames().stream().filter(n -> status(n) != NodeStatus.SERVING).toList());
+        return without(cluster.nodeNames().stream()
+                .filter(n -> status(n) != NodeStatus.SERVING)
+                .toList());
     }
 
     private PlanInputs without(List<String> down) {
- List<Inventory.Node> present =
+        List<Inventory.Node> present =
                 cluster.nodes().stream().filter(n -> !down.contains(n.name())).toList();
         Inventory.Cluster rest = new Inventory.Cluster(cluster.name(), cluster.recipe(), present, cluster.assume());
         return new PlanInputs(

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
@@ -29,24 +29,32 @@ public final class RecipeChange {
     /** Why the plan cannot continue from that batch with the new revision. */
     public Optional<String> obstacle(int batch) {
         for (NodeGroup group : plan.safeguards().groups()) {
- Recipe own = recipe.forRole(group.id().role());
- if (!group.checks().equals(NodeGroup.Checks.of(group.checks().quorum() ? own.withQuorum() : own))
- || (!group.id().role().isEmpty() && recipe.role(group.id().role()).isEmpty())
- || group.id().shard().isEmpty() == own.availability().shard().isPresent()) {
- return Optional.of("it adds or removes a query, the quorum or 'ok_to_stop'" + group.id().where());
- }
- }
- if (plan.membersCompared() != recipe.members().isPresent()) {
+            Recipe own = recipe.forRole(group.id().role());
+            if (!group.checks().equals(NodeGroup.Checks.of(group.checks().quorum() ? own.withQuorum() : own))
+                    || (!group.id().role().isEmpty()
+                            && recipe.role(group.id().role()).isEmpty())
+                    || group.id().shard().isEmpty()
+                            == own.availability().shard().isPresent()) {
+                return Optional.of("it adds or removes a query, the quorum or 'ok_to_stop'"
+                        + group.id().where());
+            }
+        }
+        if (plan.membersCompared() != recipe.members().isPresent()) {
             return Optional.of("it " + (plan.membersCompared() ? "removes" : "adds") + " the query 'members'");
         }
-        if (plan.replicasCompared() && recipe.replicas().isEmpty() && plan.safeguards().groups().isEmpty()) {
+        if (plan.replicasCompared()
+                && recipe.replicas().isEmpty()
+                && plan.safeguards().groups().isEmpty()) {
             return Optional.of("it removes the query 'replicas'");
         }
         if (!recipe.availability().okToStop().isEmpty() && !plan.safeguards().okToStop() && plan.maxUnavailable() > 1) {
             return Optional.of("it adds 'ok_to_stop', and the plan takes nodes out in parallel");
         }
         return steps(batch)
-                .filter(step -> step.acts() && plan.safeguards().neighbours().stream().noneMatch(n -> n.phases().contains(step.phase())) && !plan.bySystem(step.phase(), step.undo())
+                .filter(step -> step.acts()
+                        && plan.safeguards().neighbours().stream()
+                                .noneMatch(n -> n.phases().contains(step.phase()))
+                        && !plan.bySystem(step.phase(), step.undo())
                         && spec(step).isEmpty())
                 .map(step -> "it lacks the step '" + step.title() + "', which the plan still needs")
                 .findFirst();
@@ -75,7 +83,9 @@ public final class RecipeChange {
                 .orElse(recipe.gate());
         Safeguards safeguards = Safeguards.of(
                 plan.safeguards().quorum() ? recipe.withQuorum() : recipe,
-                plan.safeguards().absent(), plan.safeguards().groups(), plan.safeguards().neighbours());
+                plan.safeguards().absent(),
+                plan.safeguards().groups(),
+                plan.safeguards().neighbours());
         return plan.withRecipe(recipe.digest(), batches, plan.options().gate().applyTo(gate), safeguards);
     }
 

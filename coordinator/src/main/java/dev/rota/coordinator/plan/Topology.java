@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan;
 
-import java.util.TreeSet;
 import dev.rota.contract.NodeRole;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -35,7 +35,9 @@ public final class Topology {
         this.recipe = recipe;
         this.view = view;
         this.absent = absent;
-        cluster.nodes().forEach(n -> ids.put(n.name(), reported(n.name()).orElse(new GroupId(recipe.grouped() ? n.role() : "", ""))));
+        cluster.nodes()
+                .forEach(n -> ids.put(
+                        n.name(), reported(n.name()).orElse(new GroupId(recipe.grouped() ? n.role() : "", ""))));
     }
 
     /**
@@ -74,7 +76,10 @@ public final class Topology {
                 .map(nodes -> {
                     String role = of(nodes.get(0)).role();
                     Recipe.Availability needs = recipe.forRole(role).availability();
-                    return new Wave(new GroupId(role, ""), nodes, needs.quorum() || needs.shard().isPresent());
+                    return new Wave(
+                            new GroupId(role, ""),
+                            nodes,
+                            needs.quorum() || needs.shard().isPresent());
                 })
                 .toList();
     }
@@ -82,13 +87,17 @@ public final class Topology {
     /** Why a node cannot be assigned to a group. */
     public Optional<Refused> refusal() {
         return cluster.nodes().stream()
-                .flatMap(n -> unassigned(n).map(why -> new Refused(RefusalCode.ROLE_UNKNOWN, "node " + n.name() + " " + why)).stream())
+                .flatMap(n ->
+                        unassigned(n)
+                                .map(why -> new Refused(RefusalCode.ROLE_UNKNOWN, "node " + n.name() + " " + why))
+                                .stream())
                 .findFirst();
     }
 
     private Optional<String> unassigned(Inventory.Node n) {
         GroupId id = of(n.name());
-        List<String> roles = recipe.availability().roles().stream().map(NodeRole::name).toList();
+        List<String> roles =
+                recipe.availability().roles().stream().map(NodeRole::name).toList();
         String command = "'rota nodes add " + cluster.name() + " " + n.name() + " --role ";
         if (!view.containsKey(n.name()) || !recipe.grouped()) {
             return Optional.empty();
@@ -99,7 +108,8 @@ public final class Topology {
             return Optional.of("has role " + n.role() + " in the inventory, and " + id.role()
                     + " in its agent's parameters; correct one of them");
         }
-        return id.shard().isEmpty() && recipe.forRole(id.role()).availability().shard().isPresent()
+        return id.shard().isEmpty()
+                        && recipe.forRole(id.role()).availability().shard().isPresent()
                 ? Optional.of("does not report its shard; repair its product, or use --exclude " + n.name()
                         + " if it is stopped. 'rota why " + n.name() + "' shows what fails")
                 : Optional.empty();
@@ -108,24 +118,43 @@ public final class Topology {
     /** The groups in the order of their roles, with the limits that these options give them. */
     public List<NodeGroup> groups(RolloutOptions options) {
         Map<GroupId, Set<String>> nodes = new TreeMap<>();
-        ids.keySet().forEach(n -> nodes.computeIfAbsent(of(n), id -> new TreeSet<>()).add(n));
-        return nodes.entrySet().stream().sorted(Comparator.comparingInt(e -> rank(e.getValue().iterator().next()))).map(e -> group(e.getKey(), e.getValue(), options)).toList();
+        ids.keySet()
+                .forEach(
+                        n -> nodes.computeIfAbsent(of(n), id -> new TreeSet<>()).add(n));
+        return nodes.entrySet().stream()
+                .sorted(Comparator.comparingInt(
+                        e -> rank(e.getValue().iterator().next())))
+                .map(e -> group(e.getKey(), e.getValue(), options))
+                .toList();
     }
 
     /** One option covers groups of any size, so each group gets the nearest limit that it can keep. */
     private NodeGroup group(GroupId id, Set<String> nodes, RolloutOptions options) {
         NodeGroup.Checks checks = NodeGroup.Checks.of(recipe.forRole(id.role()));
         int size = nodes.size();
-        int missing = (int) absent.stream().filter(n -> reported(n).orElse(GroupId.NONE).mayBe(id)).count();
+        int missing = (int) absent.stream()
+                .filter(n -> reported(n).orElse(GroupId.NONE).mayBe(id))
+                .count();
         if (!recipe.grouped()) {
-            return new NodeGroup(id, nodes, missing, options.maxUnavailable().atMost(size), options.minServing().atLeast(size), checks);
+            return new NodeGroup(
+                    id,
+                    nodes,
+                    missing,
+                    options.maxUnavailable().atMost(size),
+                    options.minServing().atLeast(size),
+                    checks);
         }
         Optional<NodeRole> role = recipe.role(id.role());
         int all = size + missing;
-        int min = Math.max(Math.min(options.minServing().atLeast(all), Math.max(size - 1, Math.min(missing, 1))), role.map(NodeRole::minServing).orElse(0));
-        int max = Math.min(options.maxUnavailable().atMost(all), role.flatMap(NodeRole::maxUnavailable).orElse(all));
+        int min = Math.max(
+                Math.min(options.minServing().atLeast(all), Math.max(size - 1, Math.min(missing, 1))),
+                role.map(NodeRole::minServing).orElse(0));
+        int max = Math.min(
+                options.maxUnavailable().atMost(all),
+                role.flatMap(NodeRole::maxUnavailable).orElse(all));
         int spare = checks.quorum() ? (all - 1) / 2 : all;
-        return new NodeGroup(id, nodes, missing, Math.max(1, Math.min(Math.min(max, spare) - missing, size - min)), min, checks);
+        return new NodeGroup(
+                id, nodes, missing, Math.max(1, Math.min(Math.min(max, spare) - missing, size - min)), min, checks);
     }
 
     /** The group's voting members; empty if they should be reported and no node does. */

@@ -108,9 +108,9 @@ final class AgentInbox implements AgentEvents {
         NodeObservation seen = nodes.observed(node, RecordedStops.complete(replica.state(), node, o));
         if (o.getRequestId() != 0) {
             looks.answered(o.getRequestId(), seen);
- } else {
- looks.assignRole(node, o.getRole());
- }
+        } else {
+            looks.assignRole(node, o.getRole());
+        }
     }
 
     @Override

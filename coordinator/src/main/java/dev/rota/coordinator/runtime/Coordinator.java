@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.runtime.planning.NeighbourSurveys;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -72,6 +71,7 @@ import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.notification.Notifier;
 import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.Finalizations;
+import dev.rota.coordinator.runtime.planning.NeighbourSurveys;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.runtime.planning.PlanRequirements;
@@ -239,7 +239,13 @@ public final class Coordinator implements AutoCloseable {
                 links,
                 loop,
                 post,
-                node -> config.inventory().clusterOf(node).filter(c -> config.missingRecipe(c).isEmpty()).map(c -> revisions.observedWith(c, committed.get().active(c.name()).map(RolloutState::plan))).orElse(""), config::inventory);
+                node -> config.inventory()
+                        .clusterOf(node)
+                        .filter(c -> config.missingRecipe(c).isEmpty())
+                        .map(c -> revisions.observedWith(
+                                c, committed.get().active(c.name()).map(RolloutState::plan)))
+                        .orElse(""),
+                config::inventory);
         this.observer = new ClusterObserver(config, looks, checks, post);
         this.rota = new RotaObserver(members, memberChanges, journal::term, agents, post, clock);
         Trigger reconcile = new Trigger();
@@ -369,7 +375,11 @@ public final class Coordinator implements AutoCloseable {
                 revisions,
                 proposer,
                 observer,
-                system -> new PlannerFactory(agentQueries, system, store::find, new NeighbourSurveys(state, config, revisions, observer, preconditions, clock)),
+                system -> new PlannerFactory(
+                        agentQueries,
+                        system,
+                        store::find,
+                        new NeighbourSurveys(state, config, revisions, observer, preconditions, clock)),
                 preconditions,
                 new WindowBindings(state, revisions),
                 forecasts,

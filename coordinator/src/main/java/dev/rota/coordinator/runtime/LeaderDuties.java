@@ -105,7 +105,7 @@ final class LeaderDuties implements Proposer.Listener {
 
     private Inventory declareConfiguration() throws Refusal {
         Inventory inventory = config.inventory().declared();
- if (!proposer.visibleState().inventory().equals(inventory)) {
+        if (!proposer.visibleState().inventory().equals(inventory)) {
             proposer.propose(new Entry.InventoryDeclared(inventory));
         }
         Optional<Entry> address = members.undeclared();

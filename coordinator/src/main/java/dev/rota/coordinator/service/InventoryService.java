@@ -26,8 +26,11 @@ public final class InventoryService {
         return gate.call(caller, Role.ADMIN, by -> {
             validate(q.getRequestId(), q.getCluster(), q.getNode(), q.getRecipe());
             validate(q.getRequestId(), q.getRole(), q.getHost());
- NodeChanges.Settings given = new NodeChanges.Settings(Optional.of(q.getZone()).filter(zone -> q.hasZone()), Optional.of(q.getRole()).filter(role -> q.hasRole()), Optional.of(q.getHost()).filter(host -> q.hasHost()));
- return respond(changes.add(q.getRequestId(), q.getCluster(), q.getNode(), given, q.getRecipe(), by));
+            NodeChanges.Settings given = new NodeChanges.Settings(
+                    Optional.of(q.getZone()).filter(zone -> q.hasZone()),
+                    Optional.of(q.getRole()).filter(role -> q.hasRole()),
+                    Optional.of(q.getHost()).filter(host -> q.hasHost()));
+            return respond(changes.add(q.getRequestId(), q.getCluster(), q.getNode(), given, q.getRecipe(), by));
         });
     }
 

@@ -1,11 +1,11 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.NodeRole;
-import dev.rota.agent.file.RememberedValue;
-import dev.rota.contract.ClusterLimits;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.DiskSpace;
+import dev.rota.agent.file.RememberedValue;
+import dev.rota.contract.ClusterLimits;
+import dev.rota.contract.NodeRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,10 @@ public final class ProductObserver {
             Optional<String> master,
             Optional<String> notStopped,
             long diskFreeBytes,
-            List<String> problems, long productMs, String role, String shard) {}
+            List<String> problems,
+            long productMs,
+            String role,
+            String shard) {}
 
     /** Observes the product without querying its master. */
     public Result observe(boolean withReplicas) throws InterruptedException {
@@ -88,8 +91,9 @@ public final class ProductObserver {
                 withMaster && context.recipe().master().isPresent()
                         ? Optional.of(pool.submit(() -> product.master(deadline)))
                         : Optional.empty();
-        Optional<Future<String>> shard = context.recipe().availability().shard().map(query -> pool.submit(() -> product.shard(deadline)));
- Future<String> artifact = pool.submit(new InstalledReleases(context)::artifact);
+        Optional<Future<String>> shard =
+                context.recipe().availability().shard().map(query -> pool.submit(() -> product.shard(deadline)));
+        Future<String> artifact = pool.submit(new InstalledReleases(context)::artifact);
         Optional<String> versionSeen = get(version, "version", problems);
         Optional<List<String>> healthSeen = get(health, "health", problems);
         Optional<SortedSet<String>> membersSeen =
@@ -98,8 +102,8 @@ public final class ProductObserver {
                 replicas.isPresent() ? get(replicas.get(), "replicas", problems) : Optional.empty();
         Optional<String> masterSeen = master.isPresent() ? get(master.get(), "master", problems) : Optional.empty();
         Optional<String> shardSeen = shard.isPresent() ? get(shard.get(), "shard", problems) : Optional.empty();
- shardSeen.ifPresent(name -> RememberedValue.write(context.places().shard(), name));
- long productMs = Duration.ofNanos(System.nanoTime() - begun).toMillis();
+        shardSeen.ifPresent(name -> RememberedValue.write(context.places().shard(), name));
+        long productMs = Duration.ofNanos(System.nanoTime() - begun).toMillis();
         String unhealthy = unhealthy(healthSeen, versionSeen, problems);
         return new Result(
                 text(
@@ -119,22 +123,29 @@ public final class ProductObserver {
                 problems.stream()
                         .limit(MAX_PROBLEMS)
                         .map(p -> cut(p, MAX_PROBLEM))
-                        .toList(), productMs, role(),
- shardSeen.orElseGet(() -> shard.isPresent() && versionSeen.isEmpty() ? RememberedValue.read(context.places().shard()) : ""));
+                        .toList(),
+                productMs,
+                role(),
+                shardSeen.orElseGet(() -> shard.isPresent() && versionSeen.isEmpty()
+                        ? RememberedValue.read(context.places().shard())
+                        : ""));
     }
 
     private String role() {
-        return context.recipe().availability().roles().isEmpty() ? "" : cut(context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
+        return context.recipe().availability().roles().isEmpty()
+                ? ""
+                : cut(context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
     }
 
     /** Without health conditions, the product counts as healthy if its version query succeeds. */
     private String unhealthy(Optional<List<String>> health, Optional<String> version, List<String> problems) {
-        if (!context.recipe().availability().roles().isEmpty() && context.recipe().role(role()).isEmpty()) {
- return role().isEmpty() ? "the node has no role" : "the recipe has no role '" + role() + "'";
- }
- if (health.isEmpty()) {
- return "cannot check health";
- }
+        if (!context.recipe().availability().roles().isEmpty()
+                && context.recipe().role(role()).isEmpty()) {
+            return role().isEmpty() ? "the node has no role" : "the recipe has no role '" + role() + "'";
+        }
+        if (health.isEmpty()) {
+            return "cannot check health";
+        }
         if (context.recipe().health().isEmpty() && version.isEmpty()) {
             return problems.isEmpty() ? "no version" : problems.get(0);
         }
@@ -185,12 +196,12 @@ public final class ProductObserver {
         lines.put("members", seen.members().map(m -> String.join(", ", m)).orElse("unknown"));
         seen.replicas().ifPresent(r -> lines.put("replicas", r.toString()));
         seen.master().ifPresent(m -> lines.put("master", m));
- if (!seen.role().isEmpty()) {
- lines.put("role", seen.role());
- }
- if (!seen.shard().isEmpty()) {
- lines.put("shard", seen.shard());
- }
+        if (!seen.role().isEmpty()) {
+            lines.put("role", seen.role());
+        }
+        if (!seen.shard().isEmpty()) {
+            lines.put("shard", seen.shard());
+        }
         lines.put("disk free", seen.diskFreeBytes() / (1024 * 1024) + " MB");
         lines.put("took", seen.productMs() + " ms");
         seen.problems().forEach(p -> lines.merge("problems", p, (a, b) -> a + "; " + b));

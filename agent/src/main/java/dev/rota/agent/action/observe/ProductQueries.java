@@ -118,7 +118,8 @@ public final class ProductQueries {
 
     /** The group of replicas that this node belongs to. */
     String shard(Deadline deadline) throws ActionFailure, InterruptedException {
-        Matcher found = ask(context.recipe().availability().shard().orElseThrow(() -> noQuery("shard")), deadline, "the shard");
+        Matcher found =
+                ask(context.recipe().availability().shard().orElseThrow(() -> noQuery("shard")), deadline, "the shard");
         if (!found.find()) {
             throw none("the shard", found);
         }
@@ -126,7 +127,7 @@ public final class ProductQueries {
     }
 
     private static String name(Matcher found, String kind) throws ActionFailure {
- String name = group(found, kind);
+        String name = group(found, kind);
         if (name.length() > ClusterLimits.MAX_MEMBER_NAME) {
             throw new ActionFailure(
                     StepCode.UNEXPECTED_OUTPUT,

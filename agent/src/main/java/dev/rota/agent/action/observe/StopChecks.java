@@ -1,7 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The checks around a stop: which members vote, whether the product can spare this node, and whether it has stopped. */
 public final class StopChecks {
@@ -60,11 +60,20 @@ public final class StopChecks {
         List<ConditionEvaluator.Answer> failed = new ArrayList<>();
         Deadline deadline = Deadline.in(LIMIT, context.clock());
         for (Condition condition : context.recipe().availability().okToStop()) {
-            new ConditionEvaluator(context).missing(List.of(condition), deadline).ifPresent(failed::add);
+            new ConditionEvaluator(context)
+                    .missing(List.of(condition), deadline)
+                    .ifPresent(failed::add);
         }
         return new Objection(
-                ProductObserver.cut(failed.stream().map(ConditionEvaluator.Answer::found).collect(Collectors.joining("; ")), MAX_OBJECTION),
-                failed.stream().flatMap(answer -> CAUSE.matcher(answer.output()).results()).map(line -> line.group(1)).distinct().limit(MAX_CAUSES).toList());
+                ProductObserver.cut(
+                        failed.stream().map(ConditionEvaluator.Answer::found).collect(Collectors.joining("; ")),
+                        MAX_OBJECTION),
+                failed.stream()
+                        .flatMap(answer -> CAUSE.matcher(answer.output()).results())
+                        .map(line -> line.group(1))
+                        .distinct()
+                        .limit(MAX_CAUSES)
+                        .toList());
     }
 
     /** Whether the phase {@code install} uses the package manager on this node. */

@@ -59,7 +59,10 @@ public final class TokensCommand extends CommandGroup {
         @Option(names = "--operator", paramLabel = "NAME", description = "Admit this operator instead of a node.")
         String operator = "";
 
-        @Option(names = "--role", paramLabel = "ROLE", description = "The operator's role: viewer, operator or admin. For a node: a role of its recipe.")
+        @Option(
+                names = "--role",
+                paramLabel = "ROLE",
+                description = "The operator's role: viewer, operator or admin. For a node: a role of its recipe.")
         String role = "";
 
         @Option(

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.admin;
 
-import java.util.Optional;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -8,6 +7,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.InventoryChangeView;
 import dev.rota.wire.inventory.v1.AddNodeRequest;
 import dev.rota.wire.inventory.v1.NodeInventoryGrpc;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,10 +35,16 @@ public final class AddNodeCommand extends RemoteCommand {
             description = "The node's failure domain; \"\" removes it. Default: none.")
     @Nullable String zone;
 
-    @Option(names = "--role", paramLabel = "ROLE", description = "The node's role in its recipe; \"\" removes it. Default: the one that its agent finds.")
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            description = "The node's role in its recipe; \"\" removes it. Default: the one that its agent finds.")
     @Nullable String role;
 
-    @Option(names = "--host", paramLabel = "NAME", description = "Another node on the same host, or a name for that host; \"\" removes it.")
+    @Option(
+            names = "--host",
+            paramLabel = "NAME",
+            description = "Another node on the same host, or a name for that host; \"\" removes it.")
     @Nullable String host;
 
     @Option(names = "--recipe", paramLabel = "RECIPE", description = "The recipe of a new cluster.")
@@ -57,9 +63,9 @@ public final class AddNodeCommand extends RemoteCommand {
                 .setRecipe(recipe);
         if (zone != null) {
             request.setZone(zone);
- }
- Optional.ofNullable(role).ifPresent(request::setRole);
- Optional.ofNullable(host).ifPresent(request::setHost);
+        }
+        Optional.ofNullable(role).ifPresent(request::setRole);
+        Optional.ofNullable(host).ifPresent(request::setHost);
         return context()
                 .show(client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()), InventoryChangeView::text);
     }

@@ -1,7 +1,5 @@
 package dev.rota.cli.view.admin;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Cell;
 import dev.rota.cli.view.layout.Column;
@@ -14,6 +12,8 @@ import dev.rota.wire.operator.v1.Node;
 import dev.rota.wire.operator.v1.NodeList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders a table of nodes, followed by their problems. */
 public final class NodesView {
@@ -23,7 +23,10 @@ public final class NodesView {
         if (nodes.getNodesList().isEmpty()) {
             return "No nodes.\n";
         }
-        Table table = Table.of(Column.left("CLUSTER"), Column.left("NODE"), Column.left("ZONE"),
+        Table table = Table.of(
+                Column.left("CLUSTER"),
+                Column.left("NODE"),
+                Column.left("ZONE"),
                 Column.left("VERSION"),
                 Column.left("SERVING"),
                 Column.folded("AGENT", 8),
@@ -52,12 +55,16 @@ public final class NodesView {
     }
 
     private static String place(Node node) {
- String place = Stream.of(node.getRole(), node.getShard().isEmpty() ? "" : "shard " + node.getShard(), node.getHost().isEmpty() ? "" : "on " + node.getHost())
-         .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
- return place.isEmpty() ? "" : " (" + place + ")";
- }
+        String place = Stream.of(
+                        node.getRole(),
+                        node.getShard().isEmpty() ? "" : "shard " + node.getShard(),
+                        node.getHost().isEmpty() ? "" : "on " + node.getHost())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+        return place.isEmpty() ? "" : " (" + place + ")";
+    }
 
- /** A healthy node that a rollout has taken out does not serve. Older coordinators send no status. */
+    /** A healthy node that a rollout has taken out does not serve. Older coordinators send no status. */
     private static Cell serving(Node node) {
         String status = node.getConnected() ? node.getStatus() : "unknown";
         return status.equals("stopped") || status.equals("unknown")

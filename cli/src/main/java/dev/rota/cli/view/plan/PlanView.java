@@ -67,7 +67,8 @@ public final class PlanView {
         if (plan.getBatchesCount() > 0) {
             text.field("duration", PlanSummary.duration(plan))
                     .field("downtime", DowntimeForecast.of(plan))
-                    .field("also stops", PlanSummary.neighbours(plan)).field("smoke tests", PlanSummary.smokeTests(plan))
+                    .field("also stops", PlanSummary.neighbours(plan))
+                    .field("smoke tests", PlanSummary.smokeTests(plan))
                     .field("on failure", PlanSummary.failure(plan));
             text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))
                     .field("evidence", PlanSummary.evidence(plan));

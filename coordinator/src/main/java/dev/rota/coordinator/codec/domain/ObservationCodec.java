@@ -1,10 +1,10 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.coordinator.domain.inventory.GroupId;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.inventory.Survey;
@@ -65,7 +65,9 @@ public final class ObservationCodec {
                         .map(s -> new SmokeReport(
                                 List.copyOf(s.getTestsList()),
                                 sorted(s.getFailuresMap()),
-                                List.copyOf(s.getFailedChecksList()))), new GroupId(o.getRole(), o.getShard()), List.copyOf(o.getStopCausesList()));
+                                List.copyOf(s.getFailedChecksList()))),
+                new GroupId(o.getRole(), o.getShard()),
+                List.copyOf(o.getStopCausesList()));
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -18,7 +18,6 @@ import dev.rota.wire.journal.v1.LaneRecord;
 import dev.rota.wire.journal.v1.MemberRecord;
 import dev.rota.wire.journal.v1.PlanRecord;
 import dev.rota.wire.journal.v1.PlannedStepRecord;
-import dev.rota.wire.journal.v1.SafeguardsRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;

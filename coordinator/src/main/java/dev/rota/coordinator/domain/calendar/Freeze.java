@@ -24,7 +24,10 @@ public record Freeze(
 
     /** Whether this freeze blocks the plan. A recovery is blocked only if the scope names its operation; a repair is never blocked. */
     public boolean stops(Plan plan) {
-        return plan.clusters().stream().anyMatch(cluster -> scope.covers(cluster, Scope.kind(plan).label(), plan.mode())) && Scope.kind(plan).schedulable()
+        return plan.clusters().stream()
+                        .anyMatch(cluster ->
+                                scope.covers(cluster, Scope.kind(plan).label(), plan.mode()))
+                && Scope.kind(plan).schedulable()
                 && (!scope.operations().isEmpty() || !plan.operation().recovers());
     }
 

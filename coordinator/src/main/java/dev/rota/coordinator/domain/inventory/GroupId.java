@@ -2,7 +2,7 @@ package dev.rota.coordinator.domain.inventory;
 
 /** A node's role and shard. Each is empty if the recipe has none, or if it is not known. */
 public record GroupId(String role, String shard) implements Comparable<GroupId> {
- public static final GroupId NONE = new GroupId("", "");
+    public static final GroupId NONE = new GroupId("", "");
 
     /** Whether this could be the other group, given that its empty parts are unknown. */
     public boolean mayBe(GroupId other) {

@@ -21,7 +21,10 @@ public final class HostTurn {
     /** Whether all nodes of a neighbour's group are on its host, so that no turn can keep the group in service. */
     public static boolean outage(Neighbour n, List<Neighbour> all) {
         return n.group().absent() == 0
-                && nodes(all.stream().filter(other -> other.beside().equals(n.beside())).toList()).containsAll(n.group().nodes());
+                && nodes(all.stream()
+                                .filter(other -> other.beside().equals(n.beside()))
+                                .toList())
+                        .containsAll(n.group().nodes());
     }
 
     /** Why a neighbour's group would lose its quorum without the nodes {@code out}. */
@@ -40,6 +43,7 @@ public final class HostTurn {
                 .quorum(members, view)
                 .map(quorum -> quorum.lostWithout(n.group().among(out)))
                 .orElse(Optional.of("no node reports the voting members, so the quorum cannot be checked"))
-                .map(why -> "cluster " + n.cluster() + " shares the host of " + n.beside() + ", and " + why + n.group().id().where());
+                .map(why -> "cluster " + n.cluster() + " shares the host of " + n.beside() + ", and " + why
+                        + n.group().id().where());
     }
 }

@@ -99,21 +99,36 @@ public record Inventory(List<Cluster> clusters) {
     /** The inventory as the journal declares it: without roles and hosts, which earlier releases would drop. */
     public Inventory declared() {
         return new Inventory(clusters.stream()
-                .map(c -> new Cluster(c.name(), c.recipe(), c.nodes().stream().map(n -> new Node(n.name(), n.zone())).toList(), c.assume()))
+                .map(c -> new Cluster(
+                        c.name(),
+                        c.recipe(),
+                        c.nodes().stream()
+                                .map(n -> new Node(n.name(), n.zone()))
+                                .toList(),
+                        c.assume()))
                 .toList());
     }
 
     /** For each node that shares its host, the other nodes on it. */
     public SortedMap<String, List<String>> neighbours() {
         SortedMap<String, List<String>> byHost = new TreeMap<>();
- if (clusters.stream().flatMap(c -> c.nodes().stream()).allMatch(n -> n.host().isEmpty())) {
- return byHost;
- }
-        clusters.forEach(c -> c.nodes().forEach(n -> byHost.computeIfAbsent(n.hostName(), h -> new ArrayList<>()).add(n.name())));
+        if (clusters.stream()
+                .flatMap(c -> c.nodes().stream())
+                .allMatch(n -> n.host().isEmpty())) {
+            return byHost;
+        }
+        clusters.forEach(c -> c.nodes()
+                .forEach(n -> byHost.computeIfAbsent(n.hostName(), h -> new ArrayList<>())
+                        .add(n.name())));
         SortedMap<String, List<String>> byNode = new TreeMap<>();
         byHost.values().stream()
                 .filter(nodes -> nodes.size() > 1)
-                .forEach(nodes -> nodes.forEach(n -> byNode.put(n, nodes.stream().filter(other -> !other.equals(n)).sorted().toList())));
+                .forEach(nodes -> nodes.forEach(n -> byNode.put(
+                        n,
+                        nodes.stream()
+                                .filter(other -> !other.equals(n))
+                                .sorted()
+                                .toList())));
         return byNode;
     }
 }

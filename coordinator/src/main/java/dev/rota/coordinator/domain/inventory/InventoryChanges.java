@@ -33,7 +33,8 @@ public record InventoryChanges(
      * @param slot the configured node whose position in the cluster it takes, if the configuration lists that node
      * @param sequence orders the other added nodes, which follow those of the configuration
      */
-    public record Placement(String cluster, String recipe, String zone, String slot, long sequence, String role, String host) {}
+    public record Placement(
+            String cluster, String recipe, String zone, String slot, long sequence, String role, String host) {}
 
     /**
      * The latest replacement of a node's machine.
@@ -74,7 +75,12 @@ public record InventoryChanges(
                 .filter(n -> !added.containsKey(n.name()) && !removed.containsKey(n.name()))
                 .forEach(n -> place.accept(n.name(), n));
         additions.forEach(e -> place.accept(
-                e.getValue().slot(), new Inventory.Node(e.getKey(), e.getValue().zone(), e.getValue().role(), e.getValue().host())));
+                e.getValue().slot(),
+                new Inventory.Node(
+                        e.getKey(),
+                        e.getValue().zone(),
+                        e.getValue().role(),
+                        e.getValue().host())));
         String recipe = configured.recipe().isEmpty() && !additions.isEmpty()
                 ? additions.get(0).getValue().recipe()
                 : configured.recipe();
@@ -95,7 +101,13 @@ public record InventoryChanges(
                                 .orElse(0)
                         + 1);
         Placement placement = new Placement(
-                cluster, recipe, node.zone(), before.map(Placement::slot).orElse(predecessor), sequence, node.role(), node.host());
+                cluster,
+                recipe,
+                node.zone(),
+                before.map(Placement::slot).orElse(predecessor),
+                sequence,
+                node.role(),
+                node.host());
         return new InventoryChanges(
                 persistent(added).plus(node.name(), placement),
                 persistent(removed).minus(node.name()),

@@ -1,15 +1,15 @@
 package dev.rota.coordinator.domain.inventory;
 
-import java.util.TreeMap;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Finds disagreements between the member lists reported by a cluster's nodes. */
 public final class MembershipCheck {
@@ -37,7 +37,8 @@ public final class MembershipCheck {
         MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
         List<String> sentences = new ArrayList<>();
         for (NodeObservation o : group) {
- o.members().flatMap(list -> compared.computeIfAbsent(list, l -> missing(expected, new TreeSet<>(l))))
+            o.members()
+                    .flatMap(list -> compared.computeIfAbsent(list, l -> missing(expected, new TreeSet<>(l))))
                     .ifPresent(mismatch -> sentences.add(mismatch.sentence(o.node())));
         }
         return sentences;
@@ -60,7 +61,9 @@ public final class MembershipCheck {
         // Status asks this for every node, so it returns at the first link instead of collecting all others.
         for (Inventory.Node other : cluster.nodes()) {
             Optional<NodeObservation> seen = observed(view, other.name())
-                    .filter(o -> !other.name().equals(node) && o.members().isPresent() && o.group().equals(own.get().group()));
+                    .filter(o -> !other.name().equals(node)
+                            && o.members().isPresent()
+                            && o.group().equals(own.get().group()));
             if (seen.isPresent()) {
                 if (listed.contains(seen.get().member())
                         || seen.get().members().orElseThrow().contains(own.get().member())) {

@@ -12,7 +12,17 @@ import java.util.List;
  * @param group its role, shard or cluster. The nodes that did not serve at planning count as absent.
  * @param failingTests the smoke tests that it failed at planning
  */
-public record Neighbour(String node, String beside, String cluster, String product, String recipeDigest, Version version, String member, List<Phase> phases, NodeGroup group, List<String> failingTests) {
+public record Neighbour(
+        String node,
+        String beside,
+        String cluster,
+        String product,
+        String recipeDigest,
+        Version version,
+        String member,
+        List<Phase> phases,
+        NodeGroup group,
+        List<String> failingTests) {
     /** The phases of a planned node that also run on its neighbours. */
     public static final List<Phase> PHASES = List.of(Phase.DRAIN, Phase.STOP, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
 

@@ -30,11 +30,17 @@ public record NodeGroup(GroupId id, Set<String> nodes, int absent, int maxUnavai
      *
      * @param votersListed the nodes report the voting members; otherwise the member lists and the inventory are used
      */
-    public record Checks(boolean quorum, boolean votersListed, boolean okToStop, boolean membersCompared, boolean replicasCompared) {
+    public record Checks(
+            boolean quorum, boolean votersListed, boolean okToStop, boolean membersCompared, boolean replicasCompared) {
         /** The checks of a recipe, or of one of its roles. */
         public static Checks of(Recipe recipe) {
             Recipe.Availability needs = recipe.availability();
-            return new Checks(needs.quorum(), needs.quorum() && needs.voters().isPresent(), !needs.okToStop().isEmpty(), recipe.members().isPresent(), recipe.replicas().isPresent());
+            return new Checks(
+                    needs.quorum(),
+                    needs.quorum() && needs.voters().isPresent(),
+                    !needs.okToStop().isEmpty(),
+                    recipe.members().isPresent(),
+                    recipe.replicas().isPresent());
         }
     }
 

@@ -43,15 +43,55 @@ public record NodeObservation(
         Optional<List<String>> voters,
         Optional<String> stopObjection,
         Optional<String> notStopped,
-        Optional<SmokeReport> smoke, GroupId group, List<String> stopCauses) {
+        Optional<SmokeReport> smoke,
+        GroupId group,
+        List<String> stopCauses) {
     public NodeObservation {
         members = members.map(List::copyOf);
         problems = List.copyOf(problems);
     }
 
     /** An observation of a product without roles and shards. */
-    public NodeObservation(String node, Instant at, String member, Optional<Version> version, String artifactSha256, boolean healthy, String unhealthyReason, Optional<List<String>> members, Optional<SortedMap<String, String>> replicas, long diskFreeBytes, List<String> problems, long productMs, Optional<String> master, Optional<Survey> survey, Optional<List<String>> voters, Optional<String> stopObjection, Optional<String> notStopped, Optional<SmokeReport> smoke) {
-        this(node, at, member, version, artifactSha256, healthy, unhealthyReason, members, replicas, diskFreeBytes, problems, productMs, master, survey, voters, stopObjection, notStopped, smoke, GroupId.NONE, List.of());
+    public NodeObservation(
+            String node,
+            Instant at,
+            String member,
+            Optional<Version> version,
+            String artifactSha256,
+            boolean healthy,
+            String unhealthyReason,
+            Optional<List<String>> members,
+            Optional<SortedMap<String, String>> replicas,
+            long diskFreeBytes,
+            List<String> problems,
+            long productMs,
+            Optional<String> master,
+            Optional<Survey> survey,
+            Optional<List<String>> voters,
+            Optional<String> stopObjection,
+            Optional<String> notStopped,
+            Optional<SmokeReport> smoke) {
+        this(
+                node,
+                at,
+                member,
+                version,
+                artifactSha256,
+                healthy,
+                unhealthyReason,
+                members,
+                replicas,
+                diskFreeBytes,
+                problems,
+                productMs,
+                master,
+                survey,
+                voters,
+                stopObjection,
+                notStopped,
+                smoke,
+                GroupId.NONE,
+                List.of());
     }
 
     /** An observation without a survey. */
@@ -141,6 +181,14 @@ public record NodeObservation(
                 replicas,
                 diskFreeBytes,
                 problems,
-                ms, master, survey, voters, stopObjection, notStopped, smoke, group, stopCauses);
+                ms,
+                master,
+                survey,
+                voters,
+                stopObjection,
+                notStopped,
+                smoke,
+                group,
+                stopCauses);
     }
 }

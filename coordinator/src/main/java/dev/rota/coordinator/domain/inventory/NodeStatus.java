@@ -40,7 +40,12 @@ public enum NodeStatus {
                 ? "its agent does not answer"
                 : "nothing proves that it has stopped: the recipe's 'stop' has no condition, or the agent is too old to check it";
         return signOfLife(node, view)
-                .or(() -> proven || witnesses(view).anyMatch(o -> o.members().isPresent() && own.map(NodeObservation::group).orElse(GroupId.NONE).equals(o.group()))
+                .or(() -> proven
+                                || witnesses(view)
+                                        .anyMatch(o -> o.members().isPresent()
+                                                && own.map(NodeObservation::group)
+                                                        .orElse(GroupId.NONE)
+                                                        .equals(o.group()))
                         ? Optional.empty()
                         : Optional.of(unproven));
     }
@@ -86,7 +91,9 @@ public enum NodeStatus {
 
     /** Nodes of different roles can have the same member name, such as their host's address. */
     private static List<NodeObservation> peers(NodeObservation own, Map<String, NodeObservation> view) {
-        return witnesses(view).filter(o -> o.group().role().equals(own.group().role())).toList();
+        return witnesses(view)
+                .filter(o -> o.group().role().equals(own.group().role()))
+                .toList();
     }
 
     private static Optional<String> listed(List<NodeObservation> witnesses, Predicate<String> member) {

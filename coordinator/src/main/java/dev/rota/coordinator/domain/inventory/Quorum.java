@@ -1,11 +1,11 @@
 package dev.rota.coordinator.domain.inventory;
 
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -30,7 +30,11 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
      * @return empty if the voting members should be reported and no node does
      */
     public static Optional<Quorum> of(
-            Map<String, String> members, Set<String> strangers, int absent, boolean votersListed, Map<String, NodeObservation> view) {
+            Map<String, String> members,
+            Set<String> strangers,
+            int absent,
+            boolean votersListed,
+            Map<String, NodeObservation> view) {
         SortedSet<String> listed = new TreeSet<>();
         List<String> previous = List.of();
         for (String node : members.keySet()) {
@@ -42,7 +46,7 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
             }
         }
         listed.removeAll(strangers);
- if (votersListed && listed.isEmpty()) {
+        if (votersListed && listed.isEmpty()) {
             return Optional.empty();
         }
         SortedSet<String> voting = new TreeSet<>();

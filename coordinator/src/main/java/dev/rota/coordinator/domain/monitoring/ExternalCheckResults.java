@@ -14,17 +14,21 @@ import java.util.Optional;
  * @param neighbours the observations of the groups whose nodes share the host of the gate's node
  */
 public record ExternalCheckResults(
-        Optional<ProbeResult> probe, List<BlockerResult> blockers, Map<MetricQuery, MetricResult> metrics, Map<String, NodeObservation> neighbours) {
+        Optional<ProbeResult> probe,
+        List<BlockerResult> blockers,
+        Map<MetricQuery, MetricResult> metrics,
+        Map<String, NodeObservation> neighbours) {
     public ExternalCheckResults {
         blockers = List.copyOf(blockers);
         metrics = Map.copyOf(metrics);
     }
 
-    public ExternalCheckResults(Optional<ProbeResult> probe, List<BlockerResult> blockers, Map<MetricQuery, MetricResult> metrics) {
- this(probe, blockers, metrics, Map.of());
- }
+    public ExternalCheckResults(
+            Optional<ProbeResult> probe, List<BlockerResult> blockers, Map<MetricQuery, MetricResult> metrics) {
+        this(probe, blockers, metrics, Map.of());
+    }
 
- public ExternalCheckResults(Optional<ProbeResult> probe, List<BlockerResult> blockers) {
+    public ExternalCheckResults(Optional<ProbeResult> probe, List<BlockerResult> blockers) {
         this(probe, blockers, Map.of());
     }
 

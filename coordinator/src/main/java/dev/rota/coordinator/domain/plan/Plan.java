@@ -1,17 +1,14 @@
 package dev.rota.coordinator.domain.plan;
 
-import java.util.TreeSet;
-import dev.rota.coordinator.domain.inventory.GroupId;
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import dev.rota.coordinator.domain.inventory.NodeGroup;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.KeyedList;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,9 +17,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The complete description of a rollout, fixed before it starts.
@@ -353,23 +353,41 @@ public record Plan(
         }
         Set<String> nodes = new TreeSet<>();
         members.forEach(m -> nodes.add(m.node()));
-        return List.of(new NodeGroup(GroupId.NONE, nodes, safeguards.absent().size(), maxUnavailable(), minServing(),
-                new NodeGroup.Checks(safeguards.quorum(), safeguards.votersListed(), safeguards.okToStop(), membersCompared, replicasCompared)));
+        return List.of(new NodeGroup(
+                GroupId.NONE,
+                nodes,
+                safeguards.absent().size(),
+                maxUnavailable(),
+                minServing(),
+                new NodeGroup.Checks(
+                        safeguards.quorum(),
+                        safeguards.votersListed(),
+                        safeguards.okToStop(),
+                        membersCompared,
+                        replicasCompared)));
     }
 
     /** The group of a member. */
     public NodeGroup groupOf(String node) {
-        return groups().stream().filter(g -> g.has(node)).findFirst().orElseThrow(() -> new IllegalArgumentException("node " + node + " is not in plan " + id));
+        return groups().stream()
+                .filter(g -> g.has(node))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("node " + node + " is not in plan " + id));
     }
 
     /** The nodes that go out of service with a member. */
     public List<Neighbour> neighboursOf(String node) {
-        return safeguards.neighbours().stream().filter(n -> n.beside().equals(node)).toList();
+        return safeguards.neighbours().stream()
+                .filter(n -> n.beside().equals(node))
+                .toList();
     }
 
     /** The plan's cluster, and those of its neighbours. */
     public List<String> clusters() {
-        return Stream.concat(Stream.of(cluster), safeguards.neighbours().stream().map(Neighbour::cluster)).distinct().toList();
+        return Stream.concat(
+                        Stream.of(cluster), safeguards.neighbours().stream().map(Neighbour::cluster))
+                .distinct()
+                .toList();
     }
 
     /** Most nodes that may be out of service at once in soft mode, unless there are several {@link #groups}. */

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import java.util.List;
 
 /**
@@ -18,24 +18,35 @@ import java.util.List;
  * @param neighbours the other nodes on the hosts of a patch
  */
 public record Safeguards(
-        boolean quorum, boolean votersListed, boolean okToStop, boolean finalizes, List<String> absent, List<NodeGroup> groups, List<Neighbour> neighbours) {
- /** No requirements. */
+        boolean quorum,
+        boolean votersListed,
+        boolean okToStop,
+        boolean finalizes,
+        List<String> absent,
+        List<NodeGroup> groups,
+        List<Neighbour> neighbours) {
+    /** No requirements. */
     public static final Safeguards NONE = new Safeguards(false, false, false, false, List.of(), List.of(), List.of());
 
     public Safeguards {
         absent = List.copyOf(absent);
- groups = List.copyOf(groups);
- neighbours = List.copyOf(neighbours);
+        groups = List.copyOf(groups);
+        neighbours = List.copyOf(neighbours);
     }
 
     /** What a recipe requires. */
-    public static Safeguards of(Recipe recipe, List<String> absent, List<NodeGroup> groups, List<Neighbour> neighbours) {
-        List<NodeGroup.Checks> checks = groups.isEmpty() ? List.of(NodeGroup.Checks.of(recipe)) : groups.stream().map(NodeGroup::checks).toList();
+    public static Safeguards of(
+            Recipe recipe, List<String> absent, List<NodeGroup> groups, List<Neighbour> neighbours) {
+        List<NodeGroup.Checks> checks = groups.isEmpty()
+                ? List.of(NodeGroup.Checks.of(recipe))
+                : groups.stream().map(NodeGroup::checks).toList();
         return new Safeguards(
                 checks.stream().anyMatch(NodeGroup.Checks::quorum),
                 checks.stream().anyMatch(NodeGroup.Checks::votersListed),
                 checks.stream().anyMatch(NodeGroup.Checks::okToStop),
                 recipe.phases().containsKey(Phase.FINALIZE),
-                absent, groups, neighbours);
+                absent,
+                groups,
+                neighbours);
     }
 }

@@ -44,8 +44,8 @@ public record Turns(List<Place> order, List<Integer> pausesBefore) {
         /** One zone is finished before the next starts. */
         ZONE("zone"),
         /** One role is finished before the next starts. */
- ROLE("role"),
- /** The order of the configuration. */
+        ROLE("role"),
+        /** The order of the configuration. */
         CONFIGURATION("configuration"),
         /** The master goes last. */
         MASTER("master"),

@@ -45,6 +45,5 @@ public record AvailabilityBounds(int maxUnavailable, int minServing, String maxA
                         "with one node out of service, only " + (nodes - 1) + " of " + nodes
                                 + " serve, fewer than --min-serving " + min()))
                 : Optional.empty();
- }
+    }
 }
-

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -13,6 +12,7 @@ import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.plan.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Arranges nodes and phases into batches for soft and full-stop mode. */
 public final class BatchLayout {
@@ -84,7 +83,12 @@ public final class BatchLayout {
 
     /** Lays out a full stop. The node that stops last starts first. */
     public static List<Batch> fullStop(
-            Recipe recipe, FullStop strategy, List<String> nodes, List<Topology.Wave> waves, Estimates estimates, Scope scope) {
+            Recipe recipe,
+            FullStop strategy,
+            List<String> nodes,
+            List<Topology.Wave> waves,
+            Estimates estimates,
+            Scope scope) {
         BatchLayout l = new BatchLayout(recipe, nodes, estimates, scope);
         return strategy == FullStop.SHRINK ? l.shrink() : l.stopAll(waves);
     }
@@ -105,9 +109,9 @@ public final class BatchLayout {
         }
         all("install", List.of(Phase.INSTALL), false);
         migrate(nodes.get(nodes.size() - 1));
- all("catch up", List.of(Phase.RESTORE), false);
+        all("catch up", List.of(Phase.RESTORE), false);
         StartOrder.lay(waves, true, (title, who, phases) -> some(title, who, phases, false));
-all("undrain", List.of(Phase.UNDRAIN), false);
+        all("undrain", List.of(Phase.UNDRAIN), false);
         finish();
         return List.copyOf(batches);
     }

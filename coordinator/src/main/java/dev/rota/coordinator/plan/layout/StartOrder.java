@@ -23,7 +23,9 @@ public final class StartOrder {
             List<String> others = nodes.subList(0, nodes.size() - 1);
             if (wave.together()) {
                 // No member becomes healthy, and some do not finish starting, until a majority runs.
-                List<String> all = lastLeads ? Stream.concat(Stream.of(firstUp), others.stream()).toList() : nodes;
+                List<String> all = lastLeads
+                        ? Stream.concat(Stream.of(firstUp), others.stream()).toList()
+                        : nodes;
                 batches.add("start all" + where, all, List.of(Phase.START));
                 batches.add("verify" + where, all, List.of(Phase.VERIFY));
             } else {

@@ -1,20 +1,20 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.coordinator.domain.inventory.GroupId;
-import dev.rota.coordinator.domain.inventory.NodeGroup;
-import dev.rota.coordinator.domain.plan.RolloutOptions;
-import dev.rota.coordinator.plan.Topology;
-import java.util.Collections;
-import java.util.Iterator;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.FailureDomains;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.Turns.Why;
 import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.Topology;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +39,7 @@ public final class TurnOrder {
     private final FailureDomains domains;
     /** How many nodes of its group may take their turns together with a node, itself included. */
     private final Map<String, Integer> slots = new TreeMap<>();
+
     private final Map<String, String> hosts = new TreeMap<>();
     private final Topology topology;
     private final List<Turn> turns = new ArrayList<>();
@@ -54,7 +55,13 @@ public final class TurnOrder {
         }
     }
 
-    private TurnOrder(PlanInputs in, RolloutOptions options, Canaries request, List<Inventory.Node> nodes, boolean parallel, boolean firstAlone) {
+    private TurnOrder(
+            PlanInputs in,
+            RolloutOptions options,
+            Canaries request,
+            List<Inventory.Node> nodes,
+            boolean parallel,
+            boolean firstAlone) {
         this.in = in;
         this.request = request;
         this.nodes = nodes;
@@ -65,7 +72,9 @@ public final class TurnOrder {
         int all = 0;
         for (NodeGroup group : topology.groups(options)) {
             // A master that fails its health check takes a slot until its turn.
-            int waiting = (int) nodes.stream().filter(n -> group.has(n.name()) && masters.contains(n.name()) && !seen(n).healthy()).count();
+            int waiting = (int) nodes.stream()
+                    .filter(n -> group.has(n.name()) && masters.contains(n.name()) && !seen(n).healthy())
+                    .count();
             int allowed = Math.min(group.maxUnavailable(), group.nodes().size() - group.minServing());
             // The product answers ok_to_stop for one node, assuming that the rest of its group stays up.
             int own = group.checks().okToStop() ? 1 : Math.max(1, allowed - waiting);
@@ -73,8 +82,13 @@ public final class TurnOrder {
             all += group.among(hosts.keySet()).isEmpty() ? 0 : own;
         }
         int size = in.cluster().nodes().size();
-        long down = in.cluster().nodes().stream().filter(n -> in.recipe().grouped() && !seen(n).healthy()).count();
-        this.atOnce = parallel ? (int) Math.max(1, Math.min(all, size - down - options.minServing().atLeast(size))) : 1;
+        long down = in.cluster().nodes().stream()
+                .filter(n -> in.recipe().grouped() && !seen(n).healthy())
+                .count();
+        this.atOnce = parallel
+                ? (int) Math.max(
+                        1, Math.min(all, size - down - options.minServing().atLeast(size)))
+                : 1;
         SortedMap<String, String> zones = new TreeMap<>();
         in.cluster().nodes().forEach(n -> zones.put(n.name(), n.zone()));
         this.domains = FailureDomains.of(zones);
@@ -87,7 +101,13 @@ public final class TurnOrder {
      * @param firstAlone whether the first node must finish before any other starts
      * @param downgrade whether the roles go in reverse order
      */
-    public static List<Turn> soft(PlanInputs in, RolloutOptions options, List<Inventory.Node> nodes, boolean parallel, boolean firstAlone, boolean downgrade) {
+    public static List<Turn> soft(
+            PlanInputs in,
+            RolloutOptions options,
+            List<Inventory.Node> nodes,
+            boolean parallel,
+            boolean firstAlone,
+            boolean downgrade) {
         List<Turn> turns = new ArrayList<>();
         for (List<Inventory.Node> role : roles(in, nodes, downgrade)) {
             Canaries asked = options.canaries();
@@ -191,7 +211,8 @@ public final class TurnOrder {
         List<String> some = new ArrayList<>();
         for (Iterator<String> each = waiting.iterator(); each.hasNext() && some.size() < limit; ) {
             String node = each.next();
-            if (taken.getOrDefault(topology.of(node), 0) < slots.getOrDefault(node, 1) && busy.add(hosts.getOrDefault(node, node))) {
+            if (taken.getOrDefault(topology.of(node), 0) < slots.getOrDefault(node, 1)
+                    && busy.add(hosts.getOrDefault(node, node))) {
                 taken.merge(topology.of(node), 1, Integer::sum);
                 some.add(node);
             }
@@ -233,7 +254,8 @@ public final class TurnOrder {
         }
     }
 
-    private void byConfiguration(String node) { alone(node, topology.of(node).role().isEmpty() ? Why.CONFIGURATION : Why.ROLE, "configuration order");
+    private void byConfiguration(String node) {
+        alone(node, topology.of(node).role().isEmpty() ? Why.CONFIGURATION : Why.ROLE, "configuration order");
     }
 
     private void sideBySide(List<String> some) {
@@ -256,12 +278,12 @@ public final class TurnOrder {
 
     private void alone(String node, Why why, String sentence) {
         turns.add(new Turn(List.of(node), why, new TreeMap<>(Map.of(node, inGroup(node, sentence)))));
- }
+    }
 
- private String inGroup(String node, String sentence) {
- String group = topology.of(node).label();
- return group.isEmpty() ? sentence : group + ": " + sentence;
- }
+    private String inGroup(String node, String sentence) {
+        String group = topology.of(node).label();
+        return group.isEmpty() ? sentence : group + ": " + sentence;
+    }
 
     /** The nodes without a turn so far. */
     private List<String> left() {

@@ -1,14 +1,13 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import java.util.stream.Stream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.domain.plan.NodeSelection;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Plans operating system updates as a restart that installs packages while the product is stopped and reboots the host
@@ -60,7 +60,11 @@ public final class PatchPlanner {
     /** The nodes that each warning concerns. */
     private final SortedMap<String, List<String>> warnings = new TreeMap<>();
 
-    private PatchPlanner(PlanInputs in, OperationRequest.Patch choice, SortedMap<String, ObservedModules> listed, SharedHosts hosts) {
+    private PatchPlanner(
+            PlanInputs in,
+            OperationRequest.Patch choice,
+            SortedMap<String, ObservedModules> listed,
+            SharedHosts hosts) {
         this.in = in;
         this.choice = choice;
         this.seen = new TreeMap<>();
@@ -71,7 +75,9 @@ public final class PatchPlanner {
             products.forEach((owner, cluster) -> {
                 ProductPackages product = new ProductPackages(cluster);
                 seen.computeIfPresent(node, (name, left) -> product.keptBack(owner, left));
-                list.modules().forEach(update -> product.reason(owner, update).ifPresent(why -> warn(update.name() + " is " + why, node)));
+                list.modules()
+                        .forEach(update -> product.reason(owner, update)
+                                .ifPresent(why -> warn(update.name() + " is " + why, node)));
             });
             for (ObservedModule update : list.modules()) {
                 if (update.owner().equals(UNFINISHED) && isUpdate(update)) {
@@ -99,11 +105,14 @@ public final class PatchPlanner {
             PlanRequest request,
             Recipe system,
             OperationRequest.Patch choice,
-            SortedMap<String, ObservedModules> seen, SharedHosts hosts) {
+            SortedMap<String, ObservedModules> seen,
+            SharedHosts hosts) {
         PatchPlanner planner = new PatchPlanner(in, choice, seen, hosts);
         NodeSelection selection = request.options().selection();
         List<Inventory.Node> candidates = hosts.onePerHost(in.selected(selection));
-        Optional<Refused> refused = ReloadPlanBuilder.unlisted(candidates, seen, "packages", "which packages it could update").or(planner::tooMany);
+        Optional<Refused> refused = ReloadPlanBuilder.unlisted(
+                        candidates, seen, "packages", "which packages it could update")
+                .or(planner::tooMany);
         if (refused.isPresent()) {
             return refused.get();
         }
@@ -114,19 +123,28 @@ public final class PatchPlanner {
             return unchecked.get();
         }
         List<Neighbour> neighbours = hosts.neighbours(nodes);
- Optional<Refused> unavailable = hosts.unavailable(neighbours, request.options().mode().equals(Optional.of(Mode.FULL_STOP)));
- if (unavailable.isPresent()) {
- return unavailable.get();
- }
- return nodes.isEmpty() ? planner.upToDate()
+        Optional<Refused> unavailable =
+                hosts.unavailable(neighbours, request.options().mode().equals(Optional.of(Mode.FULL_STOP)));
+        if (unavailable.isPresent()) {
+            return unavailable.get();
+        }
+        return nodes.isEmpty()
+                ? planner.upToDate()
                 : RestartPlanner.plan(
                         in,
                         request,
                         new RestartPlanner.Patching(
-                                hosts.extended(merged(in.recipe(), system), nodes), nodes, neighbours, patch,
+                                hosts.extended(merged(in.recipe(), system), nodes),
+                                nodes,
+                                neighbours,
+                                patch,
                                 planner.unsure(),
                                 planner.byHand(),
-                                Stream.concat(planner.warnings.entrySet().stream().map(w -> NameLists.text(w.getValue()) + ": " + w.getKey()), hosts.objections(neighbours).stream()).toList()));
+                                Stream.concat(
+                                                planner.warnings.entrySet().stream()
+                                                        .map(w -> NameLists.text(w.getValue()) + ": " + w.getKey()),
+                                                hosts.objections(neighbours).stream())
+                                        .toList()));
     }
 
     /** The product's recipe, with the patch phases taken from the operating system's recipe. */
@@ -169,7 +187,8 @@ public final class PatchPlanner {
     }
 
     /** The selected nodes that have packages to install or need a reboot. */
-    private List<Inventory.Node> nodes(Patch patch, List<Inventory.Node> candidates) { return candidates.stream()
+    private List<Inventory.Node> nodes(Patch patch, List<Inventory.Node> candidates) {
+        return candidates.stream()
                 .filter(n -> patch.packages().containsKey(n.name())
                         || choice.reboot() == Reboot.ALWAYS
                         || (choice.reboot() == Reboot.WHEN_NEEDED && pending(n.name())))

@@ -1,8 +1,5 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.coordinator.domain.inventory.GroupId;
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -11,7 +8,9 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -32,6 +31,7 @@ import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.layout.AvailabilityBounds;
 import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.Estimates;
@@ -88,7 +88,9 @@ public final class RestartPlanner {
      */
     record Patching(
             Recipe recipe,
-            List<Inventory.Node> nodes, List<Neighbour> neighbours, Patch patch,
+            List<Inventory.Node> nodes,
+            List<Neighbour> neighbours,
+            Patch patch,
             List<Reason> unsure,
             List<String> byHand,
             List<String> warnings) {}
@@ -112,19 +114,18 @@ public final class RestartPlanner {
         }
         FullStop strategy = BatchLayout.strategy(recipe, nodes.size());
         List<Neighbour> neighbours = patching.map(Patching::neighbours).orElse(List.of());
- List<TurnOrder.Turn> turns = stop
+        List<TurnOrder.Turn> turns = stop
                 ? TurnOrder.fullStop(in, nodes)
-                : TurnOrder.soft(
-                        in,
-                        request.options(), nodes, neighbours.isEmpty(), false, false);
+                : TurnOrder.soft(in, request.options(), nodes, neighbours.isEmpty(), false, false);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
         List<String> oneByOne = order.stream().flatMap(List::stream).toList();
- // The products on shared hosts may depend on each other in any order.
- List<Topology.Wave> waves = neighbours.isEmpty() ? in.topology().waves(oneByOne) : List.of(new Topology.Wave(GroupId.NONE, oneByOne, true));
- BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false, Set.of());
+        // The products on shared hosts may depend on each other in any order.
+        List<Topology.Wave> waves = neighbours.isEmpty()
+                ? in.topology().waves(oneByOne)
+                : List.of(new Topology.Wave(GroupId.NONE, oneByOne, true));
+        BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false, Set.of());
         List<Batch> batches = stop
-                ? BatchLayout.fullStop(
-                        recipe, strategy, oneByOne, waves, estimates, scope)
+                ? BatchLayout.fullStop(recipe, strategy, oneByOne, waves, estimates, scope)
                 : BatchLayout.soft(recipe, order, estimates, scope);
         TurnsBuilder places = new TurnsBuilder();
         places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());
@@ -132,7 +133,8 @@ public final class RestartPlanner {
         warnings.addAll(AvailabilityWarnings.of(in, nodes, false));
         patching.ifPresent(p -> warnings.addAll(p.warnings()));
         return new Planned(PlanBuilder.of(in, request, in::member)
-                .neighbours(neighbours).turns(places.turns())
+                .neighbours(neighbours)
+                .turns(places.turns())
                 .evidence(Evidence.of(byHand(batches), warnings))
                 .basis(PlanBasis.stopped(in.stopped()))
                 .build(operation, List.of(hop(stop, strategy)), batches));

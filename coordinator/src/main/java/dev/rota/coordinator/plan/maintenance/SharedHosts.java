@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import java.util.TreeSet;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
@@ -40,12 +39,15 @@ public final class SharedHosts {
     /** The first of these nodes on each host. Its agent patches the host. */
     public static List<String> onePerHost(List<String> nodes, Map<String, List<String>> beside) {
         List<String> first = new ArrayList<>();
-        nodes.stream().filter(n -> beside.getOrDefault(n, List.of()).stream().noneMatch(first::contains)).forEachOrdered(first::add);
+        nodes.stream()
+                .filter(n -> beside.getOrDefault(n, List.of()).stream().noneMatch(first::contains))
+                .forEachOrdered(first::add);
         return List.copyOf(first);
     }
 
     List<Inventory.Node> onePerHost(List<Inventory.Node> nodes) {
-        Set<String> first = Set.copyOf(onePerHost(nodes.stream().map(Inventory.Node::name).toList(), beside));
+        Set<String> first =
+                Set.copyOf(onePerHost(nodes.stream().map(Inventory.Node::name).toList(), beside));
         return nodes.stream().filter(n -> first.contains(n.name())).toList();
     }
 
@@ -53,7 +55,12 @@ public final class SharedHosts {
     Map<String, PlanInputs> on(String node) {
         Map<String, PlanInputs> found = new TreeMap<>();
         for (String other : beside.getOrDefault(node, List.of())) {
-            found.put(other, clusters.stream().filter(c -> c.cluster().nodeNames().contains(other)).findFirst().orElseThrow());
+            found.put(
+                    other,
+                    clusters.stream()
+                            .filter(c -> c.cluster().nodeNames().contains(other))
+                            .findFirst()
+                            .orElseThrow());
         }
         return found;
     }
@@ -66,12 +73,20 @@ public final class SharedHosts {
                 PlanInputs in = e.getValue();
                 String shares = e.getKey() + " shares the host of " + n.name();
                 if (selection.excluded().contains(e.getKey())) {
-                    return Optional.of(new Refused(RefusalCode.SELECTION, shares + ", so it cannot be excluded alone; include it" + exclude));
+                    return Optional.of(new Refused(
+                            RefusalCode.SELECTION, shares + ", so it cannot be excluded alone; include it" + exclude));
                 } else if (!serves(own, n.name()) || !serves(in, e.getKey())) {
-                    return Optional.of(new Refused(RefusalCode.NODE_UNKNOWN, shares + ", and " + (serves(own, n.name()) ? e.getKey() : n.name())
-                            + " is not seen serving; repair it" + exclude));
-                } else if (in.recipe().phases().values().stream().anyMatch(p -> p.phase() == Phase.LEAVE || (p.on() == Recipe.On.PEER && Neighbour.PHASES.contains(p.phase())))) {
-                    return Optional.of(new Refused(RefusalCode.RECIPE_UNFIT, shares + ", and its turn needs its peers; patch the host with 'rota patch " + in.cluster().name() + "'"));
+                    return Optional.of(new Refused(
+                            RefusalCode.NODE_UNKNOWN,
+                            shares + ", and " + (serves(own, n.name()) ? e.getKey() : n.name())
+                                    + " is not seen serving; repair it" + exclude));
+                } else if (in.recipe().phases().values().stream()
+                        .anyMatch(p -> p.phase() == Phase.LEAVE
+                                || (p.on() == Recipe.On.PEER && Neighbour.PHASES.contains(p.phase())))) {
+                    return Optional.of(new Refused(
+                            RefusalCode.RECIPE_UNFIT,
+                            shares + ", and its turn needs its peers; patch the host with 'rota patch "
+                                    + in.cluster().name() + "'"));
                 }
                 Optional<Refused> unassigned = in.topology().refusal();
                 if (unassigned.isPresent()) {
@@ -83,7 +98,9 @@ public final class SharedHosts {
     }
 
     private static boolean serves(PlanInputs in, String node) {
-        return Optional.ofNullable(in.observations().get(node)).filter(o -> o.healthy() && o.version().isPresent()).isPresent();
+        return Optional.ofNullable(in.observations().get(node))
+                .filter(o -> o.healthy() && o.version().isPresent())
+                .isPresent();
     }
 
     /** The neighbours of nodes without a {@link #refusal}. */
@@ -96,9 +113,21 @@ public final class SharedHosts {
     private static Neighbour neighbour(String node, String beside, PlanInputs whole) {
         PlanInputs in = whole.serving();
         NodeObservation seen = Objects.requireNonNull(in.observations().get(node));
-        return new Neighbour(node, beside, in.cluster().name(), in.recipe().name(), in.recipe().digest(), seen.version().orElseThrow(), seen.member(),
-                Neighbour.PHASES.stream().filter(in.recipe().phases()::containsKey).toList(),
-                in.topology().groups(RolloutOptions.DEFAULT).stream().filter(g -> g.has(node)).findFirst().orElseThrow(),
+        return new Neighbour(
+                node,
+                beside,
+                in.cluster().name(),
+                in.recipe().name(),
+                in.recipe().digest(),
+                seen.version().orElseThrow(),
+                seen.member(),
+                Neighbour.PHASES.stream()
+                        .filter(in.recipe().phases()::containsKey)
+                        .toList(),
+                in.topology().groups(RolloutOptions.DEFAULT).stream()
+                        .filter(g -> g.has(node))
+                        .findFirst()
+                        .orElseThrow(),
                 seen.smoke().map(s -> List.copyOf(s.failures().keySet())).orElse(List.of()));
     }
 
@@ -107,12 +136,26 @@ public final class SharedHosts {
         Map<String, NodeObservation> view = new TreeMap<>();
         clusters.forEach(c -> view.putAll(c.observations()));
         for (Neighbour n : neighbours) {
-            Set<String> out = HostTurn.nodes(neighbours.stream().filter(other -> fullStop || other.beside().equals(n.beside())).toList());
+            Set<String> out = HostTurn.nodes(neighbours.stream()
+                    .filter(other -> fullStop || other.beside().equals(n.beside()))
+                    .toList());
             Optional<Refused> refused = HostTurn.quorumLost(n, out, view)
                     .filter(why -> !HostTurn.outage(n, neighbours))
-                    .map(why -> new Refused(RefusalCode.QUORUM, why + (fullStop ? "; patch the hosts one by one, without --mode full-stop" : "; start its members that are down, or add one")))
-                    .or(() -> !fullStop && n.group().absent() > 0 && out.containsAll(n.group().nodes())
-                            ? Optional.of(new Refused(RefusalCode.MIN_SERVING, "no other node of cluster " + n.cluster() + " serves" + n.group().id().where() + " while the host of " + n.node() + " is patched; start one, or leave the host out with --exclude " + n.beside()))
+                    .map(why -> new Refused(
+                            RefusalCode.QUORUM,
+                            why
+                                    + (fullStop
+                                            ? "; patch the hosts one by one, without --mode full-stop"
+                                            : "; start its members that are down, or add one")))
+                    .or(() -> !fullStop
+                                    && n.group().absent() > 0
+                                    && out.containsAll(n.group().nodes())
+                            ? Optional.of(new Refused(
+                                    RefusalCode.MIN_SERVING,
+                                    "no other node of cluster " + n.cluster() + " serves"
+                                            + n.group().id().where() + " while the host of " + n.node()
+                                            + " is patched; start one, or leave the host out with --exclude "
+                                            + n.beside()))
                             : Optional.empty());
             if (refused.isPresent()) {
                 return refused;
@@ -124,7 +167,9 @@ public final class SharedHosts {
     /** The objections of {@code ok_to_stop} among the neighbours. */
     List<String> objections(List<Neighbour> neighbours) {
         List<String> nodes = neighbours.stream().map(Neighbour::node).toList();
-        return clusters.stream().flatMap(in -> AvailabilityWarnings.objections(in, nodes).stream()).toList();
+        return clusters.stream()
+                .flatMap(in -> AvailabilityWarnings.objections(in, nodes).stream())
+                .toList();
     }
 
     /** The recipe with every phase that a neighbour on these hosts has, and the longest time limit of each. */
@@ -135,8 +180,20 @@ public final class SharedHosts {
                 .flatMap(n -> on(n.name()).values().stream())
                 .flatMap(in -> in.recipe().phases().values().stream())
                 .filter(spec -> Neighbour.PHASES.contains(spec.phase()))
-                .forEach(spec -> phases.merge(spec.phase(), spec, (own, other) -> own.within().compareTo(other.within()) >= 0 ? own
-                        : new PhaseSpec(own.phase(), own.on(), own.once(), own.stopped(), other.within(), own.estimate(), own.actions(), own.undo())));
+                .forEach(spec -> phases.merge(
+                        spec.phase(),
+                        spec,
+                        (own, other) -> own.within().compareTo(other.within()) >= 0
+                                ? own
+                                : new PhaseSpec(
+                                        own.phase(),
+                                        own.on(),
+                                        own.once(),
+                                        own.stopped(),
+                                        other.within(),
+                                        own.estimate(),
+                                        own.actions(),
+                                        own.undo())));
         return recipe.with(Collections.unmodifiableMap(phases));
     }
 }

@@ -137,7 +137,9 @@ final class RecoveryPlanBuilder {
         if (mode == Mode.SOFT) {
             return layout.soft();
         }
-        return strategy(hop) == FullStop.SHRINK ? layout.shrink(trial) : layout.stopAll(trial, in.topology().waves(order));
+        return strategy(hop) == FullStop.SHRINK
+                ? layout.shrink(trial)
+                : layout.stopAll(trial, in.topology().waves(order));
     }
 
     private Set<String> notRestarted(Collection<String> nodes) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.rollback;
 
-import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -24,6 +23,7 @@ import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.plan.PlanBuilder;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.path.KnownReleases;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,8 +121,10 @@ public final class RepairPlanner {
 
     private Result plan() {
         lastStoppedFirst().forEach(this::bringBack);
-        if (topology().waves(returning.stream().map(Lane::node).toList()).stream().anyMatch(Topology.Wave::together) || in.recipe().availability().quorum()) {
- startAllThenVerify();
+        if (topology().waves(returning.stream().map(Lane::node).toList()).stream()
+                        .anyMatch(Topology.Wave::together)
+                || in.recipe().availability().quorum()) {
+            startAllThenVerify();
         } else {
             returning.forEach(lane -> batches.add(new Batch("bring back " + lane.node(), List.of(lane), true)));
         }
@@ -141,10 +143,10 @@ public final class RepairPlanner {
     }
 
     private Topology topology() {
- return new Topology(in.cluster(), in.recipe(), in.observations(), List.of());
- }
+        return new Topology(in.cluster(), in.recipe(), in.observations(), List.of());
+    }
 
- /** A member may not finish starting until a majority runs. */
+    /** A member may not finish starting until a majority runs. */
     private void startAllThenVerify() {
         List<Lane> starts = lanes(true);
         long running = RepairEligibility.running(in) + starts.size();
@@ -302,7 +304,9 @@ public final class RepairPlanner {
                 List.of(),
                 RollbackPath.NONE);
         return new PlanBuilder(
-                        in.cluster(), in.recipe(), n -> member(n, proven), RolloutOptions.DEFAULT, in.now(), in.by()).topology(topology()).build(new Operation.Repair(), List.of(hop), batches);
+                        in.cluster(), in.recipe(), n -> member(n, proven), RolloutOptions.DEFAULT, in.now(), in.by())
+                .topology(topology())
+                .build(new Operation.Repair(), List.of(hop), batches);
     }
 
     private ArtifactRef artifact(Found proven) {

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.plan.rollback;
 
-import dev.rota.coordinator.plan.Topology;
-import dev.rota.coordinator.plan.layout.StartOrder;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.On;
@@ -9,9 +7,11 @@ import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.CompensationBatch;
 import dev.rota.coordinator.plan.layout.Estimates;
+import dev.rota.coordinator.plan.layout.StartOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -152,7 +152,7 @@ final class RollbackLayout {
         all("install", List.of(Phase.INSTALL), false);
         all("restore", List.of(Phase.RESTORE), false);
         StartOrder.lay(waves, false, (title, who, phases) -> some(title, who, phases, false));
-all("undrain", List.of(Phase.UNDRAIN), false);
+        all("undrain", List.of(Phase.UNDRAIN), false);
         undo();
         all("clean up", List.of(Phase.CLEANUP), true);
         return List.copyOf(batches);

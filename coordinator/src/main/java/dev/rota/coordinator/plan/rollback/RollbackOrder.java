@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.rollback;
 
-import dev.rota.coordinator.plan.Topology;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Turns.Why;
 import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.layout.TurnOrder;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +41,11 @@ final class RollbackOrder {
     /** Sorts these nodes. In a full stop, the last one starts first. */
     List<String> of(List<Inventory.Node> nodes, boolean soft) {
         Topology topology = in.topology();
- return nodes.stream().map(Inventory.Node::name).sorted(Comparator.comparingInt(topology::rank).reversed().thenComparing(this::leads)
+        return nodes.stream()
+                .map(Inventory.Node::name)
+                .sorted(Comparator.comparingInt(topology::rank)
+                        .reversed()
+                        .thenComparing(this::leads)
                         .thenComparing(this::healthy)
                         .thenComparingInt(n -> soft || healthy(n) ? 0 : stopOrder.indexOf(n))
                         .thenComparing(

@@ -149,6 +149,7 @@ public final class SelfUpgradePlanner {
                 false,
                 release.artifact(),
                 List.of(new RollbackNote(false, Operation.SelfUpgrade.ONE_WAY, Optional.empty())),
-                new RollbackPath(List.of(), Optional.empty(), false, false, Operation.SelfUpgrade.ONE_WAY, false, false));
+                new RollbackPath(
+                        List.of(), Optional.empty(), false, false, Operation.SelfUpgrade.ONE_WAY, false, false));
     }
 }

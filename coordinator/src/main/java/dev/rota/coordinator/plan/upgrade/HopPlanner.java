@@ -245,7 +245,11 @@ final class HopPlanner {
         List<TurnOrder.Turn> turns = soft
                 ? TurnOrder.soft(
                         in,
-                        request.options(), nodes, true, BatchLayout.migratesOnce(in.recipe()), hop.change() == Change.DOWNGRADE)
+                        request.options(),
+                        nodes,
+                        true,
+                        BatchLayout.migratesOnce(in.recipe()),
+                        hop.change() == Change.DOWNGRADE)
                 : TurnOrder.fullStop(in, nodes);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
         List<String> oneByOne = order.stream().flatMap(List::stream).toList();
@@ -260,7 +264,8 @@ final class HopPlanner {
                 OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes, migrated);
         List<Plan.Batch> work = soft
                 ? BatchLayout.soft(in.recipe(), order, estimates, scope)
-                : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, in.topology().waves(oneByOne), estimates, scope);
+                : BatchLayout.fullStop(
+                        in.recipe(), strategy, oneByOne, in.topology().waves(oneByOne), estimates, scope);
         Optional<Refused> unprotected = withoutBackup(hop, work, soft);
         if (unprotected.isPresent()) {
             return unprotected;

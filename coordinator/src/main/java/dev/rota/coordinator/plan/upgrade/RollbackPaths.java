@@ -59,7 +59,8 @@ public final class RollbackPaths {
             boolean converts) {
         boolean kept = !converts && keepsData(recipe, hop);
         boolean downgrades = recipe.downgradeAllowed(hop.from(), hop.to());
-        boolean whileMixed = !converts && !downgrades && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT;
+        boolean whileMixed =
+                !converts && !downgrades && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT;
         // One node's revert would change the shared data that upgraded nodes use. The old release runs on it unchanged.
         boolean revertsShared = mode == Mode.SOFT && recipe.dataShared() && !new DataFit(recipe).migratesOnce();
         return new RollbackPath(

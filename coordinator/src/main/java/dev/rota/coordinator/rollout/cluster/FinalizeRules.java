@@ -1,9 +1,9 @@
 package dev.rota.coordinator.rollout.cluster;
 
-import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Quorum;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -58,17 +58,17 @@ public final class FinalizeRules {
             }
         }
         for (NodeGroup group : s.plan().groups()) {
- Optional<Quorum> members = QuorumRules.observed(s, group, view);
-        if (members.isEmpty()) {
-            problems.add(new GateProblem(HoldCode.MEMBERS_DISAGREE, "no node reports the voting members"));
-        } else if (!members.get().unobserved().isEmpty()) {
-            problems.add(new GateProblem(
-                    HoldCode.MEMBERS_DISAGREE,
-                    "the version of member " + members.get().unobserved().first()
-                            + " is unknown, because it is not in the inventory"));
+            Optional<Quorum> members = QuorumRules.observed(s, group, view);
+            if (members.isEmpty()) {
+                problems.add(new GateProblem(HoldCode.MEMBERS_DISAGREE, "no node reports the voting members"));
+            } else if (!members.get().unobserved().isEmpty()) {
+                problems.add(new GateProblem(
+                        HoldCode.MEMBERS_DISAGREE,
+                        "the version of member " + members.get().unobserved().first()
+                                + " is unknown, because it is not in the inventory"));
+            }
         }
-}
- return problems;
+        return problems;
     }
 
     /** Why the node may not start the finalize step from this state. */

@@ -61,7 +61,9 @@ public final class LeaderDeferral {
     /** Both must belong to one group. Nodes whose turns run in parallel must share a zone. */
     private static boolean interchangeable(RolloutState s, String node, int later, Plan.Lane other) {
         Plan plan = s.plan();
-        if (!phases(s.lane(node)).equals(phases(other.steps())) || s.leftOut(other.node()) || plan.safeguards().groups().stream().anyMatch(g -> g.has(node) != g.has(other.node()))) {
+        if (!phases(s.lane(node)).equals(phases(other.steps()))
+                || s.leftOut(other.node())
+                || plan.safeguards().groups().stream().anyMatch(g -> g.has(node) != g.has(other.node()))) {
             return false;
         }
         if (plan.upgradesRota()) {

@@ -36,12 +36,16 @@ public final class NeighbourRules {
 
     /** Whether the stop of a node needs a fresh check of a neighbour's quorum. */
     public static boolean keepQuorum(RolloutState s, String node) {
-        return s.hop().mode() == Mode.SOFT && s.plan().neighboursOf(node).stream().anyMatch(n -> n.group().checks().quorum());
+        return s.hop().mode() == Mode.SOFT
+                && s.plan().neighboursOf(node).stream()
+                        .anyMatch(n -> n.group().checks().quorum());
     }
 
     /** What keeps a gate from passing. In a rollback, which {@code cures} the host, a failing neighbour has no veto on its own stop. */
-    public static List<GateProblem> problems(RolloutState s, NodeState.Gating gate, Event.GateObserved e, boolean cures) {
-        NeighbourRules rules = new NeighbourRules(s.plan().neighboursOf(e.node()), e.checkResults().neighbours());
+    public static List<GateProblem> problems(
+            RolloutState s, NodeState.Gating gate, Event.GateObserved e, boolean cures) {
+        NeighbourRules rules = new NeighbourRules(
+                s.plan().neighboursOf(e.node()), e.checkResults().neighbours());
         for (Neighbour n : rules.neighbours) {
             boolean soft = s.hop().mode() == Mode.SOFT;
             if (gate.purpose() == GatePurpose.TAKE_OUT) {
@@ -64,7 +68,10 @@ public final class NeighbourRules {
 
     private void takeOut(Neighbour n, boolean cures) {
         n.group().nodes().stream().filter(node -> !host.contains(node)).forEach(node -> serves(n, node));
-        if (cures && Optional.ofNullable(view.get(n.node())).filter(o -> !o.healthy()).isPresent()) {
+        if (cures
+                && Optional.ofNullable(view.get(n.node()))
+                        .filter(o -> !o.healthy())
+                        .isPresent()) {
             return;
         }
         serving(n).ifPresent(o -> {
@@ -80,7 +87,8 @@ public final class NeighbourRules {
             if (n.group().checks().membersCompared() && o.members().isEmpty()) {
                 add(HoldCode.MEMBERS_DISAGREE, n, n.node() + " reports no member list");
             }
-            MembershipCheck.disagreements(n.group().nodes(), view).forEach(why -> add(HoldCode.MEMBERS_DISAGREE, n, why));
+            MembershipCheck.disagreements(n.group().nodes(), view)
+                    .forEach(why -> add(HoldCode.MEMBERS_DISAGREE, n, why));
             o.smoke().map(SmokeReport::failures).orElse(new TreeMap<>()).forEach((test, cause) -> {
                 if (!n.failingTests().contains(test)) {
                     add(HoldCode.SMOKE_FAILED, n, "smoke test '" + test + "' fails on " + n.node() + ": " + cause);
@@ -94,7 +102,11 @@ public final class NeighbourRules {
         Optional<NodeObservation> seen = Optional.ofNullable(view.get(n.node())).filter(NodeObservation::healthy);
         serves(n, n.node());
         seen.filter(o -> !o.version().equals(Optional.of(n.version())))
-                .ifPresent(o -> add(HoldCode.VERSION_WRONG, n, "expected version " + n.version() + " on " + n.node() + ", found " + o.version().map(Version::text).orElse("none")));
+                .ifPresent(o -> add(
+                        HoldCode.VERSION_WRONG,
+                        n,
+                        "expected version " + n.version() + " on " + n.node() + ", found "
+                                + o.version().map(Version::text).orElse("none")));
         return seen;
     }
 
@@ -108,6 +120,7 @@ public final class NeighbourRules {
     }
 
     private void add(HoldCode code, Neighbour n, String sentence) {
-        problems.add(new GateProblem(code, "cluster " + n.cluster() + " shares the host of " + n.beside() + ", and " + sentence));
+        problems.add(new GateProblem(
+                code, "cluster " + n.cluster() + " shares the host of " + n.beside() + ", and " + sentence));
     }
 }

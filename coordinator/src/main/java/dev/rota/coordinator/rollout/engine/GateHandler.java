@@ -257,10 +257,12 @@ public final class GateHandler {
     }
 
     private static boolean asksProduct(Plan plan) {
- return plan.safeguards().okToStop() || plan.safeguards().neighbours().stream().anyMatch(n -> n.group().checks().okToStop());
- }
+        return plan.safeguards().okToStop()
+                || plan.safeguards().neighbours().stream()
+                        .anyMatch(n -> n.group().checks().okToStop());
+    }
 
- private static boolean objects(Event.GateObserved e) {
+    private static boolean objects(Event.GateObserved e) {
         return Optional.ofNullable(e.view().get(e.node()))
                 .flatMap(NodeObservation::stopObjection)
                 .filter(objection -> !objection.isEmpty())

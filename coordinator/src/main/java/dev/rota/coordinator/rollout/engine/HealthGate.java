@@ -1,14 +1,12 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.domain.inventory.GroupId;
-import dev.rota.coordinator.domain.inventory.NodeGroup;
-import dev.rota.coordinator.rollout.cluster.NeighbourRules;
-import java.util.stream.Collectors;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.MemberListCache;
 import dev.rota.coordinator.domain.inventory.MemberMismatch;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.FailureDomains;
@@ -17,6 +15,7 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
@@ -36,6 +35,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Evaluates observations and lists the problems that keep a gate from passing. */
 final class HealthGate {
@@ -50,7 +50,7 @@ final class HealthGate {
     private final SortedMap<String, String> members;
 
     private final NodeGroup group;
- private final SortedSet<String> elsewhere;
+    private final SortedSet<String> elsewhere;
     private final List<GateProblem> problems = new ArrayList<>();
 
     private HealthGate(RolloutState state, String node, Map<String, NodeObservation> view, boolean known) {
@@ -60,7 +60,7 @@ final class HealthGate {
         this.node = node;
         this.view = view;
         this.known = known;
- this.group = plan.groupOf(node);
+        this.group = plan.groupOf(node);
         this.back = state.node(node) instanceof NodeState.Gating g && PendingEffects.rollsBack(state, node, g.step());
         this.members = new TreeMap<>();
         for (Plan.Member m : plan.members()) {
@@ -110,7 +110,7 @@ final class HealthGate {
             }
         }
         h.problems.addAll(NeighbourRules.problems(state, gate, e, h.cures()));
- return List.copyOf(h.problems);
+        return List.copyOf(h.problems);
     }
 
     private void quorum() {
@@ -119,9 +119,7 @@ final class HealthGate {
 
     /** A node whose backup is restored gets the later writes from its peers. One that leaves is guarded by the leave gate. */
     private void writesSurviveRestore() {
-        List<String> peers = group.nodes().stream()
-                .filter(n -> !n.equals(node))
-                .toList();
+        List<String> peers = group.nodes().stream().filter(n -> !n.equals(node)).toList();
         if (back
                 && NodeRollbackSteps.restoresFromPeers(state, node)
                 && peers.stream()
@@ -130,7 +128,9 @@ final class HealthGate {
             add(
                     HoldCode.NO_PEER,
                     "no other node is seen running, so the restore could lose the writes since the backup of " + node
-                            + (peers.isEmpty() ? "; abort, and plan a rollback" : "; start one of " + NameLists.text(peers) + " and retry, or abort"));
+                            + (peers.isEmpty()
+                                    ? "; abort, and plan a rollback"
+                                    : "; start one of " + NameLists.text(peers) + " and retry, or abort"));
         }
     }
 
@@ -160,23 +160,31 @@ final class HealthGate {
         String objection =
                 own.stopObjection().orElse(group.checks().okToStop() ? "its agent did not evaluate the check" : "");
         if (objection.isEmpty()) {
- return;
- }
- List<String> causes = members.keySet().stream().filter(n -> group.has(n) && own.stopCauses().contains(members.get(n))).toList();
- (causes.isEmpty() ? List.of(group.checks().okToStop() ? "" : node) : causes)
-         .forEach(cause -> add(HoldCode.NOT_OK_TO_STOP, node + " is not ok to stop: " + objection, cause));
- }
+            return;
+        }
+        List<String> causes = members.keySet().stream()
+                .filter(n -> group.has(n) && own.stopCauses().contains(members.get(n)))
+                .toList();
+        (causes.isEmpty() ? List.of(group.checks().okToStop() ? "" : node) : causes)
+                .forEach(cause -> add(HoldCode.NOT_OK_TO_STOP, node + " is not ok to stop: " + objection, cause));
+    }
 
- /** The limits protect nothing once a node belongs to another group than planned, as when a replica moves to another shard. */
- private void groupsUnchanged() {
-     for (NodeGroup planned : plan.safeguards().groups()) {
-         planned.nodes().stream()
-                 .flatMap(n -> Optional.ofNullable(view.get(n)).stream())
-                 .filter(o -> o.healthy() && !o.group().equals(planned.id()) && !plan.operation().onlyCompensates())
-                 .forEach(o -> add(HoldCode.MEMBERS_DISAGREE, o.node() + " was planned in " + planned.id().label() + ", and now reports "
-                         + (o.group().mayBe(planned.id()) ? "no shard" : o.group().label() + "; abort, and plan again")));
-     }
- }
+    /** The limits protect nothing once a node belongs to another group than planned, as when a replica moves to another shard. */
+    private void groupsUnchanged() {
+        for (NodeGroup planned : plan.safeguards().groups()) {
+            planned.nodes().stream()
+                    .flatMap(n -> Optional.ofNullable(view.get(n)).stream())
+                    .filter(o -> o.healthy()
+                            && !o.group().equals(planned.id())
+                            && !plan.operation().onlyCompensates())
+                    .forEach(o -> add(
+                            HoldCode.MEMBERS_DISAGREE,
+                            o.node() + " was planned in " + planned.id().label() + ", and now reports "
+                                    + (o.group().mayBe(planned.id())
+                                            ? "no shard"
+                                            : o.group().label() + "; abort, and plan again")));
+        }
+    }
 
     private void takeOut() {
         quorum();
@@ -188,8 +196,8 @@ final class HealthGate {
         membersAgree(!healthy(node), elsewhere, membersOf(elsewhere));
         replicasAlike(false);
         versionsKnown();
- groupsUnchanged();
- productAgrees();
+        groupsUnchanged();
+        productAgrees();
     }
 
     /**
@@ -278,7 +286,11 @@ final class HealthGate {
 
     /** Whether clients can be expected to reach the service. While all nodes of a group are drained, they cannot until the first one is undrained. */
     private boolean reachable() {
-        return plan.groups().stream().allMatch(g -> g.nodes().stream().anyMatch(n -> n.equals(node) ? !state.hasAhead(node, Phase.UNDRAIN) : state.facts().serving(n)));
+        return plan.groups().stream()
+                .allMatch(g -> g.nodes().stream()
+                        .anyMatch(n -> n.equals(node)
+                                ? !state.hasAhead(node, Phase.UNDRAIN)
+                                : state.facts().serving(n)));
     }
 
     /** A node that did not serve before the start takes a slot like one that was taken out. */
@@ -287,15 +299,19 @@ final class HealthGate {
         List<String> down = members.keySet().stream()
                 .filter(n -> !n.equals(node) && excused(n))
                 .toList();
-        List<String> blocking = down.stream().filter(n -> group.has(n) && !state.passedOver(n)).toList();
+        List<String> blocking =
+                down.stream().filter(n -> group.has(n) && !state.passedOver(n)).toList();
         absent.addAll(blocking);
         absent.remove(node);
         SortedSet<String> own = group.among(absent);
- int out = own.size();
- if (out > 0 && out + 1 > group.maxUnavailable()) {
+        int out = own.size();
+        if (out > 0 && out + 1 > group.maxUnavailable()) {
             add(
                     HoldCode.NO_SLOT,
-                    NameLists.text(own) + (out == 1 ? " is" : " are") + " already out of service, and " + (group.id().equals(GroupId.NONE) ? "--max-unavailable" : "the limit" + group.id().where()) + " is " + group.maxUnavailable(),
+                    NameLists.text(own) + (out == 1 ? " is" : " are") + " already out of service, and "
+                            + (group.id().equals(GroupId.NONE)
+                                    ? "--max-unavailable"
+                                    : "the limit" + group.id().where()) + " is " + group.maxUnavailable(),
                     blocking.isEmpty() ? "" : blocking.get(0));
         }
         if (absent.isEmpty() && down.isEmpty()) {
@@ -310,9 +326,12 @@ final class HealthGate {
                     HoldCode.NO_SLOT,
                     "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without "
                             + NameLists.text(missing));
- } else if (group.nodes().size() - group.among(missing).size() < group.minServing()) {
- add(HoldCode.NO_SLOT, "fewer than " + group.minServing() + " nodes would serve" + group.id().where() + " without " + NameLists.text(group.among(missing)));
- }
+        } else if (group.nodes().size() - group.among(missing).size() < group.minServing()) {
+            add(
+                    HoldCode.NO_SLOT,
+                    "fewer than " + group.minServing() + " nodes would serve"
+                            + group.id().where() + " without " + NameLists.text(group.among(missing)));
+        }
         SortedSet<String> domains = FailureDomains.among(plan, then);
         if (domains.size() > 1) {
             add(
@@ -330,7 +349,8 @@ final class HealthGate {
         NodeObservation o = view.get(n);
         // A repair, or a rollback that restores a member of a quorum, must not wait for other nodes that are down.
         boolean restoresMember = back
-                && QuorumRules.apply(state, node) && state.node(node) instanceof Gating g
+                && QuorumRules.apply(state, node)
+                && state.node(node) instanceof Gating g
                 && g.purpose() == GatePurpose.VERIFY;
         if (state.passedOver(n) || plan.operation().onlyCompensates() || restoresMember) {
             return !healthy(n);
@@ -372,13 +392,15 @@ final class HealthGate {
      */
     private void membersAgree(boolean ownOptional, Set<String> unasked, Set<String> optional) {
         if (!group.checks().membersCompared()) {
- return;
- }
- SortedSet<String> peers = group.among(members.keySet());
- SortedSet<String> expected = names(peers);
- SortedSet<String> either = names(group.among(optional));
- either.addAll(group.strangers(plan.members().stream().collect(Collectors.toMap(Plan.Member::node, Plan.Member::member))));
- members.forEach((n, member) -> { if (!n.equals(node) && group.has(n) && excused(n)) {
+            return;
+        }
+        SortedSet<String> peers = group.among(members.keySet());
+        SortedSet<String> expected = names(peers);
+        SortedSet<String> either = names(group.among(optional));
+        either.addAll(group.strangers(
+                plan.members().stream().collect(Collectors.toMap(Plan.Member::node, Plan.Member::member))));
+        members.forEach((n, member) -> {
+            if (!n.equals(node) && group.has(n) && excused(n)) {
                 either.add(member);
             }
         });
@@ -386,7 +408,9 @@ final class HealthGate {
             either.add(plan.member(node).member());
         }
         MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
-        for (String n : peers) { NodeObservation o = view.get(n); if ((n.equals(node) && ownOptional) || unasked.contains(n) || (!n.equals(node) && excused(n))) {
+        for (String n : peers) {
+            NodeObservation o = view.get(n);
+            if ((n.equals(node) && ownOptional) || unasked.contains(n) || (!n.equals(node) && excused(n))) {
                 continue;
             }
             if (o == null) {
@@ -416,7 +440,8 @@ final class HealthGate {
         SortedSet<String> extra = without(listed, expected);
         Safeguards safeguards = plan.safeguards();
         return listed.containsAll(expected)
-                && (group.checks().quorum() || extra.size() <= safeguards.absent().size())
+                && (group.checks().quorum()
+                        || extra.size() <= safeguards.absent().size())
                 && plan.members().stream().noneMatch(m -> extra.contains(m.member()));
     }
 
@@ -451,7 +476,9 @@ final class HealthGate {
         }
         Optional<Map.Entry<String, SortedMap<String, String>>> reference = Optional.empty();
         List<String> unknown = new ArrayList<>();
-        for (String n : group.among(members.keySet())) { NodeObservation o = view.get(n); boolean own = n.equals(node);
+        for (String n : group.among(members.keySet())) {
+            NodeObservation o = view.get(n);
+            boolean own = n.equals(node);
             boolean mute = o != null && !o.healthy() && o.replicas().isEmpty();
             boolean between = elsewhere.contains(n) && (back || !healthy(n));
             if (o == null || between || (own && (gone || mute)) || (!own && mute && state.passedOver(n))) {

@@ -269,7 +269,11 @@ public final class NodeRollbackSteps {
         NodeObservation own = view.get(node);
         boolean optional =
                 step.phase() == Phase.DRAIN && s.rollbacks().containsKey(node) && !s.begun(node, Phase.UNDRAIN);
-        if (!optional || !s.plan().neighboursOf(node).isEmpty() || own == null || own.healthy() || NodeStatus.isMaster(node, view)) {
+        if (!optional
+                || !s.plan().neighboursOf(node).isEmpty()
+                || own == null
+                || own.healthy()
+                || NodeStatus.isMaster(node, view)) {
             return false;
         }
         boolean cameUp =

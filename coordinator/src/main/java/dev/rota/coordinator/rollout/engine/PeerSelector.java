@@ -1,7 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -46,7 +46,9 @@ final class PeerSelector {
     /** The serving peers in the node's group, or in the cluster if it is alone there, without those that are about to leave service. */
     private static Stream<String> serving(RolloutState state, String node) {
         NodeGroup group = state.plan().groupOf(node);
- List<String> all = state.plan().members().stream().map(Plan.Member::node).filter(n -> group.has(n) || group.single())
+        List<String> all = state.plan().members().stream()
+                .map(Plan.Member::node)
+                .filter(n -> group.has(n) || group.single())
                 .filter(n -> !n.equals(node) && state.facts().serving(n) && !ParallelTurnRules.isLeaving(state.node(n)))
                 .toList();
         List<String> reliable = all.stream().filter(n -> !mayBeDown(state, n)).toList();

@@ -1,12 +1,11 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.domain.inventory.NodeGroup;
-import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.FailureDomains;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ public final class SafetyRules {
             ReloadRules::oneAtATime,
             SafetyRules::lastServing,
             SafetyRules::quorumKept,
- SafetyRules::oneRoleAtATime,
+            SafetyRules::oneRoleAtATime,
             SafetyRules::finalizedOnce,
             SafetyRules::leavePermitted,
             SafetyRules::oneLeavesOrJoins,
@@ -81,13 +81,23 @@ public final class SafetyRules {
             return Optional.empty();
         }
         var out = after.facts().outOfService();
-        for (NodeGroup group : out.size() > plan.maxUnavailable() ? plan.groups() : plan.safeguards().groups()) {
+        for (NodeGroup group : out.size() > plan.maxUnavailable()
+                ? plan.groups()
+                : plan.safeguards().groups()) {
             int count = group.among(out).size();
             if (count > group.maxUnavailable()) {
-                return broken(1, after, count + " nodes would be out of service" + group.id().where() + ", the limit is " + group.maxUnavailable());
+                return broken(
+                        1,
+                        after,
+                        count + " nodes would be out of service" + group.id().where() + ", the limit is "
+                                + group.maxUnavailable());
             }
             if (count > 0 && group.nodes().size() - count < group.minServing()) {
-                return broken(1, after, "fewer than " + group.minServing() + " nodes would serve" + group.id().where());
+                return broken(
+                        1,
+                        after,
+                        "fewer than " + group.minServing() + " nodes would serve"
+                                + group.id().where());
             }
         }
         if (!out.isEmpty() && plan.members().size() - out.size() < plan.minServing()) {
@@ -145,7 +155,8 @@ public final class SafetyRules {
         return QuorumRules.violation(before, after)
                 .flatMap(why -> broken(16, after, why))
                 .or(() -> begun(before, after, Phase.STOP)
-                        .filter(n -> QuorumRules.apply(after, n) && before.facts().member(n)
+                        .filter(n -> QuorumRules.apply(after, n)
+                                && before.facts().member(n)
                                 && !(before.node(n) instanceof Gating))
                         .map(n -> new Violation(
                                 16, n, Phase.STOP, "rule 16: " + n + " would stop without a check of the quorum"))
@@ -155,11 +166,14 @@ public final class SafetyRules {
     private static Optional<Violation> oneRoleAtATime(RolloutState before, RolloutState after) {
         Set<String> out = after.facts().outOfService();
         List<String> roles = after.plan().safeguards().groups().stream()
-                .filter(group -> after.hop().mode() == Mode.SOFT && !group.among(out).isEmpty())
+                .filter(group ->
+                        after.hop().mode() == Mode.SOFT && !group.among(out).isEmpty())
                 .map(group -> group.id().role())
                 .distinct()
                 .toList();
-        return roles.size() > 1 ? broken(26, after, "the roles " + String.join(" and ", roles) + " would take turns at once") : Optional.empty();
+        return roles.size() > 1
+                ? broken(26, after, "the roles " + String.join(" and ", roles) + " would take turns at once")
+                : Optional.empty();
     }
 
     private static Optional<Violation> finalizedOnce(RolloutState before, RolloutState after) {

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
@@ -50,7 +50,8 @@ public final class SkipRules {
             return Optional.of("the quorum needs " + String.join(", ", faulty));
         }
         NodeGroup group = s.plan().groupOf(node);
- if (s.plan().members().size() - faulty.size() - 1 < s.plan().minServing() || group.nodes().size() - group.among(faulty).size() - 1 < group.minServing()) {
+        if (s.plan().members().size() - faulty.size() - 1 < s.plan().minServing()
+                || group.nodes().size() - group.among(faulty).size() - 1 < group.minServing()) {
             return Optional.of("too few nodes would serve without " + String.join(", ", faulty));
         }
         return faulty.stream()
@@ -68,7 +69,8 @@ public final class SkipRules {
         boolean clusterWide = stuck.gate().isPresent()
                 && !stepOnly(s, node, stuck)
                 && s.status() instanceof Held h
-                && h.faulty().isEmpty() && !h.is(HoldCode.NOT_OK_TO_STOP);
+                && h.faulty().isEmpty()
+                && !h.is(HoldCode.NOT_OK_TO_STOP);
         boolean moreTurns = s
                 .plan()
                 .batches()
@@ -82,7 +84,9 @@ public final class SkipRules {
     static List<String> faultyOthers(RolloutState s, String node, Stuck stuck) {
         return stuck.gate().isPresent()
                         && s.status() instanceof Held h
-                        && !h.faulty().contains(node) && !h.is(HoldCode.NOT_OK_TO_STOP) && !stepOnly(s, node, stuck)
+                        && !h.faulty().contains(node)
+                        && !h.is(HoldCode.NOT_OK_TO_STOP)
+                        && !stepOnly(s, node, stuck)
                 ? h.faulty()
                 : List.of();
     }
@@ -101,9 +105,10 @@ public final class SkipRules {
             return Optional.of(ifChanged);
         }
         if (precedesRoles(s, node)) {
- return Optional.of("other roles must not change before " + node + " has; abort, and if it stays stopped, plan again with --exclude " + node);
- }
- if (migratesForOthers(s, node)) {
+            return Optional.of("other roles must not change before " + node
+                    + " has; abort, and if it stays stopped, plan again with --exclude " + node);
+        }
+        if (migratesForOthers(s, node)) {
             return Optional.of("the turn of " + node
                     + " has the migration that the other nodes need; abort, and plan again with --exclude " + node);
         }

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.ManualStep;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -298,7 +298,9 @@ final class StepScheduler {
             case LEAVE -> Optional.of(GatePurpose.LEAVE);
             case JOIN -> Optional.of(GatePurpose.JOIN);
             case STOP ->
-                (QuorumRules.apply(s, node) && s.facts().member(node)) || NeighbourRules.keepQuorum(s, node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
+                (QuorumRules.apply(s, node) && s.facts().member(node)) || NeighbourRules.keepQuorum(s, node)
+                        ? Optional.of(GatePurpose.STOP)
+                        : Optional.empty();
             case RESTORE ->
                 NodeRollbackSteps.restoresFromPeers(s, node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
             case FINALIZE -> Optional.of(GatePurpose.FINALIZE);

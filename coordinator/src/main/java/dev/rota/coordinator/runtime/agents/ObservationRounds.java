@@ -1,15 +1,13 @@
 package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.coordinator.domain.inventory.Inventory;
-import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Observe;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -20,7 +18,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Requests fresh observations from groups of nodes. Confined to the event loop, except that responses may arrive on any
@@ -38,17 +38,21 @@ public final class ObservationRounds {
     private final Executor later;
     private final UnaryOperator<String> revision;
     private final Supplier<Inventory> inventory;
- private final Map<Long, Round> open = new ConcurrentHashMap<>();
+    private final Map<Long, Round> open = new ConcurrentHashMap<>();
     private volatile Roles known = new Roles(new Inventory(List.of()), Map.of());
- private long lastRequest;
+    private long lastRequest;
 
- private record Roles(Inventory inventory, Map<String, String> byNode) {}
+    private record Roles(Inventory inventory, Map<String, String> byNode) {}
 
     /** {@code later} posts a task to the loop from any thread. {@code revision} supplies the recipe digest for a node's cluster. */
     public ObservationRounds(
-            AgentLinks links, ScheduledExecutorService loop, Executor later, UnaryOperator<String> revision, Supplier<Inventory> inventory) {
- this.inventory = inventory;
- this.revision = revision;
+            AgentLinks links,
+            ScheduledExecutorService loop,
+            Executor later,
+            UnaryOperator<String> revision,
+            Supplier<Inventory> inventory) {
+        this.inventory = inventory;
+        this.revision = revision;
         this.links = links;
         this.loop = loop;
         this.later = later;
@@ -76,7 +80,9 @@ public final class ObservationRounds {
     void survey(Collection<String> nodes, Observe also, Consumer<SortedMap<String, NodeObservation>> done) {
         start(
                 nodes,
-                also.toBuilder().setMaster(true).setVoters(true).setSurvey(true).setSmoke(true), Set.of(), done);
+                also.toBuilder().setMaster(true).setVoters(true).setSurvey(true).setSmoke(true),
+                Set.of(),
+                done);
     }
 
     /** Observes the nodes. {@code done} runs on the loop with the responses that arrived in time. */
@@ -103,7 +109,11 @@ public final class ObservationRounds {
         Map<String, String> roles = roles();
         for (String node : nodes) {
             CoordinatorMessage own = stopping.contains(node) || roles.containsKey(node)
-                    ? ask.toBuilder().setObserve(ask.getObserve().toBuilder().setOkToStop(what.getOkToStop() || stopping.contains(node)).setRole(roles.getOrDefault(node, ""))).build()
+                    ? ask.toBuilder()
+                            .setObserve(ask.getObserve().toBuilder()
+                                    .setOkToStop(what.getOkToStop() || stopping.contains(node))
+                                    .setRole(roles.getOrDefault(node, "")))
+                            .build()
                     : ask;
             last |= !links.send(node, own) && round.without(node);
         }
@@ -116,7 +126,12 @@ public final class ObservationRounds {
         Inventory now = inventory.get();
         Roles last = known;
         if (!last.inventory().equals(now)) {
-            last = new Roles(now, now.clusters().stream().flatMap(c -> c.nodes().stream()).filter(n -> !n.role().isEmpty()).collect(Collectors.toMap(Inventory.Node::name, Inventory.Node::role)));
+            last = new Roles(
+                    now,
+                    now.clusters().stream()
+                            .flatMap(c -> c.nodes().stream())
+                            .filter(n -> !n.role().isEmpty())
+                            .collect(Collectors.toMap(Inventory.Node::name, Inventory.Node::role)));
             known = last;
         }
         return last.byNode();

@@ -31,7 +31,8 @@ public final class ApprovalPolicy {
         if (plan.upgradesRota()) {
             return config.inventory().clusters().stream().anyMatch(c -> config.requiresApproval(c.name()));
         }
-        return plan.clusters().stream().anyMatch(config::requiresApproval) && !plan.operation().onlyCompensates();
+        return plan.clusters().stream().anyMatch(config::requiresApproval)
+                && !plan.operation().onlyCompensates();
     }
 
     /** All approvals of a plan, oldest first. */
@@ -56,7 +57,14 @@ public final class ApprovalPolicy {
             return;
         }
         String revoked = approvals(plan).stream().map(Approval::by).collect(Collectors.joining(", "));
-        throw refusal((plan.upgradesRota() ? "a self-upgrade" : "cluster " + plan.clusters().stream().filter(config::requiresApproval).findFirst().orElseThrow()) + " requires approval"
+        throw refusal((plan.upgradesRota()
+                        ? "a self-upgrade"
+                        : "cluster "
+                                + plan.clusters().stream()
+                                        .filter(config::requiresApproval)
+                                        .findFirst()
+                                        .orElseThrow())
+                + " requires approval"
                 + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked")
                 + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + shortId(plan)
                 + (applied ? "'" : "'; then run 'rota apply " + shortId(plan) + " --wait'"));

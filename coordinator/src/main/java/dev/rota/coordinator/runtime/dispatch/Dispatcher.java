@@ -1,8 +1,5 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import java.util.stream.Stream;
-import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -14,6 +11,8 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
@@ -69,6 +68,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -216,10 +216,13 @@ public final class Dispatcher {
             }
         }
         sent.removeIf(s -> s.key().rolloutId().equals(committed.id()) && !steps.containsKey(s.key()));
-        List<Effect.RunStep> unsent = steps.values().stream().flatMap(r -> HostSteps.copies(committed, r)).filter(r -> !sent.contains(new Sent(r.key(), r.executor()))).toList();
- if (!unsent.isEmpty()) {
- dispatch(committed, unsent);
- }
+        List<Effect.RunStep> unsent = steps.values().stream()
+                .flatMap(r -> HostSteps.copies(committed, r))
+                .filter(r -> !sent.contains(new Sent(r.key(), r.executor())))
+                .toList();
+        if (!unsent.isEmpty()) {
+            dispatch(committed, unsent);
+        }
     }
 
     private void dispatch(RolloutState rollout, Collection<Effect.RunStep> steps) {
@@ -429,7 +432,9 @@ public final class Dispatcher {
             b.setBackupHop(hopId(rollout));
         }
         RollbackStepRequests.complete(b, state.get(), rollout, step);
- HostSteps.neighbours(rollout, step.key()).stream().filter(n -> n.node().equals(step.executor())).forEach(n -> HostSteps.address(b, n));
+        HostSteps.neighbours(rollout, step.key()).stream()
+                .filter(n -> n.node().equals(step.executor()))
+                .forEach(n -> HostSteps.address(b, n));
         return b.build();
     }
 
@@ -469,7 +474,7 @@ public final class Dispatcher {
             }
         }
         v.put(Values.HOP_BACKUP, backup(plan, hop));
- v.put(Values.HOP_MODE, hop.mode().label());
+        v.put(Values.HOP_MODE, hop.mode().label());
         v.put(
                 Values.BACKUP_SHARED,
                 plan.sharedBackupNode(hop).equals(Optional.of(step.key().node())) ? "yes" : "");
@@ -503,8 +508,11 @@ public final class Dispatcher {
         }
         List<String> nodes =
                 rollout.plan().members().stream().map(Plan.Member::node).toList();
-        boolean connected = nodes.stream().allMatch(links::connected) && rollout.plan().neighboursOf(look.node()).stream().flatMap(n -> n.group().nodes().stream()).allMatch(links::connected);
- if (look.purpose() == GatePurpose.METRICS) {
+        boolean connected = nodes.stream().allMatch(links::connected)
+                && rollout.plan().neighboursOf(look.node()).stream()
+                        .flatMap(n -> n.group().nodes().stream())
+                        .allMatch(links::connected);
+        if (look.purpose() == GatePurpose.METRICS) {
             metrics.evaluate(
                     rollout,
                     results -> report(
@@ -541,9 +549,14 @@ public final class Dispatcher {
             takeOutInTurn(rollout, look, seen.get(), answers);
         } else {
             // The nodes of a batch that are asked belong to different shards, so one answer does not depend on another.
- Set<String> stopping = Stream.concat(Stream.of(look.node()), rollout.currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node))
- .filter(node -> asksProduct).collect(Collectors.toSet());
- looks.start(nodes, questions(rollout, look), stopping, view -> takeOutInTurn(rollout, look, view, answers));
+            Set<String> stopping = Stream.concat(
+                            Stream.of(look.node()),
+                            rollout.currentBatch().stream()
+                                    .flatMap(b -> b.lanes().stream())
+                                    .map(Plan.Lane::node))
+                    .filter(node -> asksProduct)
+                    .collect(Collectors.toSet());
+            looks.start(nodes, questions(rollout, look), stopping, view -> takeOutInTurn(rollout, look, view, answers));
         }
     }
 
@@ -592,24 +605,51 @@ public final class Dispatcher {
             Effect.ObserveGate look,
             SortedMap<String, NodeObservation> view,
             List<BlockerResult> answers) {
-        observeNeighbours(look, rollout.plan().neighboursOf(look.node()), new TreeMap<>(),
- beside -> report(rollout, look, view, new ExternalCheckResults(prober.latestResult(rollout), answers, Map.of(), beside)));
- }
+        observeNeighbours(
+                look,
+                rollout.plan().neighboursOf(look.node()),
+                new TreeMap<>(),
+                beside -> report(
+                        rollout,
+                        look,
+                        view,
+                        new ExternalCheckResults(prober.latestResult(rollout), answers, Map.of(), beside)));
+    }
 
- /** Observes the clusters of these neighbours one after the other, because each has its own recipe. */
- private void observeNeighbours(Effect.ObserveGate look, List<Neighbour> left, Map<String, NodeObservation> seen, Consumer<Map<String, NodeObservation>> done) {
-     if (left.isEmpty() || look.purpose().followsTurn()) {
-         done.accept(seen);
-         return;
-     }
-     Neighbour n = left.get(0);
-     List<String> cluster = state.get().inventory().cluster(n.cluster()).map(Inventory.Cluster::nodeNames).orElse(List.of());
-     Set<String> stopping = look.purpose() == GatePurpose.TAKE_OUT ? left.stream().map(Neighbour::node).collect(Collectors.toSet()) : Set.of();
-     looks.start(cluster, Observe.newBuilder().setVoters(true).setSmoke(look.purpose() == GatePurpose.VERIFY), stopping, view -> {
-         seen.putAll(view);
-         observeNeighbours(look, left.stream().filter(other -> !other.cluster().equals(n.cluster())).toList(), seen, done);
-     });
- }
+    /** Observes the clusters of these neighbours one after the other, because each has its own recipe. */
+    private void observeNeighbours(
+            Effect.ObserveGate look,
+            List<Neighbour> left,
+            Map<String, NodeObservation> seen,
+            Consumer<Map<String, NodeObservation>> done) {
+        if (left.isEmpty() || look.purpose().followsTurn()) {
+            done.accept(seen);
+            return;
+        }
+        Neighbour n = left.get(0);
+        List<String> cluster = state.get()
+                .inventory()
+                .cluster(n.cluster())
+                .map(Inventory.Cluster::nodeNames)
+                .orElse(List.of());
+        Set<String> stopping = look.purpose() == GatePurpose.TAKE_OUT
+                ? left.stream().map(Neighbour::node).collect(Collectors.toSet())
+                : Set.of();
+        looks.start(
+                cluster,
+                Observe.newBuilder().setVoters(true).setSmoke(look.purpose() == GatePurpose.VERIFY),
+                stopping,
+                view -> {
+                    seen.putAll(view);
+                    observeNeighbours(
+                            look,
+                            left.stream()
+                                    .filter(other -> !other.cluster().equals(n.cluster()))
+                                    .toList(),
+                            seen,
+                            done);
+                });
+    }
 
     private void report(
             RolloutState rollout,

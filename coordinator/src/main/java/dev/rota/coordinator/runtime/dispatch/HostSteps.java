@@ -26,13 +26,18 @@ final class HostSteps {
 
     /** The neighbours that also run a step. */
     static List<Neighbour> neighbours(RolloutState rollout, StepKey key) {
-        return rollout.plan().neighboursOf(key.node()).stream().filter(n -> n.phases().contains(key.phase())).toList();
+        return rollout.plan().neighboursOf(key.node()).stream()
+                .filter(n -> n.phases().contains(key.phase()))
+                .toList();
     }
 
     /** The step, followed by its copies for the neighbours. */
     static Stream<Effect.RunStep> copies(RolloutState rollout, Effect.RunStep step) {
-        return Stream.concat(Stream.of(step), neighbours(rollout, step.key()).stream()
-                .map(n -> new Effect.RunStep(step.key(), n.node(), step.peer(), step.within(), step.back(), step.undo())));
+        return Stream.concat(
+                Stream.of(step),
+                neighbours(rollout, step.key()).stream()
+                        .map(n -> new Effect.RunStep(
+                                step.key(), n.node(), step.peer(), step.within(), step.back(), step.undo())));
     }
 
     /** Turns a planned node's step into that of a neighbour. */
@@ -64,20 +69,36 @@ final class HostSteps {
         List<StepResult> failures = new ArrayList<>();
         for (String each : agents) {
             StepResult r = results.get(each);
-            boolean answered = r != null && r.getId().equals(result.getId()) && r.getToken().equals(result.getToken());
+            boolean answered = r != null
+                    && r.getId().equals(result.getId())
+                    && r.getToken().equals(result.getToken());
             if (r == null || !answered) {
                 if (!late) {
                     return Optional.empty();
                 }
-                failures.add(result.toBuilder().setOutcome(StepOutcome.STEP_OUTCOME_FAILED).setCode(StepCode.NOT_PROVEN.name())
-                        .setMessage("the agent of " + each + " has not reported the step").build());
+                failures.add(result.toBuilder()
+                        .setOutcome(StepOutcome.STEP_OUTCOME_FAILED)
+                        .setCode(StepCode.NOT_PROVEN.name())
+                        .setMessage("the agent of " + each + " has not reported the step")
+                        .build());
             } else if (r.getOutcome() != StepOutcome.STEP_OUTCOME_DONE && !lacksPhase(r)) {
                 // A refusal would mean that nothing was changed, and the other agents may have acted.
-                failures.add(r.toBuilder().setOutcome(r.getOutcome() == StepOutcome.STEP_OUTCOME_REFUSED ? StepOutcome.STEP_OUTCOME_FAILED : r.getOutcome())
-                        .setMessage(each + ": " + r.getMessage()).build());
+                failures.add(r.toBuilder()
+                        .setOutcome(
+                                r.getOutcome() == StepOutcome.STEP_OUTCOME_REFUSED
+                                        ? StepOutcome.STEP_OUTCOME_FAILED
+                                        : r.getOutcome())
+                        .setMessage(each + ": " + r.getMessage())
+                        .build());
             }
         }
-        return failures.stream().findFirst().or(() -> agents.stream().map(results::get).filter(r -> r != null && !lacksPhase(r)).findFirst()).or(() -> Optional.of(result));
+        return failures.stream()
+                .findFirst()
+                .or(() -> agents.stream()
+                        .map(results::get)
+                        .filter(r -> r != null && !lacksPhase(r))
+                        .findFirst())
+                .or(() -> Optional.of(result));
     }
 
     /** The plan has the phases of all products on the host, so the planned node's own recipe may lack one. */

@@ -92,7 +92,9 @@ public final class RestoreCheck {
         String id = step.getId().getRolloutId();
         if (!id.equals(rollout.id())) {
             // Another cluster's patch also sends steps to the agents on its hosts, under the name of its own node.
- return rollout.nodes().containsKey(step.getId().getNode()) && RolloutNumbers.of(id) > RolloutNumbers.of(rollout.id()) && isLater(rollout, step);
+            return rollout.nodes().containsKey(step.getId().getNode())
+                    && RolloutNumbers.of(id) > RolloutNumbers.of(rollout.id())
+                    && isLater(rollout, step);
         }
         StepKey key = StepCodec.key(step.getId());
         return key.attempt() > rollout.attempts(key.node(), key.phase())

@@ -1,13 +1,11 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import java.util.List;
-import java.util.stream.Stream;
 import dev.rota.contract.StepCode;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
@@ -29,9 +27,11 @@ import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +54,7 @@ public final class StepResultReceiver {
     private final Changes changes;
     private final Consumer<Runnable> post;
     private final HostSteps hosts = new HostSteps();
- private volatile Measurements measurements = Measurements.NONE;
+    private volatile Measurements measurements = Measurements.NONE;
 
     public StepResultReceiver(
             LiveNodes nodes,
@@ -91,7 +91,8 @@ public final class StepResultReceiver {
         boolean expected = !p.getOutput().isEmpty()
                 && replica.state()
                         .rollout(key.rolloutId())
-                        .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w && (w.executor().equals(node) || agents(s, key).contains(node)))
+                        .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w
+                                && (w.executor().equals(node) || agents(s, key).contains(node)))
                         .isPresent();
         if (expected) {
             logs.append(key, clock.now(), p.getOutput());
@@ -111,8 +112,8 @@ public final class StepResultReceiver {
         Optional<RolloutState> waiting = tip.flatMap(t -> awaiting(t, node, key, r));
         if (waiting.isPresent()) {
             RolloutState s = waiting.get();
- boolean late = UnknownSteps.find(s, key).isPresent();
- hosts.collect(agents(s, key), node, r, late).ifPresent(whole -> accept(s, node, key, whole));
+            boolean late = UnknownSteps.find(s, key).isPresent();
+            hosts.collect(agents(s, key), node, r, late).ifPresent(whole -> accept(s, node, key, whole));
         } else if (tip.isEmpty() || awaiting(replica.state(), node, key, r).isPresent()) {
             reportAfter(replica.quiet(), node, r);
         } else {
@@ -135,10 +136,13 @@ public final class StepResultReceiver {
     }
 
     private static List<String> agents(RolloutState s, StepKey key) {
- return executor(s, key).stream().flatMap(own -> Stream.concat(Stream.of(own), HostSteps.neighbours(s, key).stream().map(Neighbour::node))).toList();
- }
+        return executor(s, key).stream()
+                .flatMap(own -> Stream.concat(
+                        Stream.of(own), HostSteps.neighbours(s, key).stream().map(Neighbour::node)))
+                .toList();
+    }
 
- /** The agent from which a result is expected, in time or late. */
+    /** The agent from which a result is expected, in time or late. */
     private static Optional<String> executor(RolloutState s, StepKey key) {
         return s.nodes().get(key.node()) instanceof NodeState.Working w
                         && w.phase() == key.phase()
@@ -176,8 +180,8 @@ public final class StepResultReceiver {
     private void commit(RolloutState rollout, String node, StepKey key, StepResult r, StepReport report) {
         Instant now = clock.now();
         changes.change(key.rolloutId(), new Event.StepReported(key, report, now), () -> {
- agents(rollout, key).forEach(agent -> acknowledge(agent, r));
- String outcome = report.outcome().label();
+            agents(rollout, key).forEach(agent -> acknowledge(agent, r));
+            String outcome = report.outcome().label();
             LOG.info(
                     "result of step {} from {}: {} after {} ms{}",
                     key,

@@ -128,7 +128,8 @@ public final class Doctor {
                     .forEach(all::add);
         }
         if (active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
-            repairs.recipe(cluster).ifPresent(recipe -> all.addAll(QuorumDoctor.findings(cluster, recipe, view(cluster))));
+            repairs.recipe(cluster)
+                    .ifPresent(recipe -> all.addAll(QuorumDoctor.findings(cluster, recipe, view(cluster))));
         }
         return List.copyOf(all);
     }

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.contract.Recipe;
-import dev.rota.coordinator.domain.inventory.GroupId;
-import dev.rota.coordinator.domain.inventory.NodeGroup;
-import dev.rota.coordinator.domain.plan.RolloutOptions;
-import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.plan.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +23,21 @@ final class QuorumDoctor {
         return topology.groups(RolloutOptions.DEFAULT).stream()
                 .filter(NodeGroup::keepsQuorum)
                 .map(NodeGroup::id)
-                .flatMap(id -> finding(cluster, id, cluster.nodeNames().stream().filter(n -> topology.of(n).mayBe(id)).toList(), view).stream())
+                .flatMap(id -> finding(
+                        cluster,
+                        id,
+                        cluster.nodeNames().stream()
+                                .filter(n -> topology.of(n).mayBe(id))
+                                .toList(),
+                        view)
+                        .stream())
                 .toList();
     }
 
     /** A node that is not proven to be stopped may still serve, so it puts the quorum at risk but does not prove its loss. */
-    private static Optional<Doctor.Finding> finding(Inventory.Cluster cluster, GroupId group, List<String> nodes, Map<String, NodeObservation> view) {
- List<String> missing = nodes.stream()
+    private static Optional<Doctor.Finding> finding(
+            Inventory.Cluster cluster, GroupId group, List<String> nodes, Map<String, NodeObservation> view) {
+        List<String> missing = nodes.stream()
                 .filter(n -> Optional.ofNullable(view.get(n))
                         .filter(NodeObservation::healthy)
                         .isEmpty())
@@ -52,7 +60,8 @@ final class QuorumDoctor {
                 (lost
                                 ? "the quorum is lost"
                                 : serving == majority ? "one more failure breaks the quorum" : "the quorum may be lost")
-                        + group.where() + ": " + serving + " of " + total + " nodes are known to serve, and it needs " + majority,
+                        + group.where() + ": " + serving + " of " + total + " nodes are known to serve, and it needs "
+                        + majority,
                 Optional.empty(),
                 "",
                 false,

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.drift;
 
-import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import java.time.Duration;
@@ -53,7 +53,9 @@ public final class DriftMonitor {
         }
         SortedMap<String, RecordedNode> changed = new TreeMap<>();
         for (Inventory.Cluster c : config.inventory().clusters()) {
-            if (s.active(c.name()).isEmpty() && HostExclusion.patching(s, c.name()).isEmpty() && drifts(c)) {
+            if (s.active(c.name()).isEmpty()
+                    && HostExclusion.patching(s, c.name()).isEmpty()
+                    && drifts(c)) {
                 first(s, c, now, changed);
                 Set<String> down = down(c, live);
                 c.nodeNames().forEach(n -> compare(s, n, down, changed));

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime.inventory;
 
-import java.util.Map;
-import java.util.Objects;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
@@ -13,6 +11,8 @@ import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.Task;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,12 +66,19 @@ final class ClusterUse {
         Map<String, List<String>> becomes = after.neighbours();
         return state.inOrder().stream()
                 .filter(r -> !r.status().ended() && !r.plan().upgradesRota())
-                .filter(r -> r.plan().members().stream().anyMatch(m -> !Objects.equals(was.get(m.node()), becomes.get(m.node())))
-                        || r.plan().safeguards().neighbours().stream().anyMatch(n -> !before.cluster(n.cluster()).map(Inventory.Cluster::nodes).equals(after.cluster(n.cluster()).map(Inventory.Cluster::nodes))))
+                .filter(r -> r.plan().members().stream()
+                                .anyMatch(m -> !Objects.equals(was.get(m.node()), becomes.get(m.node())))
+                        || r.plan().safeguards().neighbours().stream()
+                                .anyMatch(n -> !before.cluster(n.cluster())
+                                        .map(Inventory.Cluster::nodes)
+                                        .equals(after.cluster(n.cluster()).map(Inventory.Cluster::nodes))))
                 .findFirst()
-                .map(r -> new Refusal(Refusal.Kind.REFUSED, RefusalCode.CLUSTER_BUSY,
-                        "the clusters on the hosts of rollout " + r.id() + " cannot change while it is " + r.status().label()
-                                + "; wait for its end, or abort it: rota rollouts abort " + r.id()));
+                .map(r -> new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.CLUSTER_BUSY,
+                        "the clusters on the hosts of rollout " + r.id() + " cannot change while it is "
+                                + r.status().label() + "; wait for its end, or abort it: rota rollouts abort "
+                                + r.id()));
     }
 
     /** Why no cluster of that name may be created. */

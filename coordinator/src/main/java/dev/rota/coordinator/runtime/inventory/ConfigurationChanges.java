@@ -61,7 +61,8 @@ public final class ConfigurationChanges {
         for (Cluster active : state.inventory().clusters()) {
             Optional<Cluster> reloaded = after.cluster(active.name());
             // A follower may keep a difference from the leader's file, or give it up.
-            if (!sameNodes(after.declared().cluster(active.name()), Optional.of(active)) && !sameNodes(reloaded, before.cluster(active.name()))) {
+            if (!sameNodes(after.declared().cluster(active.name()), Optional.of(active))
+                    && !sameNodes(reloaded, before.cluster(active.name()))) {
                 ClusterUse.objection(state, active, reloaded).ifPresent(no -> all.add(String.valueOf(no.getMessage())));
             }
             state.active(active.name())
@@ -70,9 +71,10 @@ public final class ConfigurationChanges {
                     .ifPresent(rollout -> all.add("rollout " + rollout.id() + " needs the "
                             + (rollout.plan().oversight().metrics().isEmpty() ? "" : "metric gates, the ")
                             + "probe and the blockers of" + " cluster " + active.name()
-                            + " as they were planned; change them after its end")); }
- ClusterUse.hostsInUse(state, before, after).ifPresent(no -> all.add(String.valueOf(no.getMessage())));
- return all;
+                            + " as they were planned; change them after its end"));
+        }
+        ClusterUse.hostsInUse(state, before, after).ifPresent(no -> all.add(String.valueOf(no.getMessage())));
+        return all;
     }
 
     private static boolean sameNodes(Optional<Cluster> a, Optional<Cluster> b) {

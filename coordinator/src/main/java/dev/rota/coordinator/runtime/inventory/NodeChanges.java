@@ -81,33 +81,44 @@ public final class NodeChanges {
      * @return the node's cluster
      */
     public String admit(Node joining, String recipe, String cluster, String by) throws Refusal {
- requireRecipe(recipe);
- String node = joining.name();
+        requireRecipe(recipe);
+        String node = joining.name();
         Optional<Cluster> current = config.inventory().clusterOf(node);
         if (current.isPresent()) {
             requireCluster(
                     node, current.get(), cluster.isEmpty() ? current.get().name() : cluster);
             requireSameRecipe(current.get().name(), current.get().recipe(), recipe);
             Node known = config.inventory().node(node).orElseThrow();
- Node completed = new Node(node, known.zone(), known.role().isEmpty() ? joining.role() : known.role(), known.host().isEmpty() ? hostOf(joining.host()) : known.host());
- if (!completed.equals(known)) {
- update("", current.get(), completed, by);
- }
- return current.get().name(); }
+            Node completed = new Node(
+                    node,
+                    known.zone(),
+                    known.role().isEmpty() ? joining.role() : known.role(),
+                    known.host().isEmpty() ? hostOf(joining.host()) : known.host());
+            if (!completed.equals(known)) {
+                update("", current.get(), completed, by);
+            }
+            return current.get().name();
+        }
         String target = cluster.isEmpty() ? clusterFor(recipe) : cluster;
-        insert("", target, new Node(node, joining.zone(), joining.role(), hostOf(joining.host())), recipe, by); return target; }
+        insert("", target, new Node(node, joining.zone(), joining.role(), hostOf(joining.host())), recipe, by);
+        return target;
+    }
 
- /** The name of a node's host; any other text is taken for the name of a host. */
- private String hostOf(String name) {
- return config.inventory().node(name).map(Node::hostName).orElse(name);
- }
+    /** The name of a node's host; any other text is taken for the name of a host. */
+    private String hostOf(String name) {
+        return config.inventory().node(name).map(Node::hostName).orElse(name);
+    }
 
- /** What {@code rota nodes add} says about a node. An empty setting stays as it is. */
- public record Settings(Optional<String> zone, Optional<String> role, Optional<String> host) {}
+    /** What {@code rota nodes add} says about a node. An empty setting stays as it is. */
+    public record Settings(Optional<String> zone, Optional<String> role, Optional<String> host) {}
 
- private Node changed(Node node, Settings given) {
- return new Node(node.name(), given.zone().orElse(node.zone()), given.role().orElse(node.role()), given.host().map(this::hostOf).orElse(node.host()));
- }
+    private Node changed(Node node, Settings given) {
+        return new Node(
+                node.name(),
+                given.zone().orElse(node.zone()),
+                given.role().orElse(node.role()),
+                given.host().map(this::hostOf).orElse(node.host()));
+    }
 
     /** Adds a node. If it is already in that cluster, changes its settings and admits its retired agents again. */
     public CompletableFuture<Result> add(
@@ -117,7 +128,11 @@ public final class NodeChanges {
             if (current.isPresent()) {
                 requireCluster(node, current.get(), cluster);
                 requireSameRecipe(cluster, current.get().recipe(), recipe);
-                return update(requestId, current.get(), changed(config.inventory().node(node).orElseThrow(), given), by);
+                return update(
+                        requestId,
+                        current.get(),
+                        changed(config.inventory().node(node).orElseThrow(), given),
+                        by);
             }
             insert(requestId, cluster, changed(new Node(node, ""), given), recipe, by);
             return result(cluster, List.of(joinHint(node)));
@@ -130,7 +145,13 @@ public final class NodeChanges {
         return proposer.submit(() -> repeated(requestId), () -> {
             Cluster cluster = clusterOf(node);
             Node old = config.inventory().node(node).orElseThrow();
-            Node successor = new Node(newName, zone.orElse(old.zone()), old.role(), !newName.equals(node) && config.inventory().neighbours().containsKey(node) ? old.hostName() : old.host());
+            Node successor = new Node(
+                    newName,
+                    zone.orElse(old.zone()),
+                    old.role(),
+                    !newName.equals(node) && config.inventory().neighbours().containsKey(node)
+                            ? old.hostName()
+                            : old.host());
             validate(successor);
             InventoryChanges changes = config.changes();
             if (!successor.equals(old)) {
@@ -184,7 +205,7 @@ public final class NodeChanges {
         }
         String used = existing.isEmpty() ? recipe : existing;
         requireRecipe(used);
- requireRole(node, used);
+        requireRole(node, used);
         requireSameRecipe(cluster, used, recipe);
         boolean asConfigured = configured()
                 .cluster(cluster)
@@ -202,15 +223,19 @@ public final class NodeChanges {
     }
 
     private Result update(String requestId, Cluster cluster, Node changed, String by) throws Refusal {
- String name = changed.name();
- Node node = config.inventory().node(name).orElseThrow();
- validate(changed);
- requireRole(changed, cluster.recipe());
+        String name = changed.name();
+        Node node = config.inventory().node(name).orElseThrow();
+        validate(changed);
+        requireRole(changed, cluster.recipe());
         InventoryChanges changes = config.changes();
         List<String> done = new ArrayList<>();
         if (!changed.equals(node)) {
             changes = changes.with(changed, cluster.name(), cluster.recipe(), name);
-            done.add("its " + (!changed.zone().equals(node.zone()) ? "zone" : changed.role().equals(node.role()) ? "host" : "role") + " was changed");
+            done.add("its "
+                    + (!changed.zone().equals(node.zone())
+                            ? "zone"
+                            : changed.role().equals(node.role()) ? "host" : "role")
+                    + " was changed");
         } else if (!changes.retired(name).isEmpty()) {
             changes =
                     changes.with(name, new Replacement(changes.replacedAt(name).orElseThrow(), List.of()));
@@ -274,20 +299,21 @@ public final class NodeChanges {
         proposer.propose(new Entry.RegistryChanged(
                 requestId, cluster, state.get().registry().with(changes)));
         Inventory declared = config.inventory().declared();
- if (!state.get().inventory().equals(declared)) {
- proposer.propose(new Entry.InventoryDeclared(declared));
+        if (!state.get().inventory().equals(declared)) {
+            proposer.propose(new Entry.InventoryDeclared(declared));
         }
         proposer.onCommit(() -> LOG.info("cluster {}: {}", cluster, sentence));
     }
 
     private void check(String cluster, InventoryChanges changes) throws Refusal {
         boolean grouped = changes.added().values().stream().anyMatch(p -> !(p.role() + p.host()).isEmpty());
- int needed = grouped ? FeatureLevel.GROUPS : FeatureLevel.OUTCOMES;
- if (featureLevel.getAsInt() < needed) {
+        int needed = grouped ? FeatureLevel.GROUPS : FeatureLevel.OUTCOMES;
+        if (featureLevel.getAsInt() < needed) {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.FEATURE_LEVEL,
-                    (grouped ? "a role or a shared host" : "changing nodes at run time") + " needs feature level " + needed
+                    (grouped ? "a role or a shared host" : "changing nodes at run time") + " needs feature level "
+                            + needed
                             + ", and the coordinators are at level " + featureLevel.getAsInt()
                             + "; upgrade and start every coordinator ('rota coordinators list'), or list the nodes in"
                             + " their configuration files");
@@ -297,8 +323,10 @@ public final class NodeChanges {
         Optional<Refusal> objection = before.isPresent()
                 ? ClusterUse.objection(state.get(), before.get(), after)
                 : ClusterUse.nameClash(state.get(), cluster);
-        objection = objection.or(() -> ClusterUse.hostsInUse(state.get(), config.inventory(), changes.applyTo(configured())));
- if (objection.isPresent()) { throw objection.get();
+        objection = objection.or(
+                () -> ClusterUse.hostsInUse(state.get(), config.inventory(), changes.applyTo(configured())));
+        if (objection.isPresent()) {
+            throw objection.get();
         }
         int size = after.map(c -> c.nodes().size()).orElse(0);
         if (size <= before.map(c -> c.nodes().size()).orElse(0)) {
@@ -394,13 +422,13 @@ public final class NodeChanges {
     }
 
     private void requireRole(Node node, String recipe) throws Refusal {
- Optional<String> unknown = config.recipes().find(recipe).flatMap(r -> r.unknownRole(node.role()));
- if (unknown.isPresent()) {
- throw new Refusal(Kind.USAGE, RefusalCode.USAGE, unknown.get());
- }
- }
+        Optional<String> unknown = config.recipes().find(recipe).flatMap(r -> r.unknownRole(node.role()));
+        if (unknown.isPresent()) {
+            throw new Refusal(Kind.USAGE, RefusalCode.USAGE, unknown.get());
+        }
+    }
 
- private static void requireSameRecipe(String cluster, String used, String given) throws Refusal {
+    private static void requireSameRecipe(String cluster, String used, String given) throws Refusal {
         if (!given.isEmpty() && !given.equals(used)) {
             throw new Refusal(
                     Kind.REFUSED,
@@ -412,9 +440,9 @@ public final class NodeChanges {
     private static void validate(Node node) throws Refusal {
         requireName("node", node.name());
         if (!node.host().isEmpty()) {
- requireName("host", node.host());
- }
- String zone = node.zone();
+            requireName("host", node.host());
+        }
+        String zone = node.zone();
         if (zone.length() > Node.MAX_ZONE
                 || !zone.equals(zone.strip())
                 || zone.chars().anyMatch(Character::isISOControl)) {

@@ -40,13 +40,13 @@ public final class BlockerPoller {
         Map<String, ClusterChecks.Blocker> own = new LinkedHashMap<>();
         clusters.apply(cluster).blockers().forEach(b -> own.put(b.name(), b));
         Map<String, String> owners = new HashMap<>();
- for (String other : s.plan().clusters().stream().skip(1).toList()) {
- clusters.apply(other).blockers().forEach(b -> {
- own.put(other + "/" + b.name(), b);
- owners.put(other + "/" + b.name(), other);
- });
- }
- List<BlockerResult> all = new ArrayList<>();
+        for (String other : s.plan().clusters().stream().skip(1).toList()) {
+            clusters.apply(other).blockers().forEach(b -> {
+                own.put(other + "/" + b.name(), b);
+                owners.put(other + "/" + b.name(), other);
+            });
+        }
+        List<BlockerResult> all = new ArrayList<>();
         for (BlockerPlan planned : s.plan().oversight().blockers()) {
             ClusterChecks.Blocker b = own.get(planned.name());
             if (b == null || !b.plan().equals(planned)) {
@@ -64,13 +64,13 @@ public final class BlockerPoller {
             return;
         }
         own.forEach((name, b) -> ask(owners.getOrDefault(name, cluster), b, a -> {
- all.add(new BlockerResult(name, a.blocks(), a.said()));
- waiting.remove(name);
-                    if (waiting.isEmpty()) {
-                        all.sort((x, y) -> x.name().compareTo(y.name()));
-                        done.accept(all);
-                    }
-                }));
+            all.add(new BlockerResult(name, a.blocks(), a.said()));
+            waiting.remove(name);
+            if (waiting.isEmpty()) {
+                all.sort((x, y) -> x.name().compareTo(y.name()));
+                done.accept(all);
+            }
+        }));
     }
 
     private void ask(String cluster, ClusterChecks.Blocker b, Consumer<BlockerResult> answer) {

@@ -30,7 +30,13 @@ public final class NeighbourSurveys {
     private final PlanPreconditions preconditions;
     private final Clock clock;
 
-    public NeighbourSurveys(StateReader state, ClusterConfig config, ClusterRecipes revisions, ClusterObserver observer, PlanPreconditions preconditions, Clock clock) {
+    public NeighbourSurveys(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            ClusterObserver observer,
+            PlanPreconditions preconditions,
+            Clock clock) {
         this.state = state;
         this.config = config;
         this.revisions = revisions;
@@ -47,7 +53,9 @@ public final class NeighbourSurveys {
     CompletableFuture<SharedHosts> survey(List<String> nodes) throws Refusal {
         Inventory inventory = config.inventory();
         Map<String, List<String>> beside = inventory.neighbours();
-        Set<String> others = nodes.stream().flatMap(n -> beside.getOrDefault(n, List.of()).stream()).collect(Collectors.toSet());
+        Set<String> others = nodes.stream()
+                .flatMap(n -> beside.getOrDefault(n, List.of()).stream())
+                .collect(Collectors.toSet());
         List<CompletableFuture<PlanInputs>> surveys = new ArrayList<>();
         for (Inventory.Cluster listed : inventory.clusters()) {
             if (listed.nodeNames().stream().anyMatch(others::contains)) {
@@ -55,7 +63,8 @@ public final class NeighbourSurveys {
             }
         }
         return CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new))
-                .thenApply(all -> new SharedHosts(beside, surveys.stream().map(CompletableFuture::join).toList()));
+                .thenApply(all -> new SharedHosts(
+                        beside, surveys.stream().map(CompletableFuture::join).toList()));
     }
 
     private CompletableFuture<PlanInputs> survey(Inventory.Cluster cluster) throws Refusal {
@@ -63,6 +72,17 @@ public final class NeighbourSurveys {
         preconditions.recipesMatch(cluster, recipe.digest());
         Collection<Release> releases = state.get().releasesOf(cluster.recipe());
         return observer.survey(cluster, PlanCreation.questions(recipe))
-                .thenApply(seen -> new PlanInputs(cluster, recipe, releases, NoteSource.NONE, "", seen.nodes(), Map.of(), List.of(), clock.now(), "", MonitoringInputs.none()));
+                .thenApply(seen -> new PlanInputs(
+                        cluster,
+                        recipe,
+                        releases,
+                        NoteSource.NONE,
+                        "",
+                        seen.nodes(),
+                        Map.of(),
+                        List.of(),
+                        clock.now(),
+                        "",
+                        MonitoringInputs.none()));
     }
 }

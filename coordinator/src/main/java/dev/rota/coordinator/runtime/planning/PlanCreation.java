@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.wire.agent.v1.Observe;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
@@ -32,6 +31,7 @@ import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.wire.agent.v1.Observe;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +116,9 @@ public final class PlanCreation {
 
     /** What a survey for planning asks in addition. */
     static Observe questions(Recipe recipe) {
-        boolean objects = !recipe.availability().okToStop().isEmpty() || recipe.availability().roles().stream().anyMatch(r -> r.okToStop().isPresent());
+        boolean objects = !recipe.availability().okToStop().isEmpty()
+                || recipe.availability().roles().stream()
+                        .anyMatch(r -> r.okToStop().isPresent());
         return Observe.newBuilder().setOkToStop(objects).build();
     }
 
@@ -203,7 +205,12 @@ public final class PlanCreation {
 
     private void requireLevel(int level, String features) throws Refusal {
         if (featureLevel.getAsInt() < level) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.FEATURE_LEVEL, features + " need feature level " + level + ", and the coordinators are at level " + featureLevel.getAsInt() + "; upgrade and start every coordinator ('rota coordinators list')");
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    features + " need feature level " + level + ", and the coordinators are at level "
+                            + featureLevel.getAsInt()
+                            + "; upgrade and start every coordinator ('rota coordinators list')");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.ledger.PendingCompensations;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -91,12 +91,12 @@ public final class PlanPreconditions {
                             + active.get().status().label() + "; see 'rota why "
                             + active.get().id() + "', or end it with 'rota rollouts abort "
                             + active.get().id() + "'");
- }
- Optional<String> patch = HostExclusion.patching(state.get(), cluster);
- if (patch.isPresent()) {
- throw new Refusal(Kind.REFUSED, RefusalCode.CLUSTER_BUSY, patch.get());
- }
- }
+        }
+        Optional<String> patch = HostExclusion.patching(state.get(), cluster);
+        if (patch.isPresent()) {
+            throw new Refusal(Kind.REFUSED, RefusalCode.CLUSTER_BUSY, patch.get());
+        }
+    }
 
     static Refusal stale(Plan plan, String what) {
         return new Refusal(

@@ -20,8 +20,8 @@ public record PlanRequirement(Kind kind, State state, String code, String senten
         /** No other rollout or leftover blocks the plan. */
         CLUSTER,
         /** The other clusters on its hosts are idle, and for a patch as they were planned. */
- HOSTS,
- /** The releases, notes, recipe and configuration are unchanged since planning. */
+        HOSTS,
+        /** The releases, notes, recipe and configuration are unchanged since planning. */
         INPUTS,
         /** The nodes are unchanged since planning. */
         NODES,

@@ -1,11 +1,10 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -14,6 +13,7 @@ import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
@@ -111,10 +111,12 @@ public final class PlanRequirements {
                 all.add(evaluate(Kind.CLUSTER, this::cluster));
             }
             Map<String, List<String>> beside = config.inventory().neighbours();
- if (!plan.upgradesRota() && (!plan.safeguards().neighbours().isEmpty() || plan.members().stream().anyMatch(m -> beside.containsKey(m.node())))) {
- all.add(evaluate(Kind.HOSTS, () -> hosts(beside)));
- }
- all.add(evaluate(Kind.INPUTS, this::inputs));
+            if (!plan.upgradesRota()
+                    && (!plan.safeguards().neighbours().isEmpty()
+                            || plan.members().stream().anyMatch(m -> beside.containsKey(m.node())))) {
+                all.add(evaluate(Kind.HOSTS, () -> hosts(beside)));
+            }
+            all.add(evaluate(Kind.INPUTS, this::inputs));
             all.add(evaluate(Kind.NODES, this::nodes));
             if (rollout.isEmpty() && plan.options().binding().isPresent()) {
                 all.add(evaluate(Kind.WINDOW, this::window));
@@ -182,8 +184,15 @@ public final class PlanRequirements {
                 // A full stop has no gate that would check them.
                 for (String node : n.group().nodes()) {
                     LiveNode live = agents.node(node);
-                    if (!live.connected() || live.observation().filter(NodeObservation::healthy).isEmpty()) {
-                        throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NODE_UNKNOWN, "cluster " + n.cluster() + " shares the hosts, and " + node + " is not seen serving; repair it");
+                    if (!live.connected()
+                            || live.observation()
+                                    .filter(NodeObservation::healthy)
+                                    .isEmpty()) {
+                        throw new Refusal(
+                                Refusal.Kind.REFUSED,
+                                RefusalCode.NODE_UNKNOWN,
+                                "cluster " + n.cluster() + " shares the hosts, and " + node
+                                        + " is not seen serving; repair it");
                     }
                 }
             }
@@ -307,7 +316,8 @@ public final class PlanRequirements {
                 return List.of();
             }
             return switch (known.get()) {
-                case CLUSTER_BUSY -> state.get().active(plan.cluster()).filter(r -> rollout.isEmpty()).stream()
+                case CLUSTER_BUSY ->
+                    state.get().active(plan.cluster()).filter(r -> rollout.isEmpty()).stream()
                             .map(r -> new Answer("why", "show why the cluster is busy", "rota why " + r.id()))
                             .toList();
                 case STALE_PLAN, POLICY_BLOCKED -> replan("");

@@ -2,13 +2,10 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import dev.rota.coordinator.runtime.agents.AgentRegistry;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -21,6 +18,7 @@ import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.util.List;
@@ -28,7 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Detects changes to a plan's inputs since it was created. */
 final class PlanStaleness {
@@ -159,11 +159,14 @@ final class PlanStaleness {
                 .map(n -> "node " + n.name() + " is " + (n.zone().isEmpty() ? "in no zone" : "in zone " + n.zone())
                         + " now")
                 .findFirst()
- .or(() -> cluster.get().nodes().stream()
-         .filter(n -> !n.role().isEmpty() && plan.safeguards().groups().stream().anyMatch(g -> g.has(n.name()) && !g.id().role().equals(n.role())))
-         .map(n -> "node " + n.name() + " has role " + n.role() + " now")
-         .findFirst())
- .or(() -> alike
+                .or(() -> cluster.get().nodes().stream()
+                        .filter(n -> !n.role().isEmpty()
+                                && plan.safeguards().groups().stream()
+                                        .anyMatch(g -> g.has(n.name())
+                                                && !g.id().role().equals(n.role())))
+                        .map(n -> "node " + n.name() + " has role " + n.role() + " now")
+                        .findFirst())
+                .or(() -> alike
                         ? Optional.empty()
                         : Optional.of("the outside probe or the blockers of cluster " + plan.cluster()
                                 + " changed since planning"))
@@ -175,7 +178,8 @@ final class PlanStaleness {
 
     /** Describes a change since planning on the hosts that the plan's nodes share. */
     Optional<String> neighbours(Plan plan, boolean applied, Map<String, List<String>> beside, AgentRegistry agents) {
-        // An applied plan has taken over its own cluster's leftovers, so any that are listed now come from a neighbour's patch.
+        // An applied plan has taken over its own cluster's leftovers, so any that are listed now come from a
+        // neighbour's patch.
         Stream<String> leftovers = plan.clusters().stream()
                 .filter(cluster -> applied || !cluster.equals(plan.cluster()))
                 .flatMap(cluster -> state.get().clusterFacts().leftOver(cluster).stream()
@@ -185,11 +189,21 @@ final class PlanStaleness {
                 .filter(batch -> plan.patch().isPresent() && batch.has(Phase.INSTALL))
                 .flatMap(batch -> batch.lanes().stream())
                 .map(Plan.Lane::node)
-                .filter(node -> !plan.neighboursOf(node).stream().map(Neighbour::node).toList().equals(beside.getOrDefault(node, List.of())))
+                .filter(node -> !plan.neighboursOf(node).stream()
+                        .map(Neighbour::node)
+                        .toList()
+                        .equals(beside.getOrDefault(node, List.of())))
                 .map(node -> "other nodes share the host of " + node + " now");
         Stream<String> changed = plan.safeguards().neighbours().stream()
-                .filter(n -> agents.node(n.node()).observation().flatMap(NodeObservation::version).filter(v -> !v.equals(n.version())).isPresent()
-                        || config.inventory().cluster(n.cluster()).filter(c -> c.nodeNames().containsAll(n.group().nodes())).isEmpty())
+                .filter(n -> agents.node(n.node())
+                                .observation()
+                                .flatMap(NodeObservation::version)
+                                .filter(v -> !v.equals(n.version()))
+                                .isPresent()
+                        || config.inventory()
+                                .cluster(n.cluster())
+                                .filter(c -> c.nodeNames().containsAll(n.group().nodes()))
+                                .isEmpty())
                 .map(n -> "the release or the nodes of cluster " + n.cluster() + " have changed");
         return Stream.of(leftovers, moved, changed).flatMap(Function.identity()).findFirst();
     }
@@ -241,10 +255,11 @@ final class PlanStaleness {
             return Optional.of("node " + m.node() + (stopped ? " had " : " ran ") + m.version() + " and now "
                     + o.version().map(v -> "runs " + v).orElse("does not report its version"));
         }
-        if (plan.safeguards().groups().stream().anyMatch(g -> g.has(m.node()) && !o.group().mayBe(g.id()))) {
- return Optional.of("node " + m.node() + " is now in " + o.group().label());
- }
- return o.member().equals(m.member())
+        if (plan.safeguards().groups().stream()
+                .anyMatch(g -> g.has(m.node()) && !o.group().mayBe(g.id()))) {
+            return Optional.of("node " + m.node() + " is now in " + o.group().label());
+        }
+        return o.member().equals(m.member())
                 ? Optional.empty()
                 : Optional.of("node " + m.node() + " was member " + m.member() + " and is now " + o.member());
     }

@@ -53,13 +53,16 @@ public final class PlannerFactory {
 
     private final AgentQueries agentQueries;
     private final NeighbourSurveys neighbours;
- private final Recipe system;
+    private final Recipe system;
     private final Function<String, Optional<StoredArtifact>> artifacts;
 
     /** {@code system} is the operating system's recipe; {@code artifacts} finds stored files by digest. */
     public PlannerFactory(
-            AgentQueries agentQueries, Recipe system, Function<String, Optional<StoredArtifact>> artifacts, NeighbourSurveys neighbours) {
- this.neighbours = neighbours;
+            AgentQueries agentQueries,
+            Recipe system,
+            Function<String, Optional<StoredArtifact>> artifacts,
+            NeighbourSurveys neighbours) {
+        this.neighbours = neighbours;
         this.agentQueries = agentQueries;
         this.system = system;
         this.artifacts = artifacts;
@@ -218,11 +221,13 @@ public final class PlannerFactory {
 
         @Override
         public CompletableFuture<Prepared> patch(OperationRequest.Patch patch) throws Refusal {
- return neighbours.survey(selected).thenCombine(agentQueries.packages(neighbours.onePerHost(selected), system), (hosts, lists) -> {
-                Planner planner =
-                        (in, request) -> PatchPlanner.plan(in, request, system, patch, ReloadCodec.fromWire(lists), hosts);
-                return new Prepared(patch.kind(), now -> planner);
-            });
+            return neighbours
+                    .survey(selected)
+                    .thenCombine(agentQueries.packages(neighbours.onePerHost(selected), system), (hosts, lists) -> {
+                        Planner planner = (in, request) ->
+                                PatchPlanner.plan(in, request, system, patch, ReloadCodec.fromWire(lists), hosts);
+                        return new Prepared(patch.kind(), now -> planner);
+                    });
         }
 
         @Override

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.service.access;
 
-import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.JoinToken;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.access.AccessRecords;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -114,7 +114,12 @@ public final class EnrollmentService {
             String node = nodeName(token, q.getNode());
             requireName(q.getNode().getRecipe());
             identity = new Identity.Agent(node);
-            cluster = nodes.admit(new Inventory.Node(node, token.zone(), token.role(), q.getNode().getBeside()), q.getNode().getRecipe(), token.cluster(), token.by());
+            cluster = nodes.admit(
+                    new Inventory.Node(
+                            node, token.zone(), token.role(), q.getNode().getBeside()),
+                    q.getNode().getRecipe(),
+                    token.cluster(),
+                    token.by());
         } else {
             identity = new Identity.Operator(
                     token.principal().name(), Role.of(token.role()).orElseThrow());

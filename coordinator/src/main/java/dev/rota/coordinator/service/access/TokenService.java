@@ -126,7 +126,9 @@ public final class TokenService {
         }
         Requests.text("a zone", q.getZone(), 63);
         Principal principal;
-        if (q.getOperator().isEmpty() && (q.getRole().isEmpty() || (Recipe.isName(q.getRole()) && Role.of(q.getRole()).isEmpty()))) {
+        if (q.getOperator().isEmpty()
+                && (q.getRole().isEmpty()
+                        || (Recipe.isName(q.getRole()) && Role.of(q.getRole()).isEmpty()))) {
             principal = new Principal(Principal.Kind.AGENT, q.getNode());
         } else if (q.getOperator().isEmpty() || Role.of(q.getRole()).isEmpty()) {
             throw Requests.usage("an operator's token needs --operator NAME and --role viewer, operator or admin");

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
@@ -8,6 +7,7 @@ import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.domain.DurationText;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
@@ -72,8 +72,16 @@ public final class LimitViews {
             return;
         }
         for (NodeGroup group : plan.groups()) {
- add("nodes out of service" + group.id().where(), number(group.maxUnavailable(), plan.options().maxUnavailable().percentText()), asked(group.maxUnavailable(), plan.options().maxUnavailable().percentText()), "no other node is taken out");
- }
+            add(
+                    "nodes out of service" + group.id().where(),
+                    number(
+                            group.maxUnavailable(),
+                            plan.options().maxUnavailable().percentText()),
+                    asked(
+                            group.maxUnavailable(),
+                            plan.options().maxUnavailable().percentText()),
+                    "no other node is taken out");
+        }
         add(
                 "nodes serving, at least",
                 number(plan.minServing(), plan.options().minServing().percentText()),

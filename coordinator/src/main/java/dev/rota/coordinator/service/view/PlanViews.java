@@ -1,12 +1,11 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.domain.inventory.HostTurn;
-import dev.rota.coordinator.domain.inventory.Neighbour;
-import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.HostTurn;
+import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
@@ -28,6 +27,7 @@ import dev.rota.wire.operator.v1.PlannedModule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -74,12 +74,25 @@ public final class PlanViews {
                         .setRetryMs((int) p.gate().retry().toMillis())
                         .setEveryMs((int) p.gate().every().toMillis()));
         p.turns().order().forEach(place -> b.addOrder(place(place)));
- p.safeguards().groups().forEach(g -> b.addGroupsBuilder().setRole(g.id().role()).setShard(g.id().shard()).addAllNodes(g.nodes())
-         .setMaxUnavailable(g.checks().okToStop() ? 1 : g.maxUnavailable()).setMinServing(g.minServing()).setQuorum(g.keepsQuorum()));
- List<Neighbour> neighbours = p.safeguards().neighbours();
- Set<String> stopped = HostTurn.nodes(neighbours);
- neighbours.forEach(n -> b.addNeighboursBuilder().setNode(n.node()).setCluster(n.cluster()).setBeside(n.beside())
-         .setOutage(p.mode() == Mode.SOFT ? HostTurn.outage(n, neighbours) : stopped.containsAll(n.group().nodes())));
+        p.safeguards()
+                .groups()
+                .forEach(g -> b.addGroupsBuilder()
+                        .setRole(g.id().role())
+                        .setShard(g.id().shard())
+                        .addAllNodes(g.nodes())
+                        .setMaxUnavailable(g.checks().okToStop() ? 1 : g.maxUnavailable())
+                        .setMinServing(g.minServing())
+                        .setQuorum(g.keepsQuorum()));
+        List<Neighbour> neighbours = p.safeguards().neighbours();
+        Set<String> stopped = HostTurn.nodes(neighbours);
+        neighbours.forEach(n -> b.addNeighboursBuilder()
+                .setNode(n.node())
+                .setCluster(n.cluster())
+                .setBeside(n.beside())
+                .setOutage(
+                        p.mode() == Mode.SOFT
+                                ? HostTurn.outage(n, neighbours)
+                                : stopped.containsAll(n.group().nodes())));
         p.reload().ifPresent(r -> {
             r.artifact().ifPresent(a -> b.setModulesSha256(a.sha256()));
             r.changes().forEach((node, changes) -> changes.forEach(c -> b.addModules(module(node, c))));

@@ -8,14 +8,13 @@ import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.fixture.Vault;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
-import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import org.junit.jupiter.api.Test;
 
 /** A recipe whose {@code downgrade} differs between updates and upgrades. */

@@ -2,12 +2,12 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;

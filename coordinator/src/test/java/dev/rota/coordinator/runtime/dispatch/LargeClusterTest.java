@@ -2,10 +2,10 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
@@ -131,7 +131,8 @@ class LargeClusterTest {
     private final class Cluster implements AgentLinks {
         private final Drive drive;
         private final LiveNodes nodes;
-        private final ObservationRounds rounds = new ObservationRounds(this, loop, Runnable::run, node -> "", () -> new Inventory(List.of()));
+        private final ObservationRounds rounds =
+                new ObservationRounds(this, loop, Runnable::run, node -> "", () -> new Inventory(List.of()));
         private final Dispatcher dispatcher;
         private final List<Runnable> answers = new ArrayList<>();
         private final Set<String> stopped = new HashSet<>();

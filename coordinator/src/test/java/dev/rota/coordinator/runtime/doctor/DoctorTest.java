@@ -31,7 +31,11 @@ class DoctorTest {
 
             assertThat(coordinator
                             .newDoctor()
-                            .cluster(coordinator.config().inventory().clusterOf("n2").orElseThrow()))
+                            .cluster(coordinator
+                                    .config()
+                                    .inventory()
+                                    .clusterOf("n2")
+                                    .orElseThrow()))
                     .filteredOn(found -> found.node().equals("n2"))
                     .singleElement()
                     .satisfies(found -> assertThat(found.advice()).endsWith("If it is only stopped, " + advice));

@@ -23,7 +23,8 @@ class QuorumDoctorTest {
         }
         PlanInputs in = s.inputs();
 
-        assertThat(QuorumDoctor.findings(in.cluster(), in.recipe().withQuorum(), in.observations()).stream().findFirst()
+        assertThat(QuorumDoctor.findings(in.cluster(), in.recipe().withQuorum(), in.observations()).stream()
+                        .findFirst()
                         .map(Doctor.Finding::code)
                         .orElse(""))
                 .isEqualTo(code);
@@ -43,10 +44,12 @@ class QuorumDoctorTest {
         });
         PlanInputs in = s.inputs();
 
-        assertThat(QuorumDoctor.findings(in.cluster(), in.recipe().withQuorum(), in.observations()).stream().findFirst()).hasValueSatisfying(found -> {
-            assertThat(found.code()).isEqualTo("QUORUM_AT_RISK");
-            assertThat(found.sentence()).startsWith("the quorum may be lost");
-            assertThat(found.advice()).isEqualTo("check n1, n2, n3, whose state is unknown");
-        });
+        assertThat(QuorumDoctor.findings(in.cluster(), in.recipe().withQuorum(), in.observations()).stream()
+                        .findFirst())
+                .hasValueSatisfying(found -> {
+                    assertThat(found.code()).isEqualTo("QUORUM_AT_RISK");
+                    assertThat(found.sentence()).startsWith("the quorum may be lost");
+                    assertThat(found.advice()).isEqualTo("check n1, n2, n3, whose state is unknown");
+                });
     }
 }

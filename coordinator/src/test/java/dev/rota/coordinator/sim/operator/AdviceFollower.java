@@ -53,17 +53,23 @@ final class AdviceFollower {
                 }
             }
         }
-        throw new Breach(!idle()
-                        ? "the advice does not end a rollout"
-                        : "the advice does not lead to a serving cluster",
+        throw new Breach(
+                !idle() ? "the advice does not end a rollout" : "the advice does not lead to a serving cluster",
                 situation());
     }
 
     private boolean idle() {
- return world.active().isEmpty() && world.committed().active(Depot.NAME).isEmpty();
- }
+        return world.active().isEmpty() && world.committed().active(Depot.NAME).isEmpty();
+    }
 
- private String situation() { return shop.toString() + world.depot() + world.committed().active(Depot.NAME).map(r -> "; " + r.id() + " is " + r.status().label() + " in batch " + r.batch()).orElse("") + world.active()
+    private String situation() {
+        return shop.toString()
+                + world.depot()
+                + world.committed()
+                        .active(Depot.NAME)
+                        .map(r -> "; " + r.id() + " is " + r.status().label() + " in batch " + r.batch())
+                        .orElse("")
+                + world.active()
                         .map(r -> "; " + r.id() + " is " + r.status().label() + " in batch " + r.batch())
                         .orElse("");
     }
@@ -80,7 +86,8 @@ final class AdviceFollower {
         }
         String advice = read();
         return commandsIn(advice).stream().anyMatch(command -> follow(command, DEPTH))
-                || (idle() && (manually(advice)
+                || (idle()
+                        && (manually(advice)
                                 || commands.lastTarget()
                                         .filter(to -> follow("rota upgrade shop --to " + to, DEPTH))
                                         .isPresent()));
@@ -90,9 +97,9 @@ final class AdviceFollower {
     private String read() {
         List<String> questions = new ArrayList<>(List.of("rota why shop", "rota doctor"));
         if (!world.depot().members().isEmpty()) {
- questions.add(1, "rota why depot");
- }
- StringBuilder all = new StringBuilder();
+            questions.add(1, "rota why depot");
+        }
+        StringBuilder all = new StringBuilder();
         for (int i = 0; i < questions.size(); i++) {
             String text = commands.run(questions.get(i)).text();
             all.append(text).append('\n');
@@ -149,7 +156,9 @@ final class AdviceFollower {
     /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */
     private boolean manually(String advice) {
         String before = situation();
- world.depot().members().forEach(m -> m.runs |= MANUAL_START.matcher(advice).find());
+        world.depot()
+                .members()
+                .forEach(m -> m.runs |= MANUAL_START.matcher(advice).find());
         // Rota upgrades no stopped node that joins, so without a peer or a restore only the operator can migrate its
         // data.
         if (shop.has(Trait.JOIN)

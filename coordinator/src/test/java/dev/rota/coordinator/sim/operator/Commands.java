@@ -142,8 +142,9 @@ final class Commands {
     }
 
     private String doctor(Arguments a) throws Refusal {
-        RepairRequest.Builder repair =
-                RepairRequest.newBuilder().setCluster(a.has(Depot.NAME) ? Depot.NAME : ShopRecipe.NAME).setByHand(a.value("--by-hand"));
+        RepairRequest.Builder repair = RepairRequest.newBuilder()
+                .setCluster(a.has(Depot.NAME) ? Depot.NAME : ShopRecipe.NAME)
+                .setByHand(a.value("--by-hand"));
         if (a.has("--by-hand")) {
             repair.addIds(a.at(3));
         }
@@ -248,16 +249,25 @@ final class Commands {
                 shop.server(node).map(List::of).orElseGet(shop::servers).forEach(s -> s.store.revertTo(s.running));
             }
         } else if (a.at(2).equals("add") && (a.has("--role") || a.has("--host"))) {
- var q = AddNodeRequest.newBuilder().setCluster(a.at(3)).setNode(node).setRole(a.value("--role")).setHost(a.value("--host"));
- client.call("AddNode", (s, id) -> s.api().inventory().add(ADMIN, q.setRequestId(id).build()));
- } else if (a.at(2).equals("add") && donor.isPresent()
+            var q = AddNodeRequest.newBuilder()
+                    .setCluster(a.at(3))
+                    .setNode(node)
+                    .setRole(a.value("--role"))
+                    .setHost(a.value("--host"));
+            client.call(
+                    "AddNode",
+                    (s, id) -> s.api().inventory().add(ADMIN, q.setRequestId(id).build()));
+        } else if (a.at(2).equals("add")
+                && donor.isPresent()
                 && shop.server(node).isEmpty()) {
             var q = AddNodeRequest.newBuilder().setCluster(ShopRecipe.NAME).setNode(node);
             client.call(
                     "AddNode",
                     (s, id) -> s.api().inventory().add(ADMIN, q.setRequestId(id).build()));
             world.provision(node, donor.get());
-        } else if (a.at(2).equals("replace") && donor.isPresent() && world.depot().member(node).isEmpty()) {
+        } else if (a.at(2).equals("replace")
+                && donor.isPresent()
+                && world.depot().member(node).isEmpty()) {
             var q = ReplaceNodeRequest.newBuilder().setNode(node);
             client.call(
                     "ReplaceNode",
@@ -266,7 +276,8 @@ final class Commands {
                             .replace(ADMIN, q.setRequestId(id).build()));
             world.provision(node, donor.get());
         } else if (a.at(2).equals("remove")
-                && world.depot().member(node).isEmpty() && shop.servers().stream().anyMatch(s -> !s.name.equals(node) && !s.destroyed)) {
+                && world.depot().member(node).isEmpty()
+                && shop.servers().stream().anyMatch(s -> !s.name.equals(node) && !s.destroyed)) {
             var q = RemoveNodeRequest.newBuilder().setNode(node);
             client.call(
                     "RemoveNode",

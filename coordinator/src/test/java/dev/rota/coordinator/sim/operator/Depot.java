@@ -48,7 +48,10 @@ final class Depot {
 
     Depot(OperatorWorld world, boolean exists) {
         this.world = world;
-        this.members = Stream.of("s1", "s2", "s3").filter(name -> exists).map(Member::new).toList();
+        this.members = Stream.of("s1", "s2", "s3")
+                .filter(name -> exists)
+                .map(Member::new)
+                .toList();
     }
 
     List<Member> members() {
@@ -83,18 +86,23 @@ final class Depot {
                 && order.getId().getPhase().equals("install")
                 && !members.isEmpty()
                 && inProgress(order).isPresent()
-                && (member("s" + host).filter(m -> m.runs).isPresent() || world.shop().server("n" + host).filter(Server::runs).isPresent())) {
+                && (member("s" + host).filter(m -> m.runs).isPresent()
+                        || world.shop().server("n" + host).filter(Server::runs).isPresent())) {
             throw new Breach("a host is patched under a running product", node);
         }
     }
 
     private Optional<RolloutState> inProgress(RunStep order) {
-        return world.committed().rollout(order.getId().getRolloutId()).filter(r -> !r.status().ended());
+        return world.committed()
+                .rollout(order.getId().getRolloutId())
+                .filter(r -> !r.status().ended());
     }
 
     @Override
     public String toString() {
-        return members.stream().map(m -> "; " + m.name + (m.runs ? " runs" : " stopped") + (m.drained ? ", drained" : "")).collect(Collectors.joining());
+        return members.stream()
+                .map(m -> "; " + m.name + (m.runs ? " runs" : " stopped") + (m.drained ? ", drained" : ""))
+                .collect(Collectors.joining());
     }
 
     /** One node, as its agent sees it. */
@@ -115,7 +123,11 @@ final class Depot {
         public Hello.Builder hello() {
             Recipes recipes = ShopRecipe.of(Set.of(), 0);
             String digest = recipes.find(NAME).orElseThrow().digest();
-            return Hello.newBuilder().setRecipe(NAME).setRecipeDigest(digest).addRecipeRevisions(digest).addRecipeRevisions(recipes.system().digest());
+            return Hello.newBuilder()
+                    .setRecipe(NAME)
+                    .setRecipeDigest(digest)
+                    .addRecipeRevisions(digest)
+                    .addRecipeRevisions(recipes.system().digest());
         }
 
         @Override
@@ -145,8 +157,14 @@ final class Depot {
 
         @Override
         public ModuleList modules(ListModules ask) {
-            return ModuleList.newBuilder().setRequestId(ask.getRequestId()).setRecipe(ask.getRecipe())
-                    .addModules(dev.rota.wire.agent.v1.Module.newBuilder().setName("libc").setLoaded("a").setInstalled("b").setChange("code"))
+            return ModuleList.newBuilder()
+                    .setRequestId(ask.getRequestId())
+                    .setRecipe(ask.getRecipe())
+                    .addModules(dev.rota.wire.agent.v1.Module.newBuilder()
+                            .setName("libc")
+                            .setLoaded("a")
+                            .setInstalled("b")
+                            .setChange("code"))
                     .build();
         }
 
@@ -177,7 +195,10 @@ final class Depot {
                 throw new Breach("a neighbour is stopped undrained", name);
             }
             runs = false;
-            boolean accepted = inProgress(order).filter(r -> r.hop().mode() == Mode.SOFT || !r.plan().cluster().equals(NAME)).isEmpty();
+            boolean accepted = inProgress(order)
+                    .filter(r ->
+                            r.hop().mode() == Mode.SOFT || !r.plan().cluster().equals(NAME))
+                    .isEmpty();
             if (had && !hasQuorum() && !disturbed && !accepted) {
                 throw new Breach("a neighbour loses its quorum", name + Depot.this);
             }

@@ -37,8 +37,9 @@ final class Events {
             case "source" -> world.source().change(a.at(1));
             case "heal" -> heal();
             case "crash-neighbour" -> world.depot().member(a.at(1)).ifPresent(world.depot()::crash);
- case "stop-neighbour-agent" -> world.depot().member(a.at(1)).ifPresent(m -> world.agent(m.name).stop());
- default -> shop.server(a.at(1)).filter(s -> !s.destroyed).ifPresent(s -> strike(a.at(0), s));
+            case "stop-neighbour-agent" ->
+                world.depot().member(a.at(1)).ifPresent(m -> world.agent(m.name).stop());
+            default -> shop.server(a.at(1)).filter(s -> !s.destroyed).ifPresent(s -> strike(a.at(0), s));
         }
     }
 
@@ -92,5 +93,6 @@ final class Events {
             }
         }
         world.depot().members().forEach(m -> world.agent(m.name).start());
- world.sleep(1_000); }
+        world.sleep(1_000);
+    }
 }

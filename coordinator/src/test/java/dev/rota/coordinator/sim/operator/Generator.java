@@ -44,9 +44,10 @@ final class Generator {
             maybe(20, this::nodeFault);
             maybe(world.committed().rollouts().isEmpty() ? 5 : 30, this::inventory);
             if (shop.has(Trait.SHARED_HOSTS)) {
- maybe(35, this::neighbour);
- }
- maybe(8, this::requirement); maybe(4, () -> line("config " + Requirements.REHEARSAL));
+                maybe(35, this::neighbour);
+            }
+            maybe(8, this::requirement);
+            maybe(4, () -> line("config " + Requirements.REHEARSAL));
             if (chance(22)) {
                 waitingOperation();
             } else {
@@ -158,11 +159,11 @@ final class Generator {
         int newest = shop.servers().stream().mapToInt(s -> s.installed).max().orElseThrow();
         boolean mixed = shop.servers().stream().anyMatch(s -> s.installed < newest || !s.runs());
         if (shop.has(Trait.SHARED_HOSTS) && chance(55)) {
- plan("rota patch shop" + options() + selection() + window);
- maybe(40, this::neighbour);
- return;
- }
- int dice = newest == 1 && chance(75) ? 0 : random.nextInt(100);
+            plan("rota patch shop" + options() + selection() + window);
+            maybe(40, this::neighbour);
+            return;
+        }
+        int dice = newest == 1 && chance(75) ? 0 : random.nextInt(100);
         if (dice < 32) {
             int to = mixed && newest > 1 && chance(80)
                     ? newest
@@ -196,15 +197,23 @@ final class Generator {
     }
 
     /** Works on the other product of the hosts, or lets it fail. */
- private void neighbour() {
- maybe(50, () -> line("until " + phase()));
- String member = "s" + pick(1, 2, 3);
- line(pick("rota restart depot --apply", "rota restart depot --apply", "rota patch depot --apply", "rota patch depot --apply", "crash-neighbour " + member, "stop-neighbour-agent " + member,
- "rota rollouts " + pick("abort", "abort", "pause", "retry", "rollback") + " depot", "rota doctor depot --fix", "rota nodes add depot " + member + " --host n" + member.substring(1)));
- maybe(40, () -> line("settle"));
- }
+    private void neighbour() {
+        maybe(50, () -> line("until " + phase()));
+        String member = "s" + pick(1, 2, 3);
+        line(pick(
+                "rota restart depot --apply",
+                "rota restart depot --apply",
+                "rota patch depot --apply",
+                "rota patch depot --apply",
+                "crash-neighbour " + member,
+                "stop-neighbour-agent " + member,
+                "rota rollouts " + pick("abort", "abort", "pause", "retry", "rollback") + " depot",
+                "rota doctor depot --fix",
+                "rota nodes add depot " + member + " --host n" + member.substring(1)));
+        maybe(40, () -> line("settle"));
+    }
 
- /** Plans and applies, and usually does what a refusal asks for. */
+    /** Plans and applies, and usually does what a refusal asks for. */
     private void plan(String command) {
         Commands.Output output = line(command + " --apply");
         for (int tries = 0; tries < 2 && output.refused() && chance(85); tries++) {
@@ -326,11 +335,11 @@ final class Generator {
     }
 
     private void inventory() {
- if (shop.has(Trait.ROLES) && chance(30)) {
- Server s = pick(shop.servers());
- line("rota nodes add shop " + s.name + " --role " + s.place.role());
- return;
- }
+        if (shop.has(Trait.ROLES) && chance(30)) {
+            Server s = pick(shop.servers());
+            line("rota nodes add shop " + s.name + " --role " + s.place.role());
+            return;
+        }
         line("rota nodes "
                 + pick("add shop n4", "remove " + node(), "remove " + node(), "replace " + node(), "accept shop"));
         line("sleep 2");

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.summary.DowntimeForecast;
@@ -7,11 +9,11 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 class GroupsTest {
-    private static final Set<Trait> ROLES = EnumSet.of(Trait.ROLES, Trait.QUORUM, Trait.MASTER, Trait.DOWNGRADE, Trait.THREE_COORDINATORS);
-    private static final Set<Trait> SHARDS = EnumSet.of(Trait.SHARDS, Trait.MASTER, Trait.DOWNGRADE, Trait.NO_UNDRAIN, Trait.THREE_COORDINATORS);
+    private static final Set<Trait> ROLES =
+            EnumSet.of(Trait.ROLES, Trait.QUORUM, Trait.MASTER, Trait.DOWNGRADE, Trait.THREE_COORDINATORS);
+    private static final Set<Trait> SHARDS =
+            EnumSet.of(Trait.SHARDS, Trait.MASTER, Trait.DOWNGRADE, Trait.NO_UNDRAIN, Trait.THREE_COORDINATORS);
 
     @Test
     void rolesGoInOrderAndARollbackReversesIt() {
@@ -42,8 +44,13 @@ class GroupsTest {
     @Test
     void neitherASelectionNorASkipLetsALaterRoleGoFirst() {
         Scripted.run(ROLES, s -> {
-            assertThat(s.output("rota plan shop --to 2.0 --nodes n5")).contains("role meta goes before role web", "[SELECTION]");
-            s.run("rota plan shop --to 2.0 --nodes n1,n2,n3", "fail backup FAILS_BEFORE_EFFECT", "rota upgrade shop --to 2.0", "settle");
+            assertThat(s.output("rota plan shop --to 2.0 --nodes n5"))
+                    .contains("role meta goes before role web", "[SELECTION]");
+            s.run(
+                    "rota plan shop --to 2.0 --nodes n1,n2,n3",
+                    "fail backup FAILS_BEFORE_EFFECT",
+                    "rota upgrade shop --to 2.0",
+                    "settle");
             assertThat(s.output("rota rollouts skip shop")).contains("other roles must not change before n2 has");
         });
     }
@@ -52,8 +59,10 @@ class GroupsTest {
     void theQuorumCountsOnlyItsOwnRole() {
         Scripted.run(ROLES, s -> {
             s.run("crash n3", "sleep 6");
- assertThat(s.output("rota doctor")).contains("one more failure breaks the quorum in role meta: 2 of 3 nodes");
-            assertThat(s.output("rota restart shop --exclude n3")).contains("role meta: the quorum needs 2 of 3", "[QUORUM]");
+            assertThat(s.output("rota doctor"))
+                    .contains("one more failure breaks the quorum in role meta: 2 of 3 nodes");
+            assertThat(s.output("rota restart shop --exclude n3"))
+                    .contains("role meta: the quorum needs 2 of 3", "[QUORUM]");
             s.run("rota restart shop --nodes n3 --apply", "settle");
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
         });
@@ -65,7 +74,8 @@ class GroupsTest {
             assertThat(s.output("rota nodes add shop n5 --role wbe")).contains("its roles are meta, web, edge");
             s.run("rota plan shop --to 2.0", "rota nodes add shop n5 --role edge");
             assertThat(s.output("rota apply PLAN")).contains("node n5 has role edge now", "[STALE_PLAN]");
-            assertThat(s.output("rota plan shop --to 2.0")).contains("role edge in the inventory, and web in", "[ROLE_UNKNOWN]");
+            assertThat(s.output("rota plan shop --to 2.0"))
+                    .contains("role edge in the inventory, and web in", "[ROLE_UNKNOWN]");
         });
     }
 
@@ -74,7 +84,8 @@ class GroupsTest {
         Scripted.run(SHARDS, s -> {
             s.run("rota upgrade shop --to 2.0 --max-unavailable 3", "settle");
             assertThat(s.batches("stop")).containsExactly("n5 n6 n7", "n1", "n2", "n3");
-            assertThat(DowntimeForecast.of(s.plan())).isEqualTo("none expected: out of service at most 1 of 2 in each of 3 shards");
+            assertThat(DowntimeForecast.of(s.plan()))
+                    .isEqualTo("none expected: out of service at most 1 of 2 in each of 3 shards");
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
             assertThat(s.world().committed().inOrder().get(0).amendments()).isEmpty();
         });
@@ -84,7 +95,8 @@ class GroupsTest {
     void aShardKeepsItsLastRunningMember() {
         Scripted.run(SHARDS, s -> {
             s.run("crash n5", "sleep 6");
-            assertThat(s.output("rota plan shop --to 2.0 --exclude n5")).contains("shard p0 needs 1 serving", "[MIN_SERVING]");
+            assertThat(s.output("rota plan shop --to 2.0 --exclude n5"))
+                    .contains("shard p0 needs 1 serving", "[MIN_SERVING]");
             s.run("rota upgrade shop --to 2.0", "settle");
             assertThat(s.batches("stop")).containsExactly("n5", "n6 n7", "n1", "n2", "n3");
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
@@ -107,11 +119,13 @@ class GroupsTest {
             Server master = s.world().shop().server("n1").orElseThrow();
             master.lagging = "n5";
             s.run("rota upgrade shop --to 2.0", "settle");
-            assertThat(s.plan().getWarningsList()).contains("n1 is not ok to stop now, and its turn waits until it is: a replica lags");
-            assertThat(s.world().active().orElseThrow().status()).isInstanceOfSatisfying(RolloutStatus.Held.class, held -> {
-                assertThat(held.code()).isEqualTo("NOT_OK_TO_STOP");
-                assertThat(held.faulty()).containsExactly("n5");
-            });
+            assertThat(s.plan().getWarningsList())
+                    .contains("n1 is not ok to stop now, and its turn waits until it is: a replica lags");
+            assertThat(s.world().active().orElseThrow().status())
+                    .isInstanceOfSatisfying(RolloutStatus.Held.class, held -> {
+                        assertThat(held.code()).isEqualTo("NOT_OK_TO_STOP");
+                        assertThat(held.faulty()).containsExactly("n5");
+                    });
             master.lagging = "";
             s.run("rota rollouts retry shop", "settle");
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded");

@@ -2,8 +2,6 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import dev.rota.coordinator.sim.Runs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +19,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random sequences of operator commands and faults. See {@code contributing/simulation.md} for the properties that it reads. */
 class OperatorSimulationTest {
@@ -49,12 +49,13 @@ class OperatorSimulationTest {
     }
 
     @ParameterizedTest
- @EnumSource(names = {"ROLES", "SHARDS", "SHARED_HOSTS"})
- void noSequenceWithGroupsOrSharedHostsBreaksARule(Trait trait) {
- check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, trait));
- }
+    @EnumSource(names = {"ROLES", "SHARDS", "SHARED_HOSTS"})
+    void noSequenceWithGroupsOrSharedHostsBreaksARule(Trait trait) {
+        check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, trait));
+    }
 
- @Test @Tag("core")
+    @Test
+    @Tag("core")
     void noSequenceBreaksARule() {
         String only = System.getProperty("sim.only", "");
         check(

@@ -42,7 +42,7 @@ final class OperatorWorld extends Site {
     private final Inventory inventory;
     private final Shop shop;
     private final Depot depot;
- private final ShopSteps steps;
+    private final ShopSteps steps;
     private final Requirements requirements;
     private final RolloutOracle oracle = new RolloutOracle(this);
     private final MemoryArtifacts artifacts = new MemoryArtifacts();
@@ -54,7 +54,7 @@ final class OperatorWorld extends Site {
     private Optional<RolloutState> newest = Optional.empty();
     private String working = "n1";
     private long progressMs;
- private long depotRevision;
+    private long depotRevision;
     private boolean policy;
     private int revision;
     private boolean approval;
@@ -67,13 +67,21 @@ final class OperatorWorld extends Site {
         super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));
         int size = traits.contains(Trait.TWO_NODES) ? 2 : 3;
         boolean grouped = traits.contains(Trait.ROLES) || traits.contains(Trait.SHARDS);
- List<String> nodes = List.of("n1", "n2", "n3", "n5", "n6", "n7").subList(0, traits.contains(Trait.COMPOSE) ? 1 : grouped ? 6 : size);
- this.depot = new Depot(this, traits.contains(Trait.SHARED_HOSTS));
+        List<String> nodes = List.of("n1", "n2", "n3", "n5", "n6", "n7")
+                .subList(0, traits.contains(Trait.COMPOSE) ? 1 : grouped ? 6 : size);
+        this.depot = new Depot(this, traits.contains(Trait.SHARED_HOSTS));
         this.traits = traits;
-        this.inventory = new Inventory(List.of(new Inventory.Cluster(
-                ShopRecipe.NAME,
-                product(),
-                nodes.stream().map(n -> new Inventory.Node(n, "")).toList()), new Inventory.Cluster(Depot.NAME, Depot.NAME, depot.members().stream().map(m -> new Inventory.Node(m.name, "", "", m.host())).toList())));
+        this.inventory = new Inventory(List.of(
+                new Inventory.Cluster(
+                        ShopRecipe.NAME,
+                        product(),
+                        nodes.stream().map(n -> new Inventory.Node(n, "")).toList()),
+                new Inventory.Cluster(
+                        Depot.NAME,
+                        Depot.NAME,
+                        depot.members().stream()
+                                .map(m -> new Inventory.Node(m.name, "", "", m.host()))
+                                .toList())));
         this.shop = new Shop(traits, nodes);
         this.steps = new ShopSteps(
                 shop,
@@ -92,7 +100,8 @@ final class OperatorWorld extends Site {
         createCoordinators();
         shop.servers().forEach(s -> addAgent(s.name, new ShopNode(this, s)));
         depot.members().forEach(m -> addAgent(m.name, m));
- boot(); observeForever();
+        boot();
+        observeForever();
     }
 
     private void observeForever() {
@@ -130,15 +139,20 @@ final class OperatorWorld extends Site {
     @Override
     protected void onCommit(int index) {
         Optional<RolloutState> before = newest;
-        newest = committed().inOrder().stream().filter(r -> r.plan().cluster().equals(ShopRecipe.NAME)).reduce((a, b) -> b);
- try {
- if (!depot.members().isEmpty()) {
- committed().active(Depot.NAME).filter(r -> r.revision() != depotRevision).ifPresent(r -> {
- depotRevision = r.revision();
- progressMs = schedule.nowMs();
- });
- oracle.sharedHosts(committed());
- }
+        newest = committed().inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(ShopRecipe.NAME))
+                .reduce((a, b) -> b);
+        try {
+            if (!depot.members().isEmpty()) {
+                committed()
+                        .active(Depot.NAME)
+                        .filter(r -> r.revision() != depotRevision)
+                        .ifPresent(r -> {
+                            depotRevision = r.revision();
+                            progressMs = schedule.nowMs();
+                        });
+                oracle.sharedHosts(committed());
+            }
             newest.filter(r -> before.filter(b -> b.id().equals(r.id()) && b.revision() == r.revision())
                             .isEmpty())
                     .ifPresent(r -> {
@@ -190,7 +204,9 @@ final class OperatorWorld extends Site {
     }
 
     private boolean moving() {
-        return Stream.concat(newest.stream(), committed().active(Depot.NAME).stream()).anyMatch(r -> r.status() instanceof RolloutStatus.Running || r.status() instanceof RolloutStatus.Stopping);
+        return Stream.concat(newest.stream(), committed().active(Depot.NAME).stream())
+                .anyMatch(r ->
+                        r.status() instanceof RolloutStatus.Running || r.status() instanceof RolloutStatus.Stopping);
     }
 
     void begun(StepId step) {
@@ -283,10 +299,10 @@ final class OperatorWorld extends Site {
     }
 
     Depot depot() {
- return depot;
- }
+        return depot;
+    }
 
- ShopSteps steps() {
+    ShopSteps steps() {
         return steps;
     }
 

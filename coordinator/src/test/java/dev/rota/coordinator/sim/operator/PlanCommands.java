@@ -63,7 +63,8 @@ final class PlanCommands {
         if (a.has("--accept-loss")) {
             world.acceptLoss(plan.getId());
         }
-        if (idle && a.has("--to") && masters.equals(world.shop().masters())) { masters.forEach(master -> checkMasterIsLast(plan, master));
+        if (idle && a.has("--to") && masters.equals(world.shop().masters())) {
+            masters.forEach(master -> checkMasterIsLast(plan, master));
         }
         if (a.has("--apply") || a.at(1).equals("upgrade")) {
             apply(last);
@@ -86,12 +87,15 @@ final class PlanCommands {
 
     private void checkMasterIsLast(Plan plan, String master) {
         List<Server> group = world.shop().alike(world.shop().server(master).orElseThrow());
- boolean known = group.stream().anyMatch(s -> s.runs() && !s.mute && world.agent(s.name).up());
+        boolean known = group.stream()
+                .anyMatch(s -> s.runs() && !s.mute && world.agent(s.name).up());
         List<List<String>> turns = plan.getBatchesList().stream()
                 .limit(plan.getHops(0).getBatches())
                 .map(b -> b.getLanesList().stream()
                         .filter(l -> l.getPhasesList().contains("stop"))
-                        .map(Lane::getNode).filter(node -> group.stream().anyMatch(s -> s.name.equals(node))).toList())
+                        .map(Lane::getNode)
+                        .filter(node -> group.stream().anyMatch(s -> s.name.equals(node)))
+                        .toList())
                 .filter(nodes -> !nodes.isEmpty())
                 .toList();
         if (known

@@ -1,16 +1,14 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.domain.inventory.GroupId;
-import dev.rota.coordinator.ledger.CoordinatorState;
-import java.util.List;
-import java.util.stream.Stream;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -19,10 +17,12 @@ import dev.rota.coordinator.sim.Breach;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Compares what Rota commits about its rollouts with the {@link Shop} and with what the operator asked for. */
 final class RolloutOracle {
@@ -41,7 +41,7 @@ final class RolloutOracle {
     private final OperatorWorld world;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> known = new HashSet<>();
- private final Set<String> changing = new HashSet<>();
+    private final Set<String> changing = new HashSet<>();
     private final Set<String> beganInService = new HashSet<>();
     private final Set<StepKey> takenOut = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
@@ -73,38 +73,56 @@ final class RolloutOracle {
     }
 
     /** Checks the rollouts of both products. */
- void sharedHosts(CoordinatorState state) {
- if (state.rollouts().keySet().stream().filter(known::add).count() > 0) {
- world.depot().rolloutBegins();
- }
- Stream<String> turns = Stream.of(ShopRecipe.NAME, Depot.NAME).flatMap(cluster -> state.active(cluster).stream())
- .filter(r -> !r.facts().outOfService().isEmpty()).map(RolloutState::id);
- if (turns.count() > 1 && world.shop().servers().stream().anyMatch(s -> s.name.matches("n[123]"))) {
- throw new Breach("the turns of two products on the same hosts overlap", state.rollouts().keySet().toString());
- }
- }
+    void sharedHosts(CoordinatorState state) {
+        if (state.rollouts().keySet().stream().filter(known::add).count() > 0) {
+            world.depot().rolloutBegins();
+        }
+        Stream<String> turns = Stream.of(ShopRecipe.NAME, Depot.NAME)
+                .flatMap(cluster -> state.active(cluster).stream())
+                .filter(r -> !r.facts().outOfService().isEmpty())
+                .map(RolloutState::id);
+        if (turns.count() > 1 && world.shop().servers().stream().anyMatch(s -> s.name.matches("n[123]"))) {
+            throw new Breach(
+                    "the turns of two products on the same hosts overlap",
+                    state.rollouts().keySet().toString());
+        }
+    }
 
- /** A soft turn keeps its group serving, and its role waits for the earlier ones. A fault since the start excuses Rota. */
- private void requireGroups(RolloutState r, StepKey step) {
- Shop shop = world.shop();
- Server own = shop.server(step.node()).orElseThrow();
- if (own.place.equals(GroupId.NONE) || r.hop().mode() != Mode.SOFT || shop.servers().stream().anyMatch(s -> s.disturbed)) {
- return;
- }
- List<Server> others = shop.alike(own).stream().filter(s -> s != own).toList();
- if (step.phase() == Phase.STOP && own.runs() && !others.isEmpty() && others.stream().noneMatch(s -> s.runs() && !r.facts().outOfService().contains(s.name))) {
- throw new Breach("a soft turn stops the last node of a group", step.toString());
- }
- int direction = r.hop().to().compareTo(r.hop().from());
- int target = ShopSteps.release(r.hop().to().text());
- if (step.phase() == Phase.INSTALL && step.attempt() == 1 && direction != 0
- && shop.running().stream().anyMatch(s -> direction * (Shop.rank(own) - Shop.rank(s)) > 0 && direction * (target - s.running) > 0 && r.nodes().containsKey(s.name)
-   && (r.plan().operation().kind() == OperationKind.UPGRADE || r.plan().batches().stream().anyMatch(b -> b.has(Phase.INSTALL) && b.lane(s.name).isPresent())))) {
- throw new Breach("a role changes before an earlier one", step.toString());
- }
- }
+    /** A soft turn keeps its group serving, and its role waits for the earlier ones. A fault since the start excuses Rota. */
+    private void requireGroups(RolloutState r, StepKey step) {
+        Shop shop = world.shop();
+        Server own = shop.server(step.node()).orElseThrow();
+        if (own.place.equals(GroupId.NONE)
+                || r.hop().mode() != Mode.SOFT
+                || shop.servers().stream().anyMatch(s -> s.disturbed)) {
+            return;
+        }
+        List<Server> others = shop.alike(own).stream().filter(s -> s != own).toList();
+        if (step.phase() == Phase.STOP
+                && own.runs()
+                && !others.isEmpty()
+                && others.stream()
+                        .noneMatch(s -> s.runs() && !r.facts().outOfService().contains(s.name))) {
+            throw new Breach("a soft turn stops the last node of a group", step.toString());
+        }
+        int direction = r.hop().to().compareTo(r.hop().from());
+        int target = ShopSteps.release(r.hop().to().text());
+        if (step.phase() == Phase.INSTALL
+                && step.attempt() == 1
+                && direction != 0
+                && shop.running().stream()
+                        .anyMatch(s -> direction * (Shop.rank(own) - Shop.rank(s)) > 0
+                                && direction * (target - s.running) > 0
+                                && r.nodes().containsKey(s.name)
+                                && (r.plan().operation().kind() == OperationKind.UPGRADE
+                                        || r.plan().batches().stream()
+                                                .anyMatch(b -> b.has(Phase.INSTALL)
+                                                        && b.lane(s.name).isPresent())))) {
+            throw new Breach("a role changes before an earlier one", step.toString());
+        }
+    }
 
- void abortAccepted(RolloutState r) {
+    void abortAccepted(RolloutState r) {
         aborted.putIfAbsent(r.id(), r.batch());
     }
 
@@ -147,9 +165,10 @@ final class RolloutOracle {
             requireWorking(r, "a turn begins although a node fails its users");
         }
         if (world.shop().server(step.node()).isPresent()) {
- requireGroups(r, step);
- }
- if (step.phase() == Phase.STOP) { requireTrial(r, step.node());
+            requireGroups(r, step);
+        }
+        if (step.phase() == Phase.STOP) {
+            requireTrial(r, step.node());
         }
         int since = aborted.getOrDefault(r.id(), r.batch());
         if (CHANGES.contains(step.phase())

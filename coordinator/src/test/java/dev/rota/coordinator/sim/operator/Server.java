@@ -17,9 +17,9 @@ final class Server {
     final List<Backup> backups = new ArrayList<>();
 
     /** Its role or shard. */
- GroupId place = GroupId.NONE;
+    GroupId place = GroupId.NONE;
 
- int installed;
+    int installed;
     /** The release that runs, or 0. */
     int running;
     /** Nodes with the same number are members of one cluster. */
@@ -44,9 +44,9 @@ final class Server {
     boolean locked;
 
     /** The node that lags behind it, which makes its {@code ok_to_stop} fail; empty if none does. */
- String lagging = "";
+    String lagging = "";
 
- boolean moduleLoaded;
+    boolean moduleLoaded;
 
     Server(String name, int release, Store store) {
         this.name = name;

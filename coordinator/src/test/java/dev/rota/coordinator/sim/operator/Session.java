@@ -43,12 +43,12 @@ final class Session {
     }
 
     /** A sequence on a product with this trait. */
- static Result generate(long seed, Trait trait) {
- Random random = new Random(seed * 0x9E3779B97F4A7C15L);
- return run(seed, trait.withRandom(random), session -> new Generator(session, random).run(), false);
- }
+    static Result generate(long seed, Trait trait) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        return run(seed, trait.withRandom(random), session -> new Generator(session, random).run(), false);
+    }
 
- /** A sequence on a cluster with a release policy. */
+    /** A sequence on a cluster with a release policy. */
     static Result generatePolicy(long seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         return run(seed, Trait.random(random), session -> new Generator(session, random).runPolicy(), false);

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.sim.operator;
 
 import dev.rota.coordinator.domain.inventory.GroupId;
-import java.util.HashMap;
-import java.util.Map;
 import dev.rota.coordinator.sim.Breach;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -30,26 +30,28 @@ final class Shop {
     Shop(Set<Trait> traits, List<String> nodes) {
         this.traits = traits;
         nodes.forEach(n -> servers.put(n, new Server(n, 1, has(Trait.SHARED) ? shared : new Store(1))));
- List<String> roles = List.of("meta", "meta", "meta", "web", "web", "edge");
- for (int i = 0; i < nodes.size(); i++) {
- servers().get(i).place = new GroupId(has(Trait.ROLES) ? roles.get(i) : "", has(Trait.SHARDS) ? "p" + i % 3 : "");
- }
- elect(); }
+        List<String> roles = List.of("meta", "meta", "meta", "web", "web", "edge");
+        for (int i = 0; i < nodes.size(); i++) {
+            servers().get(i).place =
+                    new GroupId(has(Trait.ROLES) ? roles.get(i) : "", has(Trait.SHARDS) ? "p" + i % 3 : "");
+        }
+        elect();
+    }
 
- /** The nodes of the same role and shard. */
- List<Server> alike(Server of) {
- return servers.values().stream().filter(s -> s.place.equals(of.place)).toList();
- }
+    /** The nodes of the same role and shard. */
+    List<Server> alike(Server of) {
+        return servers.values().stream().filter(s -> s.place.equals(of.place)).toList();
+    }
 
- /** The position of its role in an upgrade. */
- static int rank(Server s) {
- return List.of("meta", "web", "edge").indexOf(s.place.role());
- }
+    /** The position of its role in an upgrade. */
+    static int rank(Server s) {
+        return List.of("meta", "web", "edge").indexOf(s.place.role());
+    }
 
- /** The nodes that the quorum is about. */
- List<Server> voters() {
- return servers.values().stream().filter(s -> rank(s) <= 0).toList();
- }
+    /** The nodes that the quorum is about. */
+    List<Server> voters() {
+        return servers.values().stream().filter(s -> rank(s) <= 0).toList();
+    }
 
     boolean has(Trait trait) {
         return traits.contains(trait);
@@ -73,19 +75,22 @@ final class Shop {
     }
 
     /** The name of the master of a node's group, or an empty string. */
- String master(Server of) {
- return has(Trait.MASTER) && rank(of) <= 0 ? masters.getOrDefault(of.place, "") : "";
- }
+    String master(Server of) {
+        return has(Trait.MASTER) && rank(of) <= 0 ? masters.getOrDefault(of.place, "") : "";
+    }
 
- Set<String> masters() {
- return servers.values().stream().map(this::master).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
- }
+    Set<String> masters() {
+        return servers.values().stream()
+                .map(this::master)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+    }
 
- boolean hasQuorum() {
- return !has(Trait.QUORUM) || voters().stream().filter(Server::runs).count() > voters().size() / 2;
- }
+    boolean hasQuorum() {
+        return !has(Trait.QUORUM) || voters().stream().filter(Server::runs).count() > voters().size() / 2;
+    }
 
- boolean serves(Server s) {
+    boolean serves(Server s) {
         return s.runs() && !s.store.empty && (!s.drained || has(Trait.NO_UNDRAIN));
     }
 
@@ -180,19 +185,29 @@ final class Shop {
     /** Draining a master hands its role over. */
     void drain(Server s) {
         s.drained = true;
-        if (masters.containsValue(s.name)) { alike(s).stream().filter(other -> other.runs() && !other.drained).findFirst().ifPresent(other -> masters.put(s.place, other.name));
+        if (masters.containsValue(s.name)) {
+            alike(s).stream()
+                    .filter(other -> other.runs() && !other.drained)
+                    .findFirst()
+                    .ifPresent(other -> masters.put(s.place, other.name));
         }
     }
 
     private void elect() {
         for (Server of : servers.values()) {
- if (server(masters.getOrDefault(of.place, "")).filter(Server::runs).isEmpty()) {
- masters.put(of.place, alike(of).stream().filter(Server::runs).min(Comparator.comparing(s -> s.drained)).map(s -> s.name).orElse(""));
- }
- }
- }
+            if (server(masters.getOrDefault(of.place, "")).filter(Server::runs).isEmpty()) {
+                masters.put(
+                        of.place,
+                        alike(of).stream()
+                                .filter(Server::runs)
+                                .min(Comparator.comparing(s -> s.drained))
+                                .map(s -> s.name)
+                                .orElse(""));
+            }
+        }
+    }
 
- /** The node is on its own from now on. */
+    /** The node is on its own from now on. */
     void detach(Server s) {
         s.group = ++groups;
     }
@@ -217,7 +232,7 @@ final class Shop {
     Server provision(String name, Server like) {
         Server s = new Server(name, like.running, has(Trait.SHARED) ? shared : like.store.copy());
         s.group = like.group;
- s.place = server(name).orElse(like).place;
+        s.place = server(name).orElse(like).place;
         if (!has(Trait.SHARED) && s.store.version > s.installed) {
             // Rota cannot know that the data of a new machine is newer than its release.
             s.store.migratedIn = "";

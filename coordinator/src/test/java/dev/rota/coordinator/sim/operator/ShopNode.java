@@ -66,7 +66,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         Observation.Builder b = Observation.newBuilder()
                 .setRequestId(ask.getRequestId())
                 .setAt(TimeCodec.timestamp(world.schedule().now()))
-                .setMember(server.name).setRole(server.place.role()).setShard(server.place.shard())
+                .setMember(server.name)
+                .setRole(server.place.role())
+                .setShard(server.place.shard())
                 .setArtifactSha256(Digest.sha256(artifact(server.installed)))
                 .setHealthy(healthy)
                 .setUnhealthyReason(healthy ? "" : "/bin/ready failed")
@@ -79,9 +81,11 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
             b.setStopObjection("apt-get holds the package lock");
         }
         if (ask.getOkToStop() && !b.hasStopObjection()) {
- b.setStopObjection(server.lagging.isEmpty() ? "" : "a replica lags").addAllStopCauses(server.lagging.isEmpty() ? List.of() : List.of(server.lagging));
- }
- if (ask.getSmoke()) { b.getSmokeBuilder().addTests("checkout");
+            b.setStopObjection(server.lagging.isEmpty() ? "" : "a replica lags")
+                    .addAllStopCauses(server.lagging.isEmpty() ? List.of() : List.of(server.lagging));
+        }
+        if (ask.getSmoke()) {
+            b.getSmokeBuilder().addTests("checkout");
         }
         if (ask.getSmoke() && answers && !server.brokenIn.isEmpty()) {
             b.getSmokeBuilder().putFailures("checkout", "the cart is empty");
@@ -90,7 +94,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
             b.setRunningVersion(version(server.running))
                     .setMembersKnown(true)
                     .setMaster(ask.getMaster() ? shop.master(server) : "");
- shop.members(server).stream().filter(m -> m.place.role().equals(server.place.role())).forEach(m -> b.addMembers(m.name));
+            shop.members(server).stream()
+                    .filter(m -> m.place.role().equals(server.place.role()))
+                    .forEach(m -> b.addMembers(m.name));
         }
         if (answers && ask.getVoters() && shop.has(Trait.QUORUM)) {
             b.setVotersKnown(true);
@@ -165,7 +171,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     @Override
     public String perform(RunStep order) {
         world.depot().checkPatch(order, server.name);
- return world.steps().perform(order);
+        return world.steps().perform(order);
     }
 
     @Override

@@ -66,12 +66,14 @@ final class ShopRecipe {
         line(Trait.DOWNGRADE, "downgrade: true");
         line(Trait.FULL_STOP, "procedure: full-stop");
         String indent = has(Trait.ROLES) ? "    " : "";
- line(Trait.ROLES, "roles:\n  - name: meta");
- line(Trait.QUORUM, indent + "quorum: majority\n" + indent + "voters: {run: [/bin/voters], each: '(?<member>\\S+)'}");
- line(Trait.MASTER, indent + "master: {run: [/bin/master], capture: '(?<member>\\S+)'}");
- line(Trait.ROLES, "  - name: web\n  - name: edge");
- line(Trait.SHARDS, "shard: {run: [/bin/shard], capture: '(?<shard>\\S+)'}\nok_to_stop: [{run: [/bin/spare]}]");
- line(
+        line(Trait.ROLES, "roles:\n  - name: meta");
+        line(
+                Trait.QUORUM,
+                indent + "quorum: majority\n" + indent + "voters: {run: [/bin/voters], each: '(?<member>\\S+)'}");
+        line(Trait.MASTER, indent + "master: {run: [/bin/master], capture: '(?<member>\\S+)'}");
+        line(Trait.ROLES, "  - name: web\n  - name: edge");
+        line(Trait.SHARDS, "shard: {run: [/bin/shard], capture: '(?<shard>\\S+)'}\nok_to_stop: [{run: [/bin/spare]}]");
+        line(
                 Trait.MANUAL,
                 "manual: [{release: '2.0', due: " + (has(Trait.FULL_STOP) ? "stopped" : "start")
                         + ", what: Edit a file.}]");
@@ -124,7 +126,10 @@ final class ShopRecipe {
             Path directory = Files.createTempDirectory("recipes");
             Path file = Files.writeString(directory.resolve(name + ".yaml"), text);
             Path depot = Files.writeString(directory.resolve(Depot.NAME + ".yaml"), Depot.RECIPE);
- try { return Recipes.load(directory); } finally { Files.delete(depot);
+            try {
+                return Recipes.load(directory);
+            } finally {
+                Files.delete(depot);
                 Files.delete(file);
                 Files.delete(directory);
             }

@@ -141,7 +141,8 @@ final class ShopSteps {
             this.phase = key.phase();
             this.rollout = key.rolloutId();
             // A command can outlive the removal of its node.
-            this.server = shop.server(order.getValuesOrThrow(Values.NODE_NAME)).orElseGet(() -> new Server(key.node(), 1, new Store(1)));
+            this.server = shop.server(order.getValuesOrThrow(Values.NODE_NAME))
+                    .orElseGet(() -> new Server(key.node(), 1, new Store(1)));
             this.from = release(order.getValuesOrThrow(Values.RELEASE_PREVIOUS));
             this.to = release(order.getValuesOrThrow(Values.RELEASE_VERSION));
         }

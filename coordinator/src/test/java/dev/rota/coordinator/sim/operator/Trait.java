@@ -38,7 +38,8 @@ enum Trait {
     MANUAL,
     TWO_NODES,
     THREE_COORDINATORS,
-    /** One node, whose recipe has the name of the generic Compose recipe. Its full stop can be rolled back. */ COMPOSE,
+    /** One node, whose recipe has the name of the generic Compose recipe. Its full stop can be rolled back. */
+    COMPOSE,
     /** Three nodes of the role meta, which alone has the quorum and the master, then two of the role web and one of the role edge. */
     ROLES,
     /** Three shards of two nodes, each with its own master. */
@@ -63,8 +64,8 @@ enum Trait {
             case SLOW, REVERT -> others.contains(MIGRATE);
             case STOPPED_BACKUP, QUORUM, NO_UNDRAIN -> !others.contains(JOIN);
             case ROLES -> !others.contains(JOIN) && !others.contains(TWO_NODES);
- case SHARDS -> ROLES.fits(others) && !others.contains(QUORUM) && !others.contains(ROLES);
- case TWO_NODES -> !others.contains(QUORUM);
+            case SHARDS -> ROLES.fits(others) && !others.contains(QUORUM) && !others.contains(ROLES);
+            case TWO_NODES -> !others.contains(QUORUM);
             default -> true;
         };
     }
@@ -80,16 +81,16 @@ enum Trait {
     }
 
     /** Random traits together with this one. */
- Set<Trait> withRandom(Random random) {
- Set<Trait> chosen = random(random);
- while (!fits(chosen)) {
- chosen = random(random);
- }
- chosen.add(this);
- return chosen;
- }
+    Set<Trait> withRandom(Random random) {
+        Set<Trait> chosen = random(random);
+        while (!fits(chosen)) {
+            chosen = random(random);
+        }
+        chosen.add(this);
+        return chosen;
+    }
 
- private int percent() {
+    private int percent() {
         return switch (this) {
             case MIGRATE, ONCE, RESTORE -> 70;
             case SHARED, SHRINK, MASTER, TWO_NODES, FULL_STOP -> 45;
