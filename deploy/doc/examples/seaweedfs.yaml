@@ -9,7 +9,7 @@ downgrade: true
 parameters:
   root: {default: "/opt/weed/${role}", about: Directory of this node's releases.}
   ip: {about: The address that the server listens on.}
-  haproxy: {default: "", about: Admin socket of the filers' haproxy.}
+  haproxy: {default: "", about: "Admin socket of the filers' haproxy, as host:port."}
   sample: {default: "", about: Path of a stored file that the smoke test reads.}
 roles:
   - name: master
@@ -31,6 +31,12 @@ smoke:
 installed: "${root}/current"
 gate: {stable: 10s}
 phases:
+  check:
+    do:
+      # With the default Raft, two masters that were upgraded to 4.18 elect no leader while the third is down.
+      - when: {role: master}
+        title: the master runs with -raftHashicorp
+        run: [sh, -c, "systemctl cat weed-master | grep -q raftHashicorp"]
   stage:
     do:
       - fetch: artifact
@@ -41,6 +47,8 @@ phases:
         proxy: {haproxy: "${haproxy}", backend: filers, server: "${ip}", do: drain}
   stop:
     do:
+      - when: {role: master, haproxy: .+}
+        run: [bash, "${script.handover}", "${ip}", "${haproxy}"]
       - service: {unit: "weed-${role}", do: stop}
         until: [{run: [systemctl, is-active, "weed-${role}"], exit: [3]}]
   install:
@@ -60,4 +68,22 @@ scripts:
     own=$(status "$1") || exit 1
     for master in "$1" $(echo "$own" | grep -o '[0-9.]*:9333' | cut -d: -f1); do
       if [ "$2" = all ] || status "$master" > /dev/null 2>&1; then echo "$master"; fi
+    done
+  handover: |
+    # A new leader refuses writes for 15 s, and filers of 4.09 do not retry. New connections wait in haproxy's backlog meanwhile.
+    set -e
+    status=$(curl -fsS -m 2 "http://$1:9333/cluster/status") || exit 0
+    [[ $status == *'"IsLeader":true'* ]] || exit 0
+    peer=$(grep -o '[0-9.]*:9333' <<< "$status" | grep -vxF "$1:9333" | head -n 1)
+    socket=/dev/tcp/$(tr : / <<< "$2")
+    haproxy() { { echo "$1" >&3; cat <&3; } 3<> "$socket"; }
+    limit=$(haproxy 'show stat filers 1 -1' | awk -F, '$2 == "FRONTEND" { print $7 }')
+    [ "$limit" -gt 0 ]
+    trap 'haproxy "set maxconn frontend filers $limit"' EXIT
+    haproxy 'set maxconn frontend filers 0'
+    sleep 2
+    systemctl stop weed-master
+    until curl -fsSL -m 2 "http://$peer/dir/assign" | grep -q '"fid"'; do
+      [ $SECONDS -lt 50 ]
+      sleep 1
     done

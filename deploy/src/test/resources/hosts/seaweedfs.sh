@@ -27,7 +27,7 @@ start_seaweedfs() {
     install_units
     mkdir -p /etc/rota/recipes
     cp /opt/rota/deploy/doc/examples/seaweedfs.yaml /etc/rota/recipes
-    start_role "$1" master -mdir=. -peers=$masters -defaultReplication=001 -volumeSizeLimitMB=64 -electionTimeout=3s
+    start_role "$1" master -mdir=. -peers=$masters -defaultReplication=001 -volumeSizeLimitMB=64 -raftHashicorp
     start_role "$1" volume -dir=. -master=$masters -max=50
     start_role "$1" filer -defaultStoreDir=. -master=$masters
 }

@@ -164,6 +164,10 @@ class SelfUpgradeIT {
         rpmHosts.add("h1");
         List<String> all = List.of("h1", "n1");
         install(RotaPackages.deb(), List.of("h1"), all);
+        // A second agent on n1, which must be restarted as well.
+        String join = rota("tokens create --cluster more 2> /dev/null").orThrow("token");
+        hosts().sh("n1", join.strip() + " --recipe shop --recipes /etc/rota/recipes --instance more");
+        poll("the second agent serves", () -> rota("nodes more --output json").output().contains("\"serving\": true"));
         String newPackage = RotaPackages.share(hosts(), RotaPackages.deb(NEXT));
         String rpm = RotaPackages.share(hosts(), RotaPackages.rpm(NEXT));
 
@@ -172,7 +176,7 @@ class SelfUpgradeIT {
         assertThat(refused.output()).contains("h1 needs a package for rpm");
         String output = rota("self-upgrade --apply --package " + newPackage + " --package " + rpm)
                 .orThrow("self-upgrade");
-        assertThat(output).contains("with one coordinator");
+        assertThat(output).contains("with one coordinator", "n1-more");
         assertUpgraded(NEXT, all, all);
 
         hosts().sh("h1", BROKEN_PACKAGES);

@@ -2,6 +2,8 @@ package dev.rota.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
@@ -87,7 +89,7 @@ class GroupObservationTest {
     }
 
     /** Each call is a new agent process on the same data directory. */
-    private Observation observe(Map<String, String> parameters) throws Exception {
+    private Observation observe(Map<String, String> parameters) throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Map<String, String> configured = new TreeMap<>(parameters);
         configured.put("dir", dir.toString());
         ArtifactSource none = (sha256, offset, limit, sink) -> {

@@ -64,6 +64,9 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
     /** Settings by cluster; they apply from the next election. */
     final Map<String, ClusterChecks> settings = new ConcurrentHashMap<>();
 
+    /** The hosts of nodes that share one; they apply from the next election. */
+    final Map<String, String> hosts = new ConcurrentHashMap<>();
+
     /** The versions that run, by node and by coordinator. A coordinator without one is down. */
     final Map<String, String> versions = new ConcurrentHashMap<>();
 
@@ -153,9 +156,9 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
         return new Leader(name, journal, runtime, api);
     }
 
-    private static Inventory.Cluster cluster(String name, String recipe, List<String> nodes) {
+    private Inventory.Cluster cluster(String name, String recipe, List<String> nodes) {
         return new Inventory.Cluster(
-                name, recipe, nodes.stream().map(n -> new Inventory.Node(n, "")).toList());
+                name, recipe, nodes.stream().map(n -> new Inventory.Node(n, "", "", hosts.getOrDefault(n, ""))).toList());
     }
 
     /** Ends the leader's process. A coordinator that knows only the journal takes over, and the agents connect to it. */

@@ -84,6 +84,16 @@ class SelfUpgradeTest {
     }
 
     @Test
+    void twoAgentsOfOneHostDoNotInstallAtOnce() throws Exception {
+        fleet.hosts.put("n3", "n2");
+        fleet.elect("c1");
+
+        assertThat(plan(request()).getHostsList())
+                .extracting(h -> h.getBatch() + " " + h.getNode())
+                .endsWith("4 n1", "5 n2", "6 n3");
+    }
+
+    @Test
     void aCoordinatorThatLeadsSincePlanningGoesLastOfTheCoordinators() throws Exception {
         Plan plan = plan(request());
         fleet.elect("c2");

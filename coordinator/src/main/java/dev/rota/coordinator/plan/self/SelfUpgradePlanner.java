@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Lays out a self-upgrade: all hosts stage the package, then come the followers, the leader, one agent, and the other agents in groups. */
@@ -97,11 +98,20 @@ public final class SelfUpgradePlanner {
                 .isPresent();
     }
 
+    /** The agents of one host share its package, so they are never in one group. */
     private void addAgents(List<String> nodes) {
-        for (int first = 0; first < nodes.size(); ) {
-            int end = Math.min(nodes.size(), first == 0 ? 1 : first + request.parallel());
-            addTurn(nodes.subList(first, end), Turns.Why.CONFIGURATION, "agents follow the coordinators");
-            first = end;
+        List<Inventory.Node> left = new ArrayList<>(hosts.nodes());
+        left.removeIf(node -> !nodes.contains(node.name()));
+        for (int size = 1; !left.isEmpty(); size = request.parallel()) {
+            Set<String> taken = new TreeSet<>();
+            List<String> group = new ArrayList<>();
+            for (Inventory.Node node : left) {
+                if (group.size() < size && taken.add(node.hostName())) {
+                    group.add(node.name());
+                }
+            }
+            addTurn(group, Turns.Why.CONFIGURATION, "agents follow the coordinators");
+            left.removeIf(node -> group.contains(node.name()));
         }
     }
 
