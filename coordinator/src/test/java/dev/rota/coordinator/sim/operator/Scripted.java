@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Objects;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.service.view.PlanViews;
 import java.util.List;
@@ -37,7 +38,7 @@ record Scripted(Session session) {
     dev.rota.wire.operator.v1.Plan plan() {
         CoordinatorState state = world().committed();
         return PlanViews.plan(
-                state.plans().get(state.planOrder().get(state.planOrder().size() - 1)), false);
+                Objects.requireNonNull(state.plans().get(state.planOrder().get(state.planOrder().size() - 1))), false);
     }
 
     /** The nodes of each batch of the newest plan that has this phase. */
