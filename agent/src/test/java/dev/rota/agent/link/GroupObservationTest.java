@@ -53,7 +53,7 @@ class GroupObservationTest {
     Path dir;
 
     @Test
-    void theConfigurationOverridesTheInventoryWhichOverridesDiscovery() throws Exception {
+    void theConfigurationOverridesTheInventoryWhichOverridesDiscovery() throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Files.writeString(dir.resolve("found"), "");
         assertThat(observe(Map.of()).getUnhealthyReason()).isEqualTo("the node has no role");
 
@@ -66,7 +66,7 @@ class GroupObservationTest {
     }
 
     @Test
-    void theShardIsRememberedOnlyWhileTheProductDoesNotAnswer() throws Exception {
+    void theShardIsRememberedOnlyWhileTheProductDoesNotAnswer() throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Map<String, String> store = Map.of("role", "store");
         Files.writeString(dir.resolve("version"), "1.0");
         Files.writeString(dir.resolve("shard"), "a");
@@ -80,7 +80,7 @@ class GroupObservationTest {
     }
 
     @Test
-    void onlyAMarkedLineNamesTheCauseOfAnObjection() throws Exception {
+    void onlyAMarkedLineNamesTheCauseOfAnObjection() throws ExecutionException, IOException, InterruptedException, TimeoutException {
         assertThat(observe(Map.of("role", "store")).getStopCausesList()).containsExactly("db2");
     }
 
