@@ -1,4 +1,8 @@
 # SeaweedFS from its release archives. Each role runs as the unit weed-ROLE, which starts ${root}/current/weed.
+# The filers' haproxy needs these lines, which make a request wait for up to a minute while all filers are drained:
+#   retries 60
+#   option redispatch 1
+#   server waiting 127.0.0.1:9 backup
 format: 1
 recipe: seaweedfs
 about: Masters, volume servers and filers of SeaweedFS.
@@ -70,17 +74,18 @@ scripts:
       if [ "$2" = all ] || status "$master" > /dev/null 2>&1; then echo "$master"; fi
     done
   handover: |
-    # A new leader refuses writes for 15 s, and filers of 4.09 do not retry. New connections wait in haproxy's backlog meanwhile.
+    # A new leader refuses writes for 15 s, and filers of 4.09 do not retry. Requests wait in haproxy meanwhile.
     set -e
     status=$(curl -fsS -m 2 "http://$1:9333/cluster/status") || exit 0
     [[ $status == *'"IsLeader":true'* ]] || exit 0
     peer=$(grep -o '[0-9.]*:9333' <<< "$status" | grep -vxF "$1:9333" | head -n 1)
-    socket=/dev/tcp/$(tr : / <<< "$2")
+    socket=/dev/tcp/${2/://}
     haproxy() { { echo "$1" >&3; cat <&3; } 3<> "$socket"; }
-    limit=$(haproxy 'show stat filers 1 -1' | awk -F, '$2 == "FRONTEND" { print $7 }')
-    [ "$limit" -gt 0 ]
-    trap 'haproxy "set maxconn frontend filers $limit"' EXIT
-    haproxy 'set maxconn frontend filers 0'
+    servers=$(haproxy 'show stat filers 4 -1')
+    grep -q '^filers,waiting,' <<< "$servers" || { echo "haproxy has no server filers/waiting"; exit 1; }
+    filers() { for name in $(awk -F, '$18 == "UP" { print $2 }' <<< "$servers"); do haproxy "set server filers/$name state $1"; done; }
+    trap 'filers ready' EXIT
+    filers drain
     sleep 2
     systemctl stop weed-master
     until curl -fsSL -m 2 "http://$peer/dir/assign" | grep -q '"fid"'; do

@@ -44,6 +44,7 @@ start_balancer() {
     {
         printf 'global\n stats socket *:9999 level admin\ndefaults\n mode http\n timeout connect 5s\n timeout client 2m\n timeout server 2m\n'
         printf 'listen filers\n bind *:8888\n balance roundrobin\n'
+        sed -n 's/^#   / /p' /opt/rota/deploy/doc/examples/seaweedfs.yaml
         for host in "${hosts[@]}"; do echo " server $host $host:8888 check inter 500"; done
     } > /etc/haproxy/haproxy.cfg
     systemctl start haproxy
