@@ -392,7 +392,7 @@ public final class Coordinator implements AutoCloseable {
 
     public SelfUpgradePlans newSelfUpgrades() {
         return new SelfUpgradePlans(
-                state, proposer, members, revisions, agentQueries, rota, dispatcher::announce, clock);
+                state, config, proposer, members, revisions, agentQueries, rota, dispatcher::announce, clock);
     }
 
     /** Observes the coordinators and agents for self-upgrades. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
@@ -36,6 +37,7 @@ import java.util.function.Consumer;
 /** Creates the plans of self-upgrades: asks the agents and coordinators, runs the planner and stores the result. Thread-safe. */
 public final class SelfUpgradePlans {
     private final StateReader state;
+    private final ClusterConfig config;
     private final Proposer proposer;
     private final CoordinatorMembers members;
     private final ClusterRecipes revisions;
@@ -46,6 +48,7 @@ public final class SelfUpgradePlans {
 
     public SelfUpgradePlans(
             StateReader state,
+            ClusterConfig config,
             Proposer proposer,
             CoordinatorMembers members,
             ClusterRecipes revisions,
@@ -54,6 +57,7 @@ public final class SelfUpgradePlans {
             Consumer<Plan> prefetch,
             Clock clock) {
         this.state = state;
+        this.config = config;
         this.proposer = proposer;
         this.members = members;
         this.revisions = revisions;
@@ -67,7 +71,7 @@ public final class SelfUpgradePlans {
     public CompletableFuture<Plan> plan(String requestId, SelfUpgradeRequest request, String by) {
         return proposer.prepare(() -> repeated(requestId), () -> {
             requireSupport();
-            Inventory inventory = state.get().inventory();
+            Inventory inventory = config.inventory();
             List<String> nodes = inventory.clusters().stream()
                     .flatMap(c -> c.nodeNames().stream())
                     .toList();
