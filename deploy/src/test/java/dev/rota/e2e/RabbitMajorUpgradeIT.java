@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.ExecutionException;
 import com.google.gson.JsonObject;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Address;
@@ -119,7 +120,7 @@ class RabbitMajorUpgradeIT {
     }
 
     /** Publishes through an exchange of the plugin on each node, and removes the exchange. */
-    private static void assertDelayedDelivery(RabbitProduct product) throws Exception {
+    private static void assertDelayedDelivery(RabbitProduct product) throws ExecutionException, IOException, InterruptedException, TimeoutException {
         for (String node : product.nodes()) {
             try (Connection connection = connect(product, node)) {
                 Channel channel = connection.createChannel();

@@ -85,7 +85,7 @@ class EmptyValuesTest {
                 continue; // one subcommand stands for all
             }
             String name = option.longestName();
-            if (name.equals("--zone") && path.contains("nodes")) {
+            if (List.of("--zone", "--role", "--host").contains(name) && path.contains("nodes")) {
                 assertRefused(name, line, name, " ");
                 continue;
             }
