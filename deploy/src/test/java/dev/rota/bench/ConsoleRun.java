@@ -53,8 +53,9 @@ final class ConsoleRun {
         String plan = plan();
         // Keeps the start of the browser's own processes out of the first load.
         browser.open(origin + "/icon.svg");
+        browser.signIn(operator.consoleLink());
         List<Page> pages = new ArrayList<>();
-        pages.add(new Page("overview", origin + "/", loads.once(operator.consoleLink()), new ArrayList<>()));
+        pages.add(new Page("overview", origin + "/", loads.current(), new ArrayList<>()));
         pages.add(first("cluster", "/clusters/" + LargeCluster.NAME));
         pages.add(first("plan", "/plans/" + plan));
         screenshots(Map.of(

@@ -30,6 +30,11 @@ record PageLoads(Browser browser) {
     /** In milliseconds. Fails if the page is an error. */
     long once(String url) {
         browser.open(url);
+        return current();
+    }
+
+    /** The load time of the page that the browser shows. */
+    long current() {
         return (Long) browser.script(MEASURE);
     }
 

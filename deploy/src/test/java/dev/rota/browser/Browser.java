@@ -46,6 +46,12 @@ public final class Browser implements AutoCloseable {
         driver.get(url);
     }
 
+    /** Opens a link of {@code rota console}, and presses its button. */
+    public void signIn(String link) {
+        open(link);
+        follow("#sign-in");
+    }
+
     public String url() {
         return Objects.requireNonNull(driver.getCurrentUrl());
     }

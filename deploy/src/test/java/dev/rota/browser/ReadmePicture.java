@@ -42,7 +42,7 @@ public final class ReadmePicture {
             rota.addReleases();
             String link = Json.text(
                     Json.parse(rota.rota("console", "--output", "json").orThrow("rota console")), "url");
-            browser.open(link);
+            browser.signIn(link);
             // With the default gates of half a minute, the steps would be too narrow to see.
             String plan = Json.text(rota.plan("1.1", "--stable", "1s", "--gate-every", "200ms"), "id");
             rota.rota("apply", plan).orThrow("rota apply");

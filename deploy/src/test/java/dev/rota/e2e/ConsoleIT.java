@@ -70,13 +70,13 @@ class ConsoleIT {
 
     private void aLinkWorksOnce() throws IOException, InterruptedException {
         String link = scene.link(ADMIN);
-        admin.open(link);
+        admin.signIn(link);
         assertThat(admin.text("#user")).isEqualTo("demo (admin)");
         assertThat(admin.url()).doesNotContain("token");
         assertThat(admin.text("#clusters")).contains("shop", "1.0");
         assertSound(admin);
 
-        other.open(link);
+        other.signIn(link);
         assertThat(other.text("#signed-out")).contains("already used");
         for (String path : List.of("/", "/clusters/shop", "/calendar", "/history", "/audit")) {
             other.open(at(path));
@@ -125,7 +125,7 @@ class ConsoleIT {
         assertSound(admin);
         admin.open(plan);
 
-        other.open(scene.link(OPERATOR));
+        other.signIn(scene.link(OPERATOR));
         assertThat(other.text("#attention")).contains("A plan for shop needs approval");
         other.follow("#attention a[href^='/plans/']");
         other.follow("#do-approve");
@@ -133,7 +133,7 @@ class ConsoleIT {
     }
 
     private void aViewerCannotPlanOrApply(String plan) throws IOException, InterruptedException {
-        other.open(scene.link(VIEWER));
+        other.signIn(scene.link(VIEWER));
         assertThat(other.text("#user")).isEqualTo("vera (viewer)");
         List.of(at("/clusters/shop"), plan, plan + "/apply").forEach(this::assertReadOnly);
     }

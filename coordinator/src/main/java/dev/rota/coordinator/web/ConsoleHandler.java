@@ -114,7 +114,8 @@ public final class ConsoleHandler extends Handler.Abstract {
         String route = exchange.method() + " " + exchange.path();
         try {
             return switch (route) {
-                case "GET /sign-in" -> signIn.signIn(exchange);
+                case "GET /sign-in" -> signIn.offer(exchange);
+                case "POST /sign-in" -> signIn.signIn(exchange);
                 case "POST /resume" -> signIn.resume(exchange);
                 case "GET /leader", "HEAD /leader" -> signIn.leader(exchange);
                 default -> {

@@ -25,7 +25,8 @@ final class SignInRoutes {
         this.members = services.members();
     }
 
-    Reply signIn(Exchange exchange) throws Refusal {
+    /** Does not use up the link, because chat systems fetch links for their previews. */
+    Reply offer(Exchange exchange) {
         String token = exchange.field("token");
         String leader = members.consoles().get(members.leaderName());
         if (leader != null
@@ -33,6 +34,11 @@ final class SignInRoutes {
                 && sessions.holder(token).isPresent()) {
             return Reply.redirect(leader + SessionService.LINK_PATH + Links.encode(token));
         }
+        return Reply.of(HttpStatus.OK_200, "text/html", Templates.render("signIn", Map.of("token", token)));
+    }
+
+    Reply signIn(Exchange exchange) throws Refusal {
+        String token = exchange.field("token");
         String cookie = exchange.audited(
                 sessions.holder(token),
                 "SignIn",

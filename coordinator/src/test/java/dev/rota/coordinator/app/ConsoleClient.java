@@ -52,6 +52,11 @@ final class ConsoleClient {
         return send(request(target));
     }
 
+    /** Opens a link and presses its button. */
+    HttpResponse<String> signIn(String link) throws IOException, InterruptedException {
+        return post("/sign-in", "token", field(link, "token"));
+    }
+
     /** The form is names and values. */
     HttpResponse<String> post(String target, String... form) throws IOException, InterruptedException {
         return postFrom(origin, target, form);

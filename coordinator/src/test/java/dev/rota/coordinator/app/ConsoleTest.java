@@ -23,7 +23,6 @@ import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RevokeIdentityRequest;
 import dev.rota.wire.operator.v1.StepDownRequest;
 import dev.rota.wire.operator.v1.WebConsoleGrpc;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,17 +73,17 @@ final class ConsoleTest {
     }
 
     @Test
-    void aLinkWorksOnceAndSetsAProtectedCookie() throws Exception {
+    void aLinkSurvivesAPreviewWorksOnceAndSetsAProtectedCookie() throws Exception {
         site = new Installation(directory, List.of("c1"), WEB);
         String link = link("operator");
         ConsoleClient first = client(link);
 
-        int preview = first.send(first.request(link).method("HEAD", HttpRequest.BodyPublishers.noBody()))
-                .statusCode();
-        HttpResponse<String> signedIn = first.get(link);
-        HttpResponse<String> again = client(link).get(link);
+        HttpResponse<String> preview = client(link).get(link);
+        HttpResponse<String> signedIn = first.signIn(link);
+        HttpResponse<String> again = client(link).signIn(link);
 
-        assertThat(preview).isEqualTo(401);
+        assertThat(preview.statusCode()).isEqualTo(200);
+        assertThat(preview.headers().firstValue("Set-Cookie")).isEmpty();
         assertThat(signedIn.headers().firstValue("Set-Cookie").orElseThrow())
                 .matches("__Host-rota=[0-9a-f.]{129}; Path=/; Secure; HttpOnly; SameSite=Lax");
         assertThat(again.statusCode()).isEqualTo(401);
@@ -154,7 +153,7 @@ final class ConsoleTest {
         leaving.cookie(copied);
 
         assertThat(operator.get("/").body()).contains("was revoked");
-        assertThat(client(unused).get(unused).statusCode()).isEqualTo(401);
+        assertThat(client(unused).signIn(unused).statusCode()).isEqualTo(401);
         assertThat(leaving.get("/").statusCode()).isEqualTo(401);
         assertThat(staying.get("/").statusCode()).isEqualTo(200);
     }
@@ -238,7 +237,7 @@ final class ConsoleTest {
         assertThat(after.postFrom(before.origin(), "/resume", "key", link.substring(link.indexOf('=') + 1))
                         .statusCode())
                 .isEqualTo(401);
-        assertThat(after.get("/sign-in?token=" + key).statusCode()).isEqualTo(401);
+        assertThat(after.signIn("/sign-in?token=" + key).statusCode()).isEqualTo(401);
 
         assertThat(after.postFrom(before.origin(), "/resume", "key", key, "path", "/history")
                         .headers()
@@ -322,7 +321,7 @@ final class ConsoleTest {
     private ConsoleClient signIn(String identity) throws Exception {
         String link = link(identity);
         ConsoleClient client = client(link);
-        assertThat(client.get(link).statusCode()).isEqualTo(303);
+        assertThat(client.signIn(link).statusCode()).isEqualTo(303);
         return client;
     }
 
