@@ -3,13 +3,16 @@
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.summary.Durations
+@import dev.rota.summary.RecurrenceFormat
 @import dev.rota.wire.operator.v1.Calendar
+@import dev.rota.wire.operator.v1.Cluster
 @import dev.rota.wire.operator.v1.Run
 @import java.util.List
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Frame frame
 @param Calendar calendar
 @param List<String> alarms
+@param List<Cluster> clusters
 @param List<String> zones
 @param CalendarDays days
 @param List<Run> runs
@@ -20,7 +23,7 @@
   <p class="subtitle">Times are in ${days.zone()}@for(var zone : zones)@if(!zone.equals(days.zone())) · <a href="${Links.with("/calendar", "zone", zone)}">${zone}</a>@endif@endfor</p>
   <div id="calendar" data-live>
     @if(calendar.hasStandstill())
-      <div class="card edge bad"><p>${calendar.getStandstill().getBy()} paused all rollouts: ${calendar.getStandstill().getReason()}</p><code class="command">rota hold --release</code></div>
+      @template.part.paused(frame = frame, pause = calendar.getStandstill())
     @endif
     @for(var alarm : alarms)
       <p class="card edge bad">${alarm}</p>
@@ -80,7 +83,7 @@
               <th scope="row">${w.getName()}</th>
               <td data-label="Next">${!w.getProblem().isEmpty() ? w.getProblem() : w.getNextCount() == 0 ? "none" : days.local(w.getNext(0).getFrom())}</td>
               <td data-label="Length">${Durations.setting(w.getDurationMs())}</td>
-              <td data-label="Repeats">${w.getRule().isEmpty() ? "" : w.getRule() + " in " + w.getZone()}</td>
+              <td data-label="Repeats">${RecurrenceFormat.of(w)} (${w.getZone()})</td>
               <td data-label="Applies to">${scope(w.getScope())}</td>
             </tr>
           @endfor
@@ -95,7 +98,7 @@
         <p>There is no freeze.</p>
       @else
         <table class="stack">
-          <thead><tr><th>Freeze</th><th>From</th><th>Until</th><th>Applies to</th><th>Reason</th></tr></thead>
+          <thead><tr><th>Freeze</th><th>From</th><th>Until</th><th>Applies to</th><th>Reason</th><th>Action</th></tr></thead>
           <tbody>
           @for(var f : calendar.getFreezesList())
             <tr>
@@ -104,12 +107,39 @@
               <td data-label="Until">${days.local(f.getTo())}</td>
               <td data-label="Applies to">${scope(f.getScope())}</td>
               <td data-label="Reason">${f.getReason()} (${f.getBy()})</td>
+              <td data-label="Action">
+                <form method="post" action="/freezes/${Links.encode(f.getName())}/remove">
+                  <input type="hidden" name="csrf" value="${frame.csrf()}">
+                  <label class="check"><input type="checkbox" required> Blocked work may start</label>
+                  <button id="remove-${f.getName()}" disabled="${!frame.mayOperate()}">Remove</button>
+                </form>
+              </td>
             </tr>
           @endfor
           </tbody>
         </table>
       @endif
-      <code class="command">rota freezes add --help</code>
+      <code class="command">rota freezes list</code>
     </section>
   </div>
+  <form id="freeze" class="card" method="post" action="/freezes" data-command="rota freezes add --zone ${days.zone()}">
+    <h2>Add a freeze</h2>
+    <input type="hidden" name="csrf" value="${frame.csrf()}">
+    <input type="hidden" name="zone" value="${days.zone()}">
+    <div class="fields">
+      <label>From (${days.zone()}; default: now) <input name="from" type="datetime-local" data-option></label>
+      <label>Until <input name="to" type="datetime-local" required data-option></label>
+      <label>Cluster
+        <select name="cluster" data-option>
+          <option value="">All</option>
+          @for(var cluster : clusters)
+            <option>${cluster.getName()}</option>
+          @endfor
+        </select>
+      </label>
+      <label>Reason <input name="reason" required maxlength="500" data-option></label>
+    </div>
+    <code class="command">rota freezes add --to TIME --reason TEXT</code>
+    <p class="buttons"><button id="add-freeze" disabled="${!frame.mayOperate()}">Add freeze</button></p>
+  </form>
 `)

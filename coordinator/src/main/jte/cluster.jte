@@ -1,5 +1,6 @@
 @import com.google.common.collect.Lists
 @import dev.rota.coordinator.service.console.ConsoleQueries.Summary
+@import dev.rota.coordinator.web.view.Action
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.NodeHealth
@@ -68,6 +69,7 @@
             <label>Healthy for <input name="stable" placeholder="Default, or such as 30s" data-option></label>
             <label>Reason to try a rolled-back release <input name="again" maxlength="500" data-option></label>
             <label class="check"><input name="pause-after" type="checkbox" value="canary" data-option> Pause after the canaries</label>
+            <label class="check"><input name="allow-downgrade" type="checkbox" data-option> Allow a downgrade</label>
           </div>
         </details>
         <code class="command">rota plan ${cluster.getName()} --to VERSION</code>
@@ -76,6 +78,13 @@
       </form>
     @endif
   </section>
+  <div id="restart" data-live>
+    @if(cluster.getActiveRollout().isEmpty() && cluster.getNodes() > 0)
+      <section class="card">
+        @template.part.actions(frame = frame, actions = List.of(new Action("Plan a restart", "restart the nodes without changing their release", "rota restart " + cluster.getName(), path + "/restart", Action.Kind.DIRECT, "")))
+      </section>
+    @endif
+  </div>
   <div id="plans" data-live>
     @if(!plans.isEmpty())
       <section class="card">

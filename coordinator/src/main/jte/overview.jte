@@ -12,9 +12,12 @@
 @template.part.layout(frame = frame, title = (attention.isEmpty() ? "" : "(" + attention.size() + ") ") + "Overview", refreshMs = 2000, content = @`
   <h1>Overview</h1>
   <section id="attention" data-live>
-    @if(attention.isEmpty())
+    @if(status.hasStandstill())
+      @template.part.paused(frame = frame, pause = status.getStandstill())
+    @elseif(attention.isEmpty())
       <p class="card edge good">Nothing needs an operator.</p>
-    @else
+    @endif
+    @if(!attention.isEmpty())
       <h2>Needs an operator</h2>
       <ul class="cards">
         @for(var item : attention)
@@ -68,6 +71,18 @@
         <h2>Plans that are not applied</h2>
         @template.part.summaries(rows = plans.stream().limit(20).toList(), plans = true)
       </section>
+    @endif
+  </div>
+  <div id="pause" data-live>
+    @if(!status.hasStandstill())
+      <form class="card" method="post" action="/pause-all">
+        <h2>Pause all rollouts</h2>
+        <input type="hidden" name="csrf" value="${frame.csrf()}">
+        <label>Reason <input name="reason" required maxlength="500"></label>
+        <code class="command">rota hold --all REASON</code>
+        <p class="buttons"><button id="pause-all" disabled="${!frame.mayOperate()}">Pause all</button>
+          <span class="faint">Each rollout pauses at its next safe point.</span></p>
+      </form>
     @endif
   </div>
   <section id="coordinators" class="card" data-live>

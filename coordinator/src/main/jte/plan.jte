@@ -3,6 +3,7 @@
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.PlanActions
 @import dev.rota.coordinator.web.view.PlanDecision
+@import dev.rota.coordinator.web.view.PlanFacts
 @import dev.rota.summary.PlanSummary
 @import dev.rota.wire.operator.v1.Explanation
 @import dev.rota.wire.operator.v1.Plan
@@ -27,7 +28,7 @@
           <p>${sentence(line)}</p>
         @endfor
       @endif
-      @template.part.requirements(all = plan.getRequirementsList())
+      @template.part.requirements(all = plan.getRequirementsList(), brief = why.getState().equals("planned"))
       @template.part.actions(frame = frame, actions = next.all())
     </section>
   </div>
@@ -94,6 +95,9 @@
         <p>${PlanSummary.metricGate(plan, gate)}</p>
         <pre>${gate.getQuery().strip()}</pre>
       @endfor
+      @if(plan.getOversight().getMetricGatesList().stream().anyMatch(gate -> gate.getHasBaseline()))
+        <p class="faint">The baseline is the same query over the nodes that were not changed yet. Once none is left, it is the value at the start of the rollout.</p>
+      @endif
     </section>
   @endif
   @if(plan.getManualCount() + plan.getSqlCount() > 0)
@@ -107,11 +111,16 @@
         @endif
         @if(step.hasCited() && !notes.lines(step.getCited(), 0).isEmpty())
           <p><a href="${Links.note(plan.getProduct(), step.getCited())}">${PlanSummary.place(step.getCited())}</a></p>
+        @elseif(step.hasCited())
+          <p class="faint">${PlanSummary.place(step.getCited())}</p>
         @endif
       @endfor
       @for(var sql : plan.getSqlList())
         <h3>SQL that Rota runs in “${plan.getBatches(sql.getBatch()).getTitle()}”</h3>
         <pre>${String.join(";\n", sql.getStatementsList())};</pre>
+        @for(var cited : sql.getCitedList())
+          <p class="faint">${PlanSummary.place(cited)}</p>
+        @endfor
       @endfor
     </section>
   @endif
@@ -124,6 +133,23 @@
           <li>@if(plan.getPausesBeforeList().contains(i))<span class="badge warn">pauses first</span> @endif${plan.getBatches(i).getTitle()} <span class="faint">${PlanDecision.work(plan.getBatches(i))}</span></li>
         @endfor
       </ol>
+    </details>
+  </section>
+  <section id="details" class="card">
+    <h2>Details</h2>
+    <dl class="facts">
+      @template.part.facts(all = PlanFacts.details(plan))
+    </dl>
+    <details>
+      <summary>Time-outs and limits</summary>
+      <table class="stack">
+        <thead><tr><th>Limit</th><th>Value</th><th>Source</th><th>When exceeded</th></tr></thead>
+        <tbody>
+        @for(var limit : plan.getLimitsList())
+          <tr><th scope="row">${limit.getName()}</th><td data-label="Value">${limit.getValue()}</td><td data-label="Source">${limit.getSource()}</td><td data-label="Then">${limit.getThen()}</td></tr>
+        @endfor
+        </tbody>
+      </table>
     </details>
     <code class="command">rota plan show ${shortId(plan.getId())} --explain</code>
   </section>

@@ -37,7 +37,7 @@
       @template.part.fact(name = "Started", value = time(rollout.getStartedAt()) + " by " + rollout.getStartedBy())
       @template.part.fact(name = "Ended", value = rollout.hasEndedAt() ? time(rollout.getEndedAt()) : "")
       @template.part.fact(name = "Duration", value = took(rollout, now) + (rollout.getHeldMs() == 0 ? "" : ", of which " + elapsed(rollout.getHeldMs()) + " waiting for an operator or the calendar"))
-      @template.part.fact(name = "Steps", value = rollout.getStepsDone() + " of " + rollout.getStepsTotal() + " on " + count(rollout.getNodesCount(), "node"))
+      @template.part.fact(name = "Steps", value = rollout.getStepsDone() + " of " + rollout.getStepsTotal() + " on " + count(rollout.getNodesCount(), "node") + (rollout.hasRollback() ? ", before the rollback" : ""))
       @template.part.rolloutFacts(rollout = rollout)
       @template.part.fact(name = "Mode", value = rollout.getMode() + ": " + rollout.getReason().getSentence() + " [" + rollout.getReason().getCode() + "]")
       @template.part.fact(name = "Cited", value = rollout.getReason().hasCited() ? PlanSummary.quote(rollout.getReason().getCited()) : "")

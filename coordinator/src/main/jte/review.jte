@@ -50,7 +50,7 @@
       <input type="hidden" name="digest" value="${review.getDigest()}">
       <input type="hidden" name="plan" value="${plan}">
       <label class="check"><input type="radio" name="verdict" value="accept" data-option required> Keep the reader's conclusion</label>
-      <label class="check"><input type="radio" name="verdict" value="soft" data-option> Nothing in the notes forbids a soft upgrade${review.getOutcome().equals("full-stop") ? " (needs an admin)" : ""}</label>
+      <label class="check"><input type="radio" name="verdict" value="soft" disabled="${review.getOutcome().equals("full-stop") && !frame.role().equals("admin")}" data-option> Nothing in the notes forbids a soft upgrade${review.getOutcome().equals("full-stop") ? " (needs an admin)" : ""}</label>
       <label class="check"><input type="radio" name="verdict" value="full-stop" data-option> The notes forbid a soft upgrade</label>
       <label>Reason, unless you keep the conclusion <input name="reason" maxlength="2000" data-option></label>
       <code class="command">${command}</code>

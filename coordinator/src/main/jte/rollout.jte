@@ -3,6 +3,7 @@
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.LogTail
+@import dev.rota.coordinator.web.view.RolloutAction
 @import dev.rota.coordinator.web.view.Slice
 @import dev.rota.coordinator.web.view.Timeline
 @import dev.rota.summary.Durations
@@ -36,15 +37,14 @@
     @if(waits && (!actions.isEmpty() || !rollout.getState().equals("succeeded")))
       <section class="card edge ${tone(rollout.getState())}">
         @if(rollout.hasHold())
-          <h2>${readable(rollout.getHold().getSentence())}</h2>
+          <h2>${readable(plain(rollout.getHold().getSentence()))}</h2>
           <p><code>${rollout.getHold().getCode()}</code> since ${time(rollout.getHold().getSince())}</p>
-          @template.part.evidence(lines = rollout.getHold().getEvidenceList())
         @else
           <h2>${sentence(why.getWaitingFor().replaceFirst("^nothing: ", "").replaceFirst("^the ", rollout.hasEndedAt() ? "the " : "waiting for the "))}</h2>
-          @template.part.evidence(lines = why.getEvidenceList().stream().map(line -> readable(line)).toList())
         @endif
         @template.part.requirements(all = why.getRequirementsList())
         @template.part.actions(frame = frame, actions = actions)
+        @template.part.evidence(lines = rollout.hasHold() ? rollout.getHold().getEvidenceList() : why.getEvidenceList().stream().map(line -> readable(line)).toList())
       </section>
     @elseif(!waits && tall)
       <section class="card">
@@ -55,15 +55,25 @@
   <section class="card">
     <div id="progress" data-live>
       <dl class="figures">
-        <div><dt>Steps</dt><dd>${rollout.getStepsDone()} of ${rollout.getStepsTotal()}</dd></div>
+        @if(!rollout.hasRollback())
+          <div><dt>Steps</dt><dd>${rollout.getStepsDone()} of ${rollout.getStepsTotal()}</dd></div>
+        @endif
         <div><dt>${rollout.hasEndedAt() ? "Took" : "Elapsed"}</dt><dd>${took(rollout, frame.now())}</dd></div>
         @if(!rollout.hasEndedAt())
           <div><dt>${waits ? "Work left" : "Time left"}</dt><dd>${context.timeLeft().map(left -> Durations.about(Math.max(1, left.toMillis()))).orElse("unknown")}</dd></div>
         @endif
-        <div><dt>Nodes done</dt><dd>${all.stream().filter(n -> n.getState().equals("done")).count()} of ${all.size()}</dd></div>
+        !{long done = all.stream().filter(n -> n.getState().equals("done")).count();}
+        @if(done > 0 || !rollout.hasRollback())
+          <div><dt>Nodes done</dt><dd>${done} of ${all.size()}</dd></div>
+        @endif
+        @if(rollout.hasRollback())
+          <div><dt>Nodes rolled back</dt><dd>${all.stream().filter(n -> n.getState().equals("rolled back")).count()} of ${all.size()}</dd></div>
+        @endif
         <div><dt>Out of service</dt><dd>${all.stream().filter(NodeProgress::getOutOfService).count()}</dd></div>
       </dl>
-      <progress aria-label="Steps done" value="${rollout.getStepsDone()}" max="${rollout.getStepsTotal()}"></progress>
+      @if(!rollout.hasRollback())
+        <progress aria-label="Steps done" value="${rollout.getStepsDone()}" max="${rollout.getStepsTotal()}"></progress>
+      @endif
       @if(!waits)
         <p class="${why.getCode().isEmpty() ? "faint" : ""} now">Waiting for ${readable(why.getWaitingFor())}</p>
       @endif
@@ -90,6 +100,23 @@
       @template.part.rolloutFacts(rollout = rollout)
     </dl>
   </section>
+  <div id="undo" data-live>
+    @if(RolloutAction.offersRollback(rollout))
+      <form class="card" method="post" action="${Links.cluster(rollout.getCluster())}/plan">
+        <input type="hidden" name="csrf" value="${frame.csrf()}">
+        <input type="hidden" name="rollback-of" value="${rollout.getId()}">
+        !{boolean loses = rollout.getReversibility().equals("with-restore");}
+        <div class="fields">
+          <label>Mode <select name="mode"><option value="">From the evidence</option><option>full-stop</option></select></label>
+          <label>Healthy for <input name="stable" placeholder="Default, or such as 30s"></label>
+        </div>
+        <label class="check"><input name="accept-loss" type="checkbox" required="${loses}"> ${loses ? "Accept" : "If backups must be restored, accept"} the loss of the data written since the backups</label>
+        <code class="command">rota plan ${rollout.getCluster()} --rollback-of ${rollout.getId()}${loses ? " --accept-loss" : ""}</code>
+        <p class="buttons"><button id="plan-rollback" disabled="${!frame.mayOperate()}">Plan a rollback</button>
+          <span class="faint">A plan changes nothing until you apply it.</span></p>
+      </form>
+    @endif
+  </div>
   <div id="metrics" data-live>
     @template.part.metrics(rollout = rollout, plan = context.plan())
   </div>

@@ -1,5 +1,6 @@
 @import java.util.List
+@import static dev.rota.coordinator.web.view.Formats.*
 @param List<String> lines
 @if(!lines.isEmpty())
-  <pre>${String.join("\n", lines)}</pre>
+  <pre class="evidence" tabindex="0">${plain(String.join("\n", lines))}</pre>
 @endif

@@ -1,22 +1,11 @@
-@import dev.rota.summary.DowntimeForecast
+@import dev.rota.coordinator.web.view.PlanFacts
 @import dev.rota.summary.PlanSummary
-@import dev.rota.summary.RollbackStatement
 @import dev.rota.wire.operator.v1.Plan
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Plan plan
 <dl class="facts">
-  @template.part.fact(name = "Expected downtime", value = plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan))
-  @template.part.fact(name = "Also stops", value = PlanSummary.neighbours(plan))
-  @template.part.fact(name = RollbackStatement.recovers(plan) ? "Data" : "Rollback", value = RollbackStatement.of(plan))
-  @template.part.fact(name = "Evidence", value = PlanSummary.evidence(plan))
-  @template.part.fact(name = "Duration", value = PlanSummary.duration(plan))
-  @template.part.fact(name = "Smoke tests", value = PlanSummary.smokeTests(plan))
-  @template.part.fact(name = "On failure", value = PlanSummary.failure(plan))
-  @template.part.fact(name = "Window", value = !plan.hasBinding() ? "" : plan.getBinding().getWindow().isEmpty() ? "any matching window" : plan.getBinding().getWindow())
-  @template.part.fact(name = "Left out", value = String.join(", ", plan.getScope().getLeftOutList()))
-  @template.part.fact(name = "Finalization", value = plan.getFinalization())
-  @template.part.fact(name = "Notes overridden", value = plan.getOverride())
-  @template.part.fact(name = "Tried again because", value = plan.getAgain())
+  @template.part.facts(all = PlanFacts.summary(plan))
+  @template.part.fact(name = "Approval", value = plan.getApproval().getRequired() && !plan.getApproval().getApproved() ? "required from an operator other than " + plan.getCreatedBy() : "")
   @for(var approver : plan.getApproval().getApproversList())
     @template.part.fact(name = "Approved by", value = approver.getName() + " at " + time(approver.getAt()) + (approver.getRevoked() ? " (revoked since)" : ""))
   @endfor

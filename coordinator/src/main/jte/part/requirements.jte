@@ -2,9 +2,12 @@
 @import java.util.List
 @import static dev.rota.coordinator.web.view.Formats.*
 @param List<Requirement> all
+@param boolean brief = false
 @for(var r : all)
   @if(!r.getState().equals("met"))
-    <p><span class="badge warn">${r.getName()}: ${r.getState().replace('-', ' ')}</span> ${sentence(r.getSentence())} <code>${r.getCode()}</code></p>
+    <%-- These sentences only say what the button below them does. --%>
+    !{boolean repeats = brief && List.of("REVIEW_REQUIRED", "APPROVAL_REQUIRED").contains(r.getCode()) && r.getAnswersList().stream().anyMatch(a -> r.getSentence().contains(a.getCommand()));}
+    <p><span class="badge warn">${r.getName()}: ${r.getState().replace('-', ' ')}</span>@if(!repeats) ${sentence(r.getSentence())} <code>${r.getCode()}</code>@endif</p>
   @endif
 @endfor
 !{var met = all.stream().filter(r -> r.getState().equals("met")).map(Requirement::getName).toList();}

@@ -12,7 +12,7 @@
       <td data-label="Outcome">@template.part.badge(state = step.getOutcome())</td>
       <td data-label="Started">${clock(step.getStartedAt())}</td>
       <td data-label="Took">${step.hasFinishedAt() ? elapsed(step.getTookMs()) : ""}</td>
-      <td data-label="Details" class="lines">${Timeline.details(step)}</td>
+      <td data-label="Details" class="lines">${plain(Timeline.details(step))}</td>
     </tr>
   @endfor
   </tbody>

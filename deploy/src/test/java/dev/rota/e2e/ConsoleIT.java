@@ -63,6 +63,8 @@ class ConsoleIT {
             anAnswerToAnotherHoldIsRefused();
             retryByKeyboard();
             followTheNewLeader();
+            rollBackFromTheHistory();
+            planARestart();
             theRecordsAreText();
             aViolationWouldBeNoticed();
         }
@@ -120,10 +122,13 @@ class ConsoleIT {
 
     private void approveAsAnotherOperator(String plan) throws IOException, InterruptedException {
         assertThat(admin.count("#do-apply")).isZero();
-        admin.follow("#do-approve");
-        assertThat(admin.text("h1")).as("approval by the plan's author").isIn("Refused", "Not permitted");
+        assertThat(admin.count("#do-approve")).as("the plan's author").isZero();
+        assertThat(admin.text("#next")).containsOnlyOnce("rota plan approve");
+        assertThat(admin.text("#summary")).contains("health gate, stable: 1s");
+        assertThat(scene.notifications())
+                .content()
+                .contains("[approval] demo made a plan for shop", at("/clusters/shop"));
         assertSound(admin);
-        admin.open(plan);
 
         other.signIn(scene.link(OPERATOR));
         assertThat(other.text("#attention")).contains("A plan for shop needs approval");
@@ -160,6 +165,7 @@ class ConsoleIT {
         assertThat(admin.document()).as("the page was not reloaded").isEqualTo(loaded);
         admin.awaitText("#log", MARKUP);
         assertText(admin, "#hold pre");
+        assertThat(admin.text("#hold")).doesNotContain("[31m");
     }
 
     private void theReportIsSelfContained(Path file) throws IOException, InterruptedException {
@@ -274,6 +280,33 @@ class ConsoleIT {
         admin.follow("#continue");
         assertThat(admin.text("#user")).isEqualTo("demo (admin)");
         assertThat(URI.create(admin.url())).hasHost(before.getHost()).hasPath(before.getPath());
+    }
+
+    private void rollBackFromTheHistory() throws IOException, InterruptedException {
+        admin.follow("nav [href='/history']");
+        admin.follow("[id^=undo-]");
+        admin.type("#undo [name=stable]", "0s");
+        assertSound(admin);
+        admin.follow("#plan-rollback");
+        assertThat(admin.text(".subtitle")).as(admin.text("main")).contains("roll back shop-1: 1.1 → 1.0");
+        other.signIn(scene.link(OPERATOR));
+        other.open(admin.url());
+        other.follow("#do-approve");
+        admin.follow("#do-apply");
+        admin.follow("#confirm");
+        admin.awaitText("#state", "succeeded");
+        assertThat(scene.product().verify("1.0")).isEmpty();
+        admin.open(at("/rollouts/shop-1"));
+        assertThat(admin.count("#plan-rollback")).isZero();
+    }
+
+    private void planARestart() {
+        admin.open(at("/clusters/shop"));
+        admin.follow("#do-restart");
+        assertThat(admin.text(".subtitle")).as(admin.text("main")).contains("restart; the version stays 1.0");
+        admin.follow("nav [href='/releases']");
+        assertThat(admin.text("#catalogue")).contains("sample 1.1");
+        assertSound(admin);
     }
 
     private void theRecordsAreText() throws IOException, InterruptedException {

@@ -27,7 +27,7 @@ final class ConsoleScene extends Scene<SampleProduct> {
     private static final String VERIFY = "      - title: the new release answers\n";
     private static final String FAILING_STEP = """
                   - title: print markup
-                    run: [sh, -c, 'echo "$1"; test ! -e "$2"', sh, "%s", "${root}/fault/%s"]
+                    run: [sh, -c, 'printf "\\033[31m%%s\\n" "$1"; test ! -e "$2"', sh, "%s", "${root}/fault/%s"]
             """.formatted(MARKUP, FAULT);
     private static final String NOTE = """
             # Sample 1.1
@@ -61,6 +61,8 @@ final class ConsoleScene extends Scene<SampleProduct> {
             Path file = directory().resolve("rota/" + name + ".yaml");
             JsonObject settings = Json.parse(Files.readString(file));
             Json.object(Json.object(settings, "clusters"), product().cluster()).addProperty("approval", "required");
+            settings.add("notifications", Json.parse("""
+                    {"file": {"run": ["sh", "-c", "printenv ROTA_TEXT >> $0", "%s"]}}""".formatted(notifications())));
             Files.writeString(file, settings.toString());
         }
         rota().issue("operator", OPERATOR, "--role", "operator");
@@ -71,6 +73,11 @@ final class ConsoleScene extends Scene<SampleProduct> {
         Path notes = Files.createDirectories(directory().resolve("console-notes"));
         Files.writeString(notes.resolve("1.1.md"), NOTE);
         run("releases", "import", "sample", notes.toString());
+    }
+
+    /** The file that receives the text of every notification. */
+    Path notifications() {
+        return directory().resolve("notifications.txt");
     }
 
     /** Runs {@code rota}, which must succeed, and returns its output. */

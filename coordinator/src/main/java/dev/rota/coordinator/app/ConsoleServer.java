@@ -2,10 +2,13 @@ package dev.rota.coordinator.app;
 
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.http.HttpListener;
+import dev.rota.coordinator.port.notification.NotificationTransport;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.security.WebCertificate;
 import dev.rota.coordinator.security.WebOrigin;
 import dev.rota.coordinator.web.ConsoleHandler;
 import dev.rota.coordinator.web.ConsoleServices;
+import dev.rota.coordinator.web.view.Links;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,6 +32,14 @@ final class ConsoleServer implements AutoCloseable {
         String origin = origin();
         services.members().console(services.members().own(), origin);
         LOG.info("the console is at {}; sign in with 'rota console'", origin);
+    }
+
+    /** Adds a link to this coordinator's console, if it has one, to each notification that it sends. */
+    static NotificationTransport linking(NotificationTransport transport, CoordinatorMembers members) {
+        return (target, notice, answer) -> {
+            String origin = members.consoles().get(members.own());
+            transport.send(target, origin == null ? notice : notice.withLink(origin + Links.about(notice)), answer);
+        };
     }
 
     static WebCertificate certificate(CoordinatorConfig.Web settings) throws IOException {

@@ -25,8 +25,10 @@ import dev.rota.coordinator.logs.ReplicatedStepLogs;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.port.notification.NotificationTransport;
 import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -108,7 +110,7 @@ public final class CoordinatorApp implements AutoCloseable {
         RaftJournal journal = resources.add(
                 new RaftJournal(DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config)));
         ExternalCheckRunner outside = resources.add(new ExternalCheckRunner());
-        ExternalNotificationTransport messenger = resources.add(new ExternalNotificationTransport());
+        ExternalNotificationTransport transport = resources.add(new ExternalNotificationTransport());
         Coordinator coordinator = resources.add(new Coordinator(
                 journal,
                 agents,
@@ -121,6 +123,10 @@ public final class CoordinatorApp implements AutoCloseable {
                 new ExternalMonitoring(outside, config.checks(), config.commands(), config.review())));
         coordinator.clocks().limit(config.clockSkew());
         coordinator.config().use(coordinator.config().settings().with(config.releases()));
+        coordinator
+                .notifications()
+                .announceApprovals(new ApprovalPolicy(coordinator.stateReader(), coordinator.config())::required);
+        NotificationTransport messenger = ConsoleServer.linking(transport, coordinator.members());
         if (!config.notifications().isEmpty()) {
             DirectoryNotificationStore notices =
                     new DirectoryNotificationStore(DataLayout.notifications(config.data()));

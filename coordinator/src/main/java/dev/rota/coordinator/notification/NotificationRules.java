@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationId;
 import dev.rota.coordinator.domain.notification.NotificationKind;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -55,6 +56,19 @@ public final class NotificationRules {
             before.rollout(r.id()).filter(was -> !was.equals(r)).ifPresent(was -> told.changed(was, r));
         }
         return List.copyOf(told.all);
+    }
+
+    /** The notification for a new plan that needs an approval. */
+    public static List<Notification> approval(long index, Plan plan) {
+        return one(
+                index,
+                plan.createdAt(),
+                NotificationKind.APPROVAL,
+                new TreeSet<>(Set.of(plan.cluster())),
+                plan.createdBy() + " made a plan for " + plan.cluster() + " that needs approval: "
+                        + plan.operation().label() + ", " + plan.from() + " -> " + plan.to() + ", "
+                        + plan.mode().label(),
+                "rota plan show " + plan.id().substring(0, 12));
     }
 
     private static List<Notification> own(long index, Entry entry, CoordinatorState before, CoordinatorState after) {

@@ -56,9 +56,11 @@ public final class ConsoleHandler extends Handler.Abstract {
         NotePages notes = new NotePages(services);
         RolloutPages rollouts = new RolloutPages(services);
         RecordPages records = new RecordPages(services);
+        CalendarActions calendar = new CalendarActions(services);
         routes.put("GET /", clusters::overview);
         routes.put("GET /clusters/*", clusters::cluster);
         routes.put("POST /clusters/*/plan", plans::create);
+        routes.put("POST /clusters/*/restart", plans::createRestart);
         routes.put("GET /plans/*", plans::show);
         routes.put("GET /plans/*/apply", plans::confirmApply);
         routes.put("POST /plans/*/apply", plans::apply);
@@ -75,6 +77,11 @@ public final class ConsoleHandler extends Handler.Abstract {
             routes.put("POST /rollouts/*/" + action.answerName(), visit -> rollouts.perform(visit, action));
         }
         routes.put("GET /calendar", records::calendar);
+        routes.put("POST /freezes", calendar::addFreeze);
+        routes.put("POST /freezes/*/remove", calendar::removeFreeze);
+        routes.put("POST /pause-all", calendar::pauseAll);
+        routes.put("POST /resume-all", calendar::resumeAll);
+        routes.put("GET /releases", records::releases);
         routes.put("GET /history", records::history);
         routes.put("GET /audit", records::audit);
         routes.put("GET /session", visit -> {

@@ -33,10 +33,20 @@ final class PlanPages {
 
     /** The fields are named like the options of {@code rota plan}. */
     Reply create(Visit visit) throws Refusal {
-        CreatePlanRequest.Builder q = CreatePlanRequest.newBuilder()
-                .setRequestId(Visit.requestId())
+        return create(visit, CreatePlanRequest.newBuilder());
+    }
+
+    Reply createRestart(Visit visit) throws Refusal {
+        return create(visit, CreatePlanRequest.newBuilder().setRestart(true));
+    }
+
+    private Reply create(Visit visit, CreatePlanRequest.Builder q) throws Refusal {
+        q.setRequestId(Visit.requestId())
                 .setCluster(visit.segment(1))
                 .setTo(visit.field("to"))
+                .setAllowDowngrade(!visit.field("allow-downgrade").isEmpty())
+                .setRollbackOf(visit.field("rollback-of"))
+                .setAcceptLoss(!visit.field("accept-loss").isEmpty())
                 .setMode(visit.field("mode"))
                 .setCanaryCount(visit.number("canary"))
                 .setPauseAfterCanary(!visit.field("pause-after").isEmpty())
@@ -67,12 +77,14 @@ final class PlanPages {
         Explanation why = visit.read(
                 api.status()::explain,
                 ExplainRequest.newBuilder().setSubject(plan.getId()).build());
+        boolean rehearsable = visit.read(services.queries()::rehearsable, plan);
+        PlanActions next = new PlanActions(plan, why, rehearsable, visit.operator().name(), visit.isAdmin());
         return visit.page(
                 "plan",
                 Map.of(
                         "plan", plan,
                         "why", why,
-                        "next", new PlanActions(plan, why),
+                        "next", next,
                         "notes", notes,
                         "notesChanged",
                                 !unchanged

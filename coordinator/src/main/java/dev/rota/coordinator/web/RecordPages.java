@@ -1,23 +1,31 @@
 package dev.rota.coordinator.web;
 
+import com.google.common.collect.Lists;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.CalendarService;
 import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
 import dev.rota.coordinator.web.view.CalendarDays;
+import dev.rota.coordinator.web.view.RolloutAction;
 import dev.rota.coordinator.web.view.Slice;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.ListAuditEventsRequest;
+import dev.rota.wire.operator.v1.ListReleasesRequest;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
+import dev.rota.wire.operator.v1.Release;
+import dev.rota.wire.operator.v1.Status;
 import dev.rota.wire.operator.v1.Window;
 import dev.rota.wire.operator.v1.WindowPreview;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The calendar, the history of rollouts, and the audit log. */
+/** The calendar, the history of rollouts, the releases, and the audit log. */
 final class RecordPages {
     private static final int PER_PAGE = 50;
 
@@ -43,6 +51,7 @@ final class RecordPages {
                 .distinct()
                 .toList();
         String zone = zones.contains(visit.field("zone")) ? visit.field("zone") : zones.get(0);
+        Status status = visit.read(services.api().status()::getStatus, GetStatusRequest.getDefaultInstance());
         return visit.page(
                 "calendar",
                 Map.of(
@@ -50,13 +59,14 @@ final class RecordPages {
                         calendar,
                         "alarms",
                         preview.getAlarmsList(),
+                        "clusters",
+                        status.getClustersList(),
                         "zones",
                         zones,
                         "days",
                         new CalendarDays(calendar, preview, ZoneId.of(zone), visit.number("page")),
                         "runs",
-                        visit.read(services.api().status()::getStatus, GetStatusRequest.getDefaultInstance())
-                                .getRunsList(),
+                        status.getRunsList(),
                         "waiting",
                         visit.read(services.queries()::history).stream()
                                 .filter(r -> r.state().equals("waiting"))
@@ -68,8 +78,39 @@ final class RecordPages {
         List<Summary> rollouts = visit.read(services.queries()::history).stream()
                 .filter(r -> cluster.isEmpty() || r.cluster().equals(cluster))
                 .toList();
+        Slice<Summary> page = Slice.of(rollouts, visit.number("page"), PER_PAGE);
+        return visit.page("history", Map.of("cluster", cluster, "rollouts", page, "undoable", undoable(visit, page)));
+    }
+
+    /** Checks only the newest successful change of release of each cluster, because reading a large rollout is expensive. */
+    private Set<String> undoable(Visit visit, Slice<Summary> page) throws Refusal {
+        Set<String> clusters = new HashSet<>();
+        Set<String> ids = new HashSet<>();
+        for (Summary row : page.items()) {
+            if (row.state().equals("succeeded") && !row.from().equals(row.to()) && clusters.add(row.cluster())) {
+                GetRolloutRequest q =
+                        GetRolloutRequest.newBuilder().setRollout(row.id()).build();
+                if (RolloutAction.offersRollback(visit.read(services.api().rollouts()::get, q))) {
+                    ids.add(row.id());
+                }
+            }
+        }
+        return ids;
+    }
+
+    Reply releases(Visit visit) throws Refusal {
+        List<Release> catalogue = visit.read(services.api().releases()::list, ListReleasesRequest.getDefaultInstance())
+                .getReleasesList();
         return visit.page(
-                "history", Map.of("cluster", cluster, "rollouts", Slice.of(rollouts, visit.number("page"), PER_PAGE)));
+                "releases",
+                Map.of(
+                        "clusters",
+                        visit.read(services.api().status()::getStatus, GetStatusRequest.getDefaultInstance())
+                                .getReleasesList(),
+                        "policies",
+                        visit.read(services.queries()::policies),
+                        "catalogue",
+                        Slice.of(Lists.reverse(catalogue), visit.number("page"), PER_PAGE)));
     }
 
     Reply audit(Visit visit) throws Refusal {

@@ -61,7 +61,7 @@ final class RolloutPages {
                         "rollout", rollout,
                         "context", context,
                         "why", why,
-                        "actions", RolloutAction.offered(rollout, why),
+                        "actions", RolloutAction.offered(rollout, why, visit.isAdmin()),
                         "all", order.nodes(),
                         "nodes", nodes,
                         "timeline",
@@ -93,7 +93,7 @@ final class RolloutPages {
     Reply confirm(Visit visit, RolloutAction action) throws Refusal {
         Rollout rollout = rollout(visit);
         Explanation why = why(visit);
-        Action offered = RolloutAction.offered(rollout, why).stream()
+        Action offered = RolloutAction.offered(rollout, why, visit.isAdmin()).stream()
                 .filter(a -> a.href().equals(action.href(rollout)))
                 .findFirst()
                 .orElseThrow(() -> new Refusal(

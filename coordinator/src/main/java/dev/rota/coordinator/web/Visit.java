@@ -34,6 +34,10 @@ final class Visit {
         return operator;
     }
 
+    boolean isAdmin() {
+        return operator.role().includes(Role.ADMIN);
+    }
+
     String field(String name) {
         return exchange.field(name);
     }

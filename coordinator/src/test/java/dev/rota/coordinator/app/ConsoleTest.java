@@ -14,10 +14,12 @@ import dev.rota.coordinator.web.view.RolloutAction;
 import dev.rota.net.PemFiles;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
+import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.AuditEvent;
 import dev.rota.wire.operator.v1.ConsoleLink;
 import dev.rota.wire.operator.v1.CreateConsoleLinkRequest;
 import dev.rota.wire.operator.v1.Freeze;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RevokeIdentityRequest;
@@ -27,6 +29,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // each test starts its own installation
 final class ConsoleTest {
     private static final String WEB = "web: {listen: \"127.0.0.1:0\"}\n";
-    private static final List<String> PAGES = List.of("/", "/clusters/chat", "/calendar", "/history", "/audit");
+    private static final List<String> PAGES = List.of("/", "/clusters/chat", "/calendar", "/releases", "/history", "/audit");
 
     @TempDir
     Path directory;
@@ -109,6 +113,11 @@ final class ConsoleTest {
         String token = viewer.field("/", "csrf");
         List<String> changes = new ArrayList<>(List.of(
                 "/clusters/chat/plan",
+                "/clusters/chat/restart",
+                "/freezes",
+                "/freezes/x/remove",
+                "/pause-all",
+                "/resume-all",
                 "/plans/abcdef/apply",
                 "/plans/abcdef/approve",
                 "/plans/abcdef/rehearse",
@@ -116,7 +125,7 @@ final class ConsoleTest {
         Arrays.stream(RolloutAction.values()).forEach(action -> changes.add("/rollouts/chat-1/" + action.answerName()));
 
         for (String change : changes) {
-            assertThat(viewer.post(change, "csrf", token).body())
+            assertThat(viewer.post(change, "csrf", token, "to", "2030-01-01T00:00", "zone", "UTC").body())
                     .as(change)
                     .contains("viewer (viewer) may not do this");
             assertThat(admin.post(change, "csrf", token).body()).as(change).contains("does not belong to this session");
@@ -132,6 +141,56 @@ final class ConsoleTest {
         assertThat(admin.post("/plans/abcdef/apply", "csrf", admin.field("/", "csrf"))
                         .statusCode())
                 .isEqualTo(404);
+    }
+
+    @Test
+    void anOperatorFreezesAndPausesAndTheNotificationLinksToTheConsole() throws Exception {
+        Path sent = directory.resolve("sent");
+        site = new Installation(directory, List.of("c1"), WEB + """
+                notifications: {file: {run: [sh, -c, 'echo "$ROTA_TEXT" >> "$0"', "%s"]}}
+                """.formatted(sent));
+        ConsoleClient operator = signIn("operator");
+        String token = operator.field("/", "csrf");
+        OperatorGrpc.OperatorBlockingStub api = OperatorGrpc.newBlockingStub(site.channel("c1", "viewer"));
+        GetCalendarRequest all = GetCalendarRequest.getDefaultInstance();
+        String day = LocalDate.now(ZoneOffset.UTC).plusDays(3).toString();
+
+        operator.post(
+                "/freezes", "csrf", token, "to", day + "T09:00", "zone", "Asia/Tokyo", "cluster", "chat", "reason", "r");
+        operator.post("/pause-all", "csrf", token, "reason", "incident");
+
+        Freeze freeze = api.getCalendar(all).getFreezes(0);
+        assertThat(TimeCodec.instant(freeze.getTo())).isEqualTo(day + "T00:00:00Z");
+        assertThat(freeze.getScope().getClustersList()).containsExactly("chat");
+        assertThat(operator.get("/").body()).contains("operator paused all rollouts: incident", "/resume-all");
+        assertThat(operator.post("/freezes", "csrf", token, "to", "soon").statusCode())
+                .isEqualTo(400);
+        await().atMost(Installation.PATIENCE)
+                .untilAsserted(() -> assertThat(sent).content().contains("\n" + operator.origin() + "/calendar\n"));
+
+        operator.post("/freezes/" + freeze.getName() + "/remove", "csrf", token);
+        operator.post("/resume-all", "csrf", token);
+
+        assertThat(api.getCalendar(all).getFreezesList()).isEmpty();
+        assertThat(api.getCalendar(all).hasStandstill()).isFalse();
+    }
+
+    @Test
+    void policiesAndRecurrencesAreShownInWords() throws Exception {
+        site = new Installation(
+                directory, List.of("c1"), WEB + "policies: {chat: {window: sunday, apply: patch, min_age: 2h}}\n");
+        ConsoleClient viewer = signIn("viewer");
+        AddWindowRequest.Builder q = AddWindowRequest.newBuilder().setRequestId("w");
+        q.getWindowBuilder()
+                .setName("sunday")
+                .setZone("UTC")
+                .setStart("2026-01-04T02:00")
+                .setRule("FREQ=WEEKLY;BYDAY=SU")
+                .setDurationMs(3_600_000);
+        OperatorGrpc.newBlockingStub(site.channel("c1", "admin")).addWindow(q.build());
+
+        assertThat(viewer.get("/releases").body()).contains("patch releases in window sunday, at least 2h old");
+        assertThat(viewer.get("/calendar").body()).contains("every week on Sun at 02:00");
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.TreeSet;
  * @param node may be empty
  * @param sentence at most {@value #MAX_SENTENCE} characters
  * @param command a suggested next command; may be empty
+ * @param link the console's page about it; set only for a delivery, and empty without a console
  */
 public record Notification(
         NotificationId id,
@@ -26,7 +27,8 @@ public record Notification(
         String node,
         String sentence,
         Instant at,
-        String command) {
+        String command,
+        String link) {
     /** Longer sentences are truncated: chat systems accept about 2000 characters, and escaping adds some. */
     public static final int MAX_SENTENCE = 1000;
 
@@ -42,6 +44,24 @@ public record Notification(
         command = line(command, MAX_WORD);
     }
 
+    /** Without a link. */
+    public Notification(
+            NotificationId id,
+            NotificationKind kind,
+            String code,
+            SortedSet<String> clusters,
+            String rollout,
+            String node,
+            String sentence,
+            Instant at,
+            String command) {
+        this(id, kind, code, clusters, rollout, node, sentence, at, command, "");
+    }
+
+    public Notification withLink(String url) {
+        return new Notification(id, kind, code, clusters, rollout, node, sentence, at, command, url);
+    }
+
     /** Creates a notification that tests delivery. */
     public static Notification test(String sentence, Instant at) {
         // Each test gets its own id, so that receivers do not discard it as a duplicate.
@@ -50,7 +70,7 @@ public record Notification(
                 id, NotificationKind.TEST, "", new TreeSet<>(), "", "", sentence, at, "rota notifications");
     }
 
-    /** Formats the notification as two or three lines of plain text. */
+    /** Formats the notification as two to four lines of plain text. */
     public String text() {
         List<String> about = new ArrayList<>();
         if (!rollout.isEmpty()) {
@@ -61,7 +81,8 @@ public record Notification(
         }
         about.add(Instant.ofEpochSecond(at.getEpochSecond()).toString());
         return "[" + kind.label() + "] " + sentence + "\n" + String.join(", ", about)
-                + (command.isEmpty() ? "" : "\nnext: " + command);
+                + (command.isEmpty() ? "" : "\nnext: " + command)
+                + (link.isEmpty() ? "" : "\n" + link);
     }
 
     private static String line(String text, int max) {

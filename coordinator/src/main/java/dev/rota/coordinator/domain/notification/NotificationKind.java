@@ -36,6 +36,8 @@ public enum NotificationKind {
     REHEARSAL("rehearsal"),
     /** A release is available, a check has failed, or a release policy has made a plan or needs an operator. */
     RELEASE("release"),
+    /** A new plan needs an approval. */
+    APPROVAL("approval"),
     /** A script has sent a message. */
     ANNOUNCEMENT("announcement"),
     /** A delivery test. Every target receives it. */

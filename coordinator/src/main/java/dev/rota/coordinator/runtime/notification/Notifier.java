@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.notification;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.notification.NotificationRules;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,11 +32,18 @@ public final class Notifier implements AutoCloseable {
     /** Empty if no targets were configured. */
     private volatile Optional<NotificationSenders> senders = Optional.empty();
 
+    private volatile Predicate<Plan> needsApproval = plan -> false;
+
     private final Clock clock;
     private boolean leads;
 
     public Notifier(Clock clock) {
         this.clock = clock;
+    }
+
+    /** Sets which new plans are announced as needing an approval. */
+    public void announceApprovals(Predicate<Plan> required) {
+        needsApproval = required;
     }
 
     /** Starts delivering to these targets. Call it before the coordinator starts. */
@@ -70,7 +79,11 @@ public final class Notifier implements AutoCloseable {
             return;
         }
         try {
-            List<Notification> notices = NotificationRules.of(index, entry, before, after);
+            List<Notification> notices = entry instanceof Entry.PlanMade made
+                            && !before.plans().containsKey(made.plan().id())
+                            && needsApproval.test(made.plan())
+                    ? NotificationRules.approval(index, made.plan())
+                    : NotificationRules.of(index, entry, before, after);
             if (!notices.isEmpty()) {
                 senders.get().enqueue(notices);
             }

@@ -1,6 +1,8 @@
 package dev.rota.coordinator.service.console;
 
 import com.google.common.collect.Lists;
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RemainingTime;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -131,6 +133,22 @@ public final class ConsoleQueries {
                     state.get().plans().containsKey(r.plan().id()),
                     RemainingTime.of(r, clock.now()));
         });
+    }
+
+    /** Whether the plan is an upgrade whose revision of the recipe has a rehearsal. */
+    public CompletableFuture<Boolean> rehearsable(Identity caller, dev.rota.wire.operator.v1.Plan plan) {
+        return gate.read(
+                caller,
+                () -> plan.getOperation().equals("upgrade")
+                        && config.recipes()
+                                .find(plan.getProduct(), plan.getRecipeDigest())
+                                .flatMap(Recipe::rehearsal)
+                                .isPresent());
+    }
+
+    /** The release policies, by cluster. */
+    public CompletableFuture<Map<String, ReleasePolicy>> policies(Identity caller) {
+        return gate.read(caller, () -> config.releases().policies());
     }
 
     /** Whether the product's notes are still those that the plan's citations refer to. */

@@ -23,6 +23,7 @@ public final class Formats {
     private static final DateTimeFormatter CLOCK = utc("HH:mm:ss");
     private static final Pattern INSTANT =
             Pattern.compile("(?<![\\w/-])(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)(?:\\.\\d+)?Z\\b");
+    private static final Pattern CONTROL = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|[\\p{Cc}\\p{Cf}&&[^\\t\\n]]");
     private static final int SHORT_ID = 12;
 
     private Formats() {}
@@ -50,6 +51,11 @@ public final class Formats {
     /** Writes the times within a sentence like all others. */
     public static String readable(String text) {
         return INSTANT.matcher(text).replaceAll("$1 $2 UTC");
+    }
+
+    /** A node's output without colour codes, and without characters that would hide or reorder text. */
+    public static String plain(String text) {
+        return CONTROL.matcher(text).replaceAll("");
     }
 
     public static String elapsed(long ms) {

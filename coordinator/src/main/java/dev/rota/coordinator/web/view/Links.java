@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web.view;
 
+import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.ReleaseReview;
 import java.net.URLEncoder;
@@ -49,6 +50,16 @@ public final class Links {
                         "last",
                         "" + c.getLastLine())
                 + "#cited";
+    }
+
+    /** The page that a notification is about. An underscore is encoded, because Markdown would need it escaped. */
+    public static String about(Notification n) {
+        String path = switch (n.kind()) {
+            case FREEZE_ADDED, FREEZE_REMOVED -> "/calendar";
+            case RELEASE -> "/releases";
+            default -> n.clusters().size() == 1 ? cluster(n.clusters().first()) : "/";
+        };
+        return (n.rollout().isEmpty() ? path : rollout(n.rollout())).replace("_", "%5F");
     }
 
     /** Appends names and values to the query, leaving out empty values. */

@@ -7,15 +7,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Keeps the last lines of a rollout's output. */
 public final class LogTail {
     private static final int MAX_LINES = 200;
     private static final int MAX_LINE_CHARS = 1_000;
-
-    /** Colour codes, and characters that would hide or reorder text. */
-    private static final Pattern CONTROL = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|[\\p{Cc}\\p{Cf}&&[^\\t]]");
 
     private final Deque<LogChunk> chunks = new ArrayDeque<>();
 
@@ -51,7 +47,7 @@ public final class LogTail {
                 + (chunk.getAttempt() > 1 ? " #" + chunk.getAttempt() : "");
         return chunk.getText()
                 .lines()
-                .map(text -> new Line(source, CONTROL.matcher(text).replaceAll("")))
+                .map(text -> new Line(source, Formats.plain(text)))
                 .toList();
     }
 }

@@ -6,8 +6,12 @@ import dev.rota.wire.operator.v1.Plan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The next steps for a plan, as {@code rota why} names them. */
-public record PlanActions(Plan plan, Explanation why) {
+/**
+ * The next steps for a plan, as {@code rota why} names them. A step that would be refused has no button.
+ *
+ * @param rehearsable it is an upgrade, and its recipe has a rehearsal
+ */
+public record PlanActions(Plan plan, Explanation why, boolean rehearsable, String user, boolean admin) {
     public static Action apply(Plan plan) {
         return new Action(
                 "Apply",
@@ -22,24 +26,38 @@ public record PlanActions(Plan plan, Explanation why) {
         List<Action> actions = new ArrayList<>();
         why.getAnswersList().forEach(answer -> actions.add(of(answer)));
         boolean rehearsing = plan.getRehearsal().getReport().getState().equals("running");
-        if (why.getState().equals("planned") && plan.getOperation().equals("upgrade") && !rehearsing) {
-            actions.add(new Action(
-                    "Rehearse",
-                    "try the upgrade on an isolated copy of one node",
-                    "rota rehearse " + Formats.shortId(plan.getId()),
-                    path(plan, "rehearse"),
-                    Action.Kind.DIRECT,
-                    ""));
+        if (why.getState().equals("planned") && rehearsable && !rehearsing && !answers("rehearse", "why", "plan")) {
+            actions.add(rehearse());
         }
         return actions;
+    }
+
+    /** A plan that is answered by "why" has a busy cluster, and one that is answered by "plan" is stale. */
+    private boolean answers(String... names) {
+        return why.getAnswersList().stream().map(Answer::getName).anyMatch(List.of(names)::contains);
+    }
+
+    private Action rehearse() {
+        return new Action(
+                "Rehearse",
+                "try the upgrade on an isolated copy of one node",
+                "rota rehearse " + Formats.shortId(plan.getId()),
+                path(plan, "rehearse"),
+                Action.Kind.DIRECT,
+                "");
     }
 
     private Action of(Answer answer) {
         String command = answer.getCommand();
         return switch (answer.getName()) {
-            case "apply" -> apply(plan);
+            case "apply" ->
+                plan.getOperation().equals("self-upgrade") && !admin ? Action.commandOnly(answer) : apply(plan);
+            case "rehearse" -> rehearsable ? rehearse() : Action.commandOnly(answer);
             case "approve" ->
-                new Action("Approve", answer.getEffect(), command, path(plan, "approve"), Action.Kind.DIRECT, "");
+                plan.getCreatedBy().equalsIgnoreCase(user)
+                        ? Action.commandOnly(answer)
+                        : new Action(
+                                "Approve", answer.getEffect(), command, path(plan, "approve"), Action.Kind.DIRECT, "");
             case "why" -> link("Open rollout", answer, Links.rollout(command.substring(command.lastIndexOf(' ') + 1)));
             case "plan" -> link("Plan again", answer, Links.cluster(plan.getCluster()));
             case "review" ->

@@ -44,14 +44,22 @@ public final class PlanDecision {
                 .filter(cited -> cited.getFirstLine() > 0);
     }
 
-    /** The phases of a batch, after its nodes unless the title names them. */
+    /** The phases of a batch, after its nodes unless the title names them; its estimate; and any limit on a later rollback. */
     public static String work(Batch batch) {
         List<String> nodes = batch.getLanesList().stream().map(Lane::getNode).toList();
         String names = NameLists.text(nodes);
+        long estimate =
+                batch.getLanesList().stream().mapToLong(Lane::getEstimateMs).max().orElse(0);
         return (batch.getTitle().endsWith(names) ? "" : names + ": ")
                 + batch.getLanesList().stream()
                         .flatMap(lane -> lane.getPhasesList().stream())
                         .distinct()
-                        .collect(Collectors.joining(", "));
+                        .collect(Collectors.joining(", "))
+                + (estimate == 0 ? "" : "; " + Formats.elapsed(estimate))
+                + switch (batch.getReversibility()) {
+                    case "with-restore" -> "; a rollback then restores the backup";
+                    case "irreversible" -> "; a rollback is then not possible";
+                    default -> "";
+                };
     }
 }

@@ -47,8 +47,14 @@ public enum RolloutAction {
         return this == FORCE_ABORT || this == ACCEPT_MIGRATION || this == ADOPT_RECIPE;
     }
 
-    /** The legal answers to the rollout now. */
-    public static List<Action> offered(Rollout rollout, Explanation why) {
+    private boolean needsAdmin(Rollout rollout) {
+        return this == FORCE_ABORT
+                || this == ADOPT_RECIPE
+                || rollout.getOperation().equals("self-upgrade");
+    }
+
+    /** The legal answers to the rollout now. Those that need an admin have a button only for one. */
+    public static List<Action> offered(Rollout rollout, Explanation why, boolean admin) {
         List<Answer> answers = new ArrayList<>(why.getAnswersList());
         if (rollout.getFinalization().equals("pending") && rollout.getState().equals("succeeded")) {
             answers.add(Answer.newBuilder()
@@ -57,16 +63,28 @@ public enum RolloutAction {
                     .setCommand("rota rollouts finalize " + rollout.getId())
                     .build());
         }
-        return answers.stream().map(answer -> of(rollout, answer)).toList();
+        return answers.stream().map(answer -> of(rollout, answer, admin)).toList();
     }
 
-    private static Action of(Rollout rollout, Answer answer) {
+    private static Action of(Rollout rollout, Answer answer, boolean admin) {
+        if (answer.getName().equals("lift") || answer.getName().equals("release")) {
+            return new Action("Open calendar", answer.getEffect(), answer.getCommand(), "/calendar", Action.Kind.LINK, "");
+        }
         return Arrays.stream(values())
                 .filter(a -> a.answerName().equals(answer.getName()))
+                .filter(a -> admin || !a.needsAdmin(rollout))
                 .findFirst()
                 .map(a -> new Action(
                         a.label, answer.getEffect(), answer.getCommand(), a.href(rollout), a.kind, holdId(rollout)))
                 .orElseGet(() -> Action.commandOnly(answer));
+    }
+
+    /** Whether the rollout has ended, and its page says that a plan can roll it back. */
+    public static boolean offersRollback(Rollout r) {
+        boolean undoable = r.getOperation().equals("reload")
+                ? r.getGoingBack().contains("--rollback-of")
+                : r.getOperation().equals("upgrade") || r.getOperation().equals("rollback");
+        return r.hasEndedAt() && undoable && r.getGoingBack().startsWith("possible");
     }
 
     /** Differs from one hold to the next; empty without a hold. */

@@ -21,13 +21,28 @@ class RolloutActionTest {
         }
 
         List<Action> offered =
-                RolloutAction.offered(Rollout.newBuilder().setId("chat-1").build(), why.build());
+                RolloutAction.offered(Rollout.newBuilder().setId("chat-1").build(), why.build(), true);
 
         assertThat(offered).allMatch(action -> action.href().startsWith("/rollouts/chat-1/"));
         assertThat(offered)
                 .filteredOn(action -> action.kind() == Action.Kind.DIRECT)
                 .extracting(Action::label)
                 .containsExactly("Pause", "Resume", "Retry");
+    }
+
+    @Test
+    void anOperatorGetsOnlyTheCommandOfAnAdminsAnswer() {
+        Explanation.Builder why = Explanation.newBuilder();
+        why.addAnswersBuilder().setName("force-abort");
+        why.addAnswersBuilder().setName("abort");
+        Rollout.Builder rollout = Rollout.newBuilder().setId("chat-1");
+
+        assertThat(RolloutAction.offered(rollout.build(), why.build(), false))
+                .extracting(Action::href)
+                .containsExactly("", "/rollouts/chat-1/abort");
+        assertThat(RolloutAction.offered(rollout.setOperation("self-upgrade").build(), why.build(), false))
+                .extracting(Action::href)
+                .containsExactly("", "");
     }
 
     @Test
