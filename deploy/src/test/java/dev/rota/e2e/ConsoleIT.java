@@ -165,7 +165,8 @@ class ConsoleIT {
         assertThat(admin.document()).as("the page was not reloaded").isEqualTo(loaded);
         admin.awaitText("#log", MARKUP);
         assertText(admin, "#hold pre");
-        assertThat(admin.text("#hold")).doesNotContain("[31m");
+        assertThat(admin.text("#hold pre")).doesNotContain("[31m");
+        assertThat(admin.text("#hold")).doesNotContain("\u001b");
     }
 
     private void theReportIsSelfContained(Path file) throws IOException, InterruptedException {

@@ -86,7 +86,7 @@ class PlanPageTest {
         roles.getBatchesBuilder(0).setReversibility("with-restore");
         roles.getManualBuilder(0).setWhen("after");
         roles.getGroupsBuilder(0).addNodes("n2");
-        Plan patch = filled().setOperation("patch").setRollbackOf("").setRestores("").build();
+        Plan patch = filled().setOperation("patch").clearHosts().clearModules().build();
         return List.of(filled().build(), patch, simple.setRollbackOf("").build(), roles.build());
     }
 
