@@ -54,7 +54,7 @@ class ConsoleIT {
             aLinkWorksOnce();
             String plan = createPlan();
             readAndReviewTheNote(plan);
-            approveAsAnotherOperator(plan);
+            approveAsAnotherOperator();
             aViewerCannotPlanOrApply(plan);
             applyAndWatchUntilHeld();
             theReportIsSelfContained(directory.resolve("report.html"));
@@ -120,7 +120,7 @@ class ConsoleIT {
         assertThat(admin.text("#review .badge")).isEqualTo("reviewed");
     }
 
-    private void approveAsAnotherOperator(String plan) throws IOException, InterruptedException {
+    private void approveAsAnotherOperator() throws IOException, InterruptedException {
         assertThat(admin.count("#do-apply")).isZero();
         assertThat(admin.count("#do-approve")).as("the plan's author").isZero();
         assertThat(admin.text("#next")).containsOnlyOnce("rota plan approve");
