@@ -84,16 +84,28 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
     }
 
     /**
+     * Removes what only packages and builds add: an epoch, and {@code +build5} or {@code +dfsg} with all that follows. Debian's
+     * {@code 2.0+really1.9} is 1.9.
+     */
+    public static String upstream(String text) {
+        String real = text.replaceFirst("^\\d+:", "").replaceFirst("^.*\\+really", "");
+        return tryParse(real).isPresent() && truncation(real).isEmpty()
+                ? real
+                : real.replaceFirst("([+^]|[.~](dfsg|ds)).*", "");
+    }
+
+    /**
      * Reads a version that a user typed. Stored and observed versions use {@link #parse}, which drops any suffix.
      *
      * @throws IllegalArgumentException if it is not a version, or has a {@link #truncation}
      */
     public static Version parseInput(String text) {
-        Optional<String> loss = truncation(text);
+        String upstream = upstream(text);
+        Optional<String> loss = truncation(upstream);
         if (loss.isPresent()) {
             throw new IllegalArgumentException(loss.get());
         }
-        return parse(text);
+        return tryParse(upstream).orElseGet(() -> parse(text));
     }
 
     /** An error message if parsing would drop a part that tells releases apart, as in {@code 2024-01-16} or {@code 2.0-hotfix1}. */

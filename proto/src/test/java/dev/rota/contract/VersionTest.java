@@ -173,4 +173,23 @@ class VersionTest {
     void inputMayHaveAPackageRevisionOrEdition(String text) {
         assertThat(Version.truncation(text)).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1:2.3-4ubuntu1,2.3",
+        "1.2.3+build5,1.2.3",
+        "1:24.12+dfsg-3~bpo12+1,24.12",
+        "2.0-rc1+build5,2.0-rc1",
+        "2:2.0~rc1-1.el9,2.0~rc1",
+        "2.0+really1.9-1,1.9"
+    })
+    void inputMayBeSpeltAsByAPackage(String written, String text) {
+        assertThat(Version.parseInput(written)).hasToString(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1:", "+build5", "a:2.3", "1:2:3", "1:2.0-hotfix1", "2024-01-16+1"})
+    void anEpochOrBuildDoesNotMakeOtherInputAVersion(String text) {
+        assertThatThrownBy(() -> Version.parseInput(text)).isInstanceOf(IllegalArgumentException.class);
+    }
 }

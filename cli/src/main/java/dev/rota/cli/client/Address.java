@@ -8,7 +8,8 @@ package dev.rota.cli.client;
  */
 public record Address(String host, int port) {
     /** Reads {@code host:port} or {@code [v6]:port}. */
-    public static Address parse(String text) {
+    public static Address parse(String written) {
+        String text = written.strip();
         int colon = text.lastIndexOf(':');
         String host = colon < 0 ? "" : text.substring(0, colon);
         if (host.startsWith("[") && host.endsWith("]")) {
@@ -17,7 +18,7 @@ public record Address(String host, int port) {
             throw new IllegalArgumentException("'" + text + "': write an IPv6 address as [ADDRESS]:PORT");
         }
         int port = port(text.substring(colon + 1));
-        if (host.isBlank() || port < 1 || port > 65_535) {
+        if (!host.matches("[\\p{L}\\w.:%-]+") || port < 1 || port > 65_535) {
             throw new IllegalArgumentException("'" + text + "' is not HOST:PORT");
         }
         return new Address(host, port);

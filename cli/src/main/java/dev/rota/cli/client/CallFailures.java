@@ -98,7 +98,9 @@ public final class CallFailures {
             return outOfDate.get();
         }
         String sentence;
-        if (failures.size() == 1) {
+        if (failures.size() == 1 && timedOut(last)) {
+            sentence = "the request to " + addresses.get(0) + " timed out";
+        } else if (failures.size() == 1) {
             sentence = last.rotaCode().isEmpty()
                     ? "no coordinator at " + addresses.get(0) + ": " + last.sentence()
                     : last.sentence();
@@ -116,6 +118,10 @@ public final class CallFailures {
         CommandFailure failure = CommandFailure.passing(
                         ExitCode.NO_COORDINATOR, sentence, last.rotaCode(), last.getCause())
                 .hint(ClientCredentials.diagnose(Path.of(identity)).orElseGet(() -> hint(addresses, identity)));
+        if (failures.stream().anyMatch(CallFailures::timedOut)) {
+            failure = failure.hint("if 'rota status' answers, the coordinator is only slow, and may still complete the"
+                    + " request; allow more time with --timeout");
+        }
         return failures.stream().anyMatch(f -> notLeader(f) && leader(f).isEmpty())
                 ? failure.hint(
                         "if a majority of the coordinators is lost for good, see: rota-coordinator recover --help")
@@ -151,6 +157,10 @@ public final class CallFailures {
             }
             return failure;
         });
+    }
+
+    private static boolean timedOut(CommandFailure failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
     private static boolean neverConnected(CommandFailure failure) {

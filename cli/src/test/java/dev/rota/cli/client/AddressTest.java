@@ -15,6 +15,12 @@ class AddressTest {
     }
 
     @Test
+    void spacesMaySurroundAnAddressButNotSplitIt() {
+        assertThat(Address.parse(" c1:7000 ")).isEqualTo(new Address("c1", 7000));
+        assertThatIllegalArgumentException().isThrownBy(() -> Address.parse("c 1:7000"));
+    }
+
+    @Test
     void theBracketsAreNoPartOfTheHost() {
         assertThat(Address.parse("[::1]:7000")).isEqualTo(new Address("::1", 7000));
     }

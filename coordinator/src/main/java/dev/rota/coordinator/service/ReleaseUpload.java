@@ -129,11 +129,11 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
             }
             Release release = new Release(
                             h.getProduct(),
-                            Version.parse(h.getVersion()),
+                            Version.parseInput(h.getVersion()),
                             new ArtifactRef(stored.sha256(), stored.sizeBytes(), h.getFileName()),
                             h.hasSoft() ? Optional.of(h.getSoft()) : Optional.empty(),
                             h.getReason(),
-                            Version.tryParse(h.getFollows()),
+                            Version.tryParse(Version.upstream(h.getFollows())),
                             now,
                             by)
                     .released(day(h.getReleased()));

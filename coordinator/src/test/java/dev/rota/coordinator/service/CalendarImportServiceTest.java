@@ -125,7 +125,7 @@ class CalendarImportServiceTest {
 
         assertThatThrownBy(() -> take(file(NIGHTS, MOVE)))
                 .isInstanceOf(StatusRuntimeException.class)
-                .hasMessageContaining("there are already 200 windows");
+                .hasMessageContaining("would exceed its limit of 200 windows");
         assertThat(calendar().getWindowsCount()).isEqualTo(199);
     }
 

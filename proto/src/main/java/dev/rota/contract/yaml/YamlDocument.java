@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
@@ -29,6 +31,8 @@ public final class YamlDocument {
     private static final int MAX_CHARACTERS = 4 * 1024 * 1024;
 
     private static final int MAX_DEPTH = 50;
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("[ -]*+(?:[\\w.-]++:)?\\u00A0");
+    private static final Pattern BARE_IPV6 = Pattern.compile("(?<![\"'/])\\[[\\p{XDigit}:.]++]:\\d+");
     private static final String CORE = "tag:yaml.org,2002:";
     private static final String TEXT_TAG = CORE + "str";
     private static final Set<String> SCALAR_TAGS =
@@ -64,7 +68,7 @@ public final class YamlDocument {
             String what = Optional.ofNullable(e.getProblem())
                     .or(() -> Optional.ofNullable(e.getContext()))
                     .orElse("not valid YAML");
-            throw new ConfigException(at(sourceName, mark), what);
+            throw syntaxError(text, sourceName, mark, what);
         } catch (ReaderException e) {
             throw new ConfigException(
                     at(sourceName, text, e.getPosition()),
@@ -72,6 +76,24 @@ public final class YamlDocument {
         } catch (YamlEngineException e) {
             throw new ConfigException(sourceName + ":1:1", String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Names two causes that the parser's message hides. It notices a no-break space only at the next key. */
+    private static ConfigException syntaxError(String text, String source, Optional<Mark> mark, String what) {
+        List<String> lines =
+                text.lines().limit(mark.map(Mark::getLine).orElse(0) + 1L).toList();
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher space = NO_BREAK_SPACE.matcher(lines.get(i));
+            if (space.lookingAt()) {
+                return new ConfigException(
+                        source + ":" + (i + 1) + ":" + space.end(),
+                        "this is a no-break space (U+00A0); replace it with a space (line " + lines.size() + ": " + what
+                                + ")");
+            }
+        }
+        Matcher address = BARE_IPV6.matcher(lines.isEmpty() ? "" : lines.get(lines.size() - 1));
+        return new ConfigException(
+                at(source, mark), address.find() ? what + "; put the address in quotes: \"" + address.group() + "\"" : what);
     }
 
     private YamlNode root() {

@@ -59,6 +59,21 @@ class YamlDocumentTest {
     }
 
     @Test
+    void aNoBreakSpaceThatBreaksTheSyntaxIsReportedOnItsLine() {
+        assertThatThrownBy(() -> parse("name:\u00A0c1\ndata: c\n"))
+                .hasMessageStartingWith("f.yaml:1:6: this is a no-break space");
+        assertThatThrownBy(() -> parse("a: 1\nname:\u00A0c1\n\ndata: c\n"))
+                .hasMessageStartingWith("f.yaml:2:6: this is a no-break space");
+        assertThatThrownBy(() -> parse("a: x\u00A0y\nb: [\n")).hasMessageNotContaining("no-break");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listen: [::1]:7443", "listen: [fd00::1]:7443\na: b", "peers:\n  - [::1]:7443\n"})
+    void anUnquotedIpv6AddressAsksForQuotes(String text) {
+        assertThatThrownBy(() -> parse(text)).hasMessageContaining("put the address in quotes: \"[");
+    }
+
+    @Test
     void keysKeepTheirOrder() {
         assertThat(parse("z: 1\na: 2\nm: 3").map().keys()).containsExactly("z", "a", "m");
     }

@@ -76,10 +76,7 @@ public final class PackageManager {
 
     /** The release in a package's version: {@code 1:24.12+dfsg-3~bpo12+1} is 24.12, and {@code 2.0~rc1-1} is 2.0-rc1. */
     public static Optional<Version> release(String packageVersion) {
-        String upstream = packageVersion
-                .replaceFirst("^\\d+:", "")
-                .replaceFirst("^.*\\+really", "")
-                .replaceFirst("([+^]|[.~](dfsg|ds)).*", "");
+        String upstream = Version.upstream(packageVersion);
         return Version.tryParse(upstream).or(() -> Version.tryParse(upstream.replaceFirst("~.*", "")));
     }
 

@@ -98,6 +98,11 @@ public final class ArtifactOptions {
         return bundle != null || image != null;
     }
 
+    /** The name of the download or of the only file. */
+    String fileName() {
+        return url == null ? ModuleArchive.name(UserPaths.of(files.get(0))) : Download.fileName(Download.url(url));
+    }
+
     /** Why a local file is unusable, as the end of a sentence; empty if it is usable. */
     static String wrong(Path file) throws IOException {
         if (!Files.exists(file)) {

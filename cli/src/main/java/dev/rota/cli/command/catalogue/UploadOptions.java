@@ -8,16 +8,20 @@ import dev.rota.cli.command.console.ProgressLine;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.input.InputFiles;
+import dev.rota.input.UserPaths;
+import dev.rota.internal.release.Checksums;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +29,14 @@ import picocli.CommandLine.Option;
 
 /** The checksum and notes options of {@code rota releases add} and {@code rota upgrade}, and the upload they share. */
 public final class UploadOptions {
-    private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern SHA_256 = Pattern.compile("\\p{XDigit}{64}(\\s|$)");
+    private static final int MAX_LIST_BYTES = 1 << 20;
 
     @Option(
             names = "--sha256",
             paramLabel = "HEX",
             defaultValue = "",
-            description = "The expected SHA-256 of the artifact.")
+            description = "The expected SHA-256 of the artifact, or a SHA256SUMS file or line that names it.")
     String sha256 = "";
 
     @Option(
@@ -45,10 +50,6 @@ public final class UploadOptions {
 
     /** Validates the options and local files; {@code source} is null if no artifact was given. */
     public void check(@Nullable ArtifactOptions source, String version) throws IOException {
-        sha256 = sha256.toLowerCase(Locale.ROOT);
-        if (!sha256.isEmpty() && !SHA_256.matcher(sha256).matches()) {
-            throw CommandFailure.of(ExitCode.USAGE, "--sha256 takes 64 hexadecimal digits");
-        }
         if (source != null) {
             if (source.url != null && sha256.isEmpty()) {
                 throw CommandFailure.of(
@@ -56,10 +57,27 @@ public final class UploadOptions {
             }
             source.check();
         }
-        if (!sha256.isEmpty() && (source == null || source.isBundle())) {
-            throw CommandFailure.of(ExitCode.USAGE, "--sha256 applies to --url or to a single --file without ARCH=");
+        if (!sha256.isEmpty()) {
+            if (source == null || source.isBundle()) {
+                throw CommandFailure.of(
+                        ExitCode.USAGE, "--sha256 applies to --url or to a single --file without ARCH=");
+            }
+            String name = source.fileName();
+            sha256 = Checksums.of(name, checksums())
+                    .orElseThrow(() -> CommandFailure.of(ExitCode.USAGE, "--sha256 has no checksum for " + name));
         }
-        toSend = NotesFolder.of(version, notes);
+        toSend = NotesFolder.of(Version.upstream(version), notes);
+    }
+
+    /** The value of {@code --sha256} if it contains a checksum, otherwise the file that it names. */
+    private String checksums() {
+        try {
+            return SHA_256.matcher(sha256).find() ? sha256 : InputFiles.text(UserPaths.of(sha256), MAX_LIST_BYTES);
+        } catch (FileSystemException e) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    "--sha256 takes 64 hexadecimal digits, or a SHA256SUMS file or line; " + e.getMessage());
+        }
     }
 
     /**

@@ -68,6 +68,24 @@ class AddReleaseTest {
     }
 
     @Test
+    void theChecksumMayComeFromAListOrOneOfItsLines() throws IOException {
+        String add = "releases add p 2 --file " + artifact() + " --sha256";
+        String other = "0".repeat(64);
+        Path list = directory.resolve("SHA256SUMS");
+
+        for (String line : new String[] {DIGEST + " *./artifact.tar", "SHA256 (artifact.tar) = " + DIGEST}) {
+            Files.writeString(list, other + "  artifact.tar.asc\r\n" + line + "\r\n");
+            assertThat(rota.line(add, list.toString()).exitCode()).isZero();
+            assertThat(rota.line(add, line).exitCode()).isZero();
+            assertThat(rota.line(add, line.replace(DIGEST, other)).exitCode()).isEqualTo(3);
+        }
+        Files.writeString(list, DIGEST + "  other.tar\n");
+        usage(add + " " + list, "--sha256 has no checksum for artifact.tar");
+        Files.writeString(list, "");
+        usage(add + " " + list, "--sha256 has no checksum for artifact.tar");
+    }
+
+    @Test
     void aJudgementNeedsAReason() throws IOException {
         usage("releases add p 2 --soft --file " + artifact(), "--soft needs a --reason");
         usage("releases add p 2 --reason why --file " + artifact(), "--reason needs --soft or --full-stop");

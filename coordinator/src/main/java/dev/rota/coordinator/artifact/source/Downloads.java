@@ -16,6 +16,7 @@ import dev.rota.coordinator.port.release.ReleaseSources.FormatCheck;
 import dev.rota.coordinator.port.release.ReleaseSources.Stored;
 import dev.rota.coordinator.port.release.ReleaseSources.VerificationException;
 import dev.rota.coordinator.security.PinnedKeys;
+import dev.rota.internal.release.Checksums;
 import dev.rota.internal.release.Download;
 import dev.rota.internal.release.ReleaseBundle;
 import dev.rota.net.ProxySettings;
@@ -35,8 +36,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 import org.apache.commons.io.function.IOFunction;
 
@@ -48,9 +47,6 @@ final class Downloads {
     /** A release is on the disk up to three times, and the journal needs room too. */
     private static final int DISK_SHARE = 4;
 
-    private static final Pattern GNU_LINE = Pattern.compile("(?<sum>\\p{XDigit}{64})(?:\\s+\\*?(?:.*/)?(?<name>.+))?");
-    private static final Pattern BSD_LINE =
-            Pattern.compile("SHA2?-?256 ?\\((?:.*/)?(?<name>.+)\\) ?= (?<sum>\\p{XDigit}{64})");
 
     private final ArtifactStore store;
     private final Path scratch;
@@ -122,7 +118,9 @@ final class Downloads {
         byte[] checksums =
                 file.checksums().isPresent() ? required(file.checksums().get()) : new byte[0];
         if (file.checksums().isPresent()) {
-            expected.add(checksumOf(name, checksums));
+            expected.add(Checksums.of(name, text(checksums))
+                    .orElseThrow(
+                            () -> new VerificationException("the published checksums have no SHA-256 for " + name)));
         }
         for (String sum : expected) {
             if (!sum.equalsIgnoreCase(actual)) {
@@ -145,20 +143,6 @@ final class Downloads {
             return (expected.isEmpty() ? "" : "checksum verified; ") + "signed by "
                     + new PinnedKeys(keys.get()).verify(name, signed, required(signature));
         }
-    }
-
-    /** A checksum without a name counts only if it is the whole file. */
-    private static String checksumOf(String name, byte[] checksums) throws VerificationException {
-        List<String> lines = text(checksums).strip().lines().map(String::strip).toList();
-        return lines.stream()
-                .flatMap(line -> Stream.of(GNU_LINE.matcher(line), BSD_LINE.matcher(line)))
-                .filter(m -> m.matches()
-                        && (m.group("name") == null
-                                ? lines.size() == 1
-                                : m.group("name").equals(name)))
-                .map(m -> m.group("sum"))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException("the published checksums have no SHA-256 for " + name));
     }
 
     /** UTF-8, or UTF-16 with a byte order mark. */

@@ -18,11 +18,12 @@ public final class Requests {
 
     public static Version version(String text) throws Refusal {
         text("a version", text, MAX_VERSION);
-        Optional<String> loss = Version.truncation(text);
+        String upstream = Version.upstream(text);
+        Optional<String> loss = Version.truncation(upstream);
         if (loss.isPresent()) {
             throw usage(loss.get());
         }
-        return Version.tryParse(text)
+        return Version.tryParse(upstream)
                 .orElseThrow(() -> usage("'" + text + "' is not a version: expected numbers separated by dots"));
     }
 
