@@ -63,6 +63,8 @@ class ImperfectClusterIT {
             rota(scene, Scene.DONE, "rollouts", "finalize", upgrade, "--yes");
             assertThat(rota(scene, Scene.REFUSED, "rollouts", "finalize", upgrade, "--yes"))
                     .contains("already finalized");
+            assertThat(rota(scene, Scene.DONE, "rollouts", "finalize", cluster, "--yes", "--if-needed"))
+                    .contains("Nothing to do");
             assertThat(finalized).hasContent("1.0 1.1");
             assertThat(rota(scene, Scene.REFUSED, "plan", cluster, "--rollback-of", upgrade))
                     .contains("finaliz");

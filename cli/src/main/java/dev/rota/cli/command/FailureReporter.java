@@ -1,12 +1,15 @@
 package dev.rota.cli.command;
 
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.Json;
 import dev.rota.cli.view.TimeFormat;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -15,8 +18,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints an error and its hints to standard error, with a stack trace only in verbose mode. */
+/** Prints an error and its hints to standard error, and as JSON to standard output if that is the format. */
 final class FailureReporter implements IExecutionExceptionHandler, IParameterExceptionHandler {
+    private static final Pattern JSON_OPTION = Pattern.compile("(?m)^(-o[\\n=]?|--output[\\n=])(?i:json)$");
+
     private final CommandContext context;
 
     FailureReporter(CommandContext context) {
@@ -26,12 +31,7 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
     @Override
     public int handleExecutionException(Exception thrown, CommandLine commandLine, ParseResult parseResult) {
         CommandFailure failure = thrown instanceof CommandFailure known ? known : classify(thrown);
-        String code = failure.rotaCode().isEmpty() ? "" : " [" + failure.rotaCode() + "]";
-        context.console()
-                .note("rota: "
-                        + TimeFormat.readable(
-                                failure.sentence(), context.console().page()) + code);
-        failure.hints().forEach(hint -> context.console().note("hint: " + hint));
+        report(failure, TimeFormat.readable(failure.sentence(), context.console().page()), context.json());
         if (context.verbose()) {
             thrown.printStackTrace(context.session().err());
             context.session().err().flush();
@@ -46,14 +46,26 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
         if (thrown instanceof UnmatchedArgumentException unmatched) {
             sentence = unmatched(unmatched, commandLine);
         }
-        context.console()
-                .note("rota: " + sentence.replaceAll("\\s*\\R\\s*", " ").replaceFirst("^Error: ", ""));
+        CommandFailure failure = CommandFailure.of(
+                ExitCode.USAGE, sentence.replaceAll("\\s*\\R\\s*", " ").replaceFirst("^Error: ", ""));
         if (thrown instanceof MissingParameterException) {
-            swallowed(arguments).ifPresent(hint -> context.console().note("hint: " + hint));
+            failure = swallowed(arguments).map(failure::hint).orElse(failure);
         }
-        String name = commandLine.getCommandSpec().qualifiedName(" ");
-        context.console().note("hint: see " + name + " --help");
+        failure = failure.hint("see " + commandLine.getCommandSpec().qualifiedName(" ") + " --help");
+        // Parsing may have stopped before --output.
+        report(failure, failure.sentence(), JSON_OPTION.matcher(String.join("\n", arguments)).find());
         return ExitCode.USAGE.code();
+    }
+
+    private void report(CommandFailure failure, String shown, boolean json) {
+        Console console = context.console();
+        String code = failure.rotaCode();
+        console.note("rota: " + shown + (code.isEmpty() ? "" : " [" + code + "]"));
+        failure.hints().forEach(hint -> console.note("hint: " + hint));
+        if (json && !console.hasDocument()) {
+            ExitCode exit = failure.exitCode();
+            console.print(Json.error(code.isEmpty() ? exit.name() : code, exit.code(), failure.sentence(), failure.hints()));
+        }
     }
 
     /** A hint for {@code --in-window}, whose optional value consumes the next argument. */

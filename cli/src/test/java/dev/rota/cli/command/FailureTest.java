@@ -42,6 +42,40 @@ class FailureTest {
     }
 
     @Test
+    void withJsonARefusalIsAlsoADocument() {
+        rota.operator.failing(Status.FAILED_PRECONDITION.withDescription("\"night\" is closed"), "OUTSIDE_WINDOW");
+
+        Result result = rota.line("apply 9f86d0 -o json");
+
+        assertThat(result.exitCode()).isEqualTo(9);
+        assertThat(result.err()).isEqualTo(rota.line("apply 9f86d0").err());
+        assertThat(result.out()).isEqualTo("""
+                {"error":{"code":"OUTSIDE_WINDOW","exitCode":9,"message":"\\"night\\" is closed",\
+                "hints":["to start it automatically when allowed: rota apply 9f86d0"]}}
+                """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"status --timeout x --output json", "-o json nonsense", "apply --output=json", "status x -ojson"})
+    void withJsonAUsageErrorIsAlsoADocument(String line) {
+        Result result = rota.line(line);
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.err()).startsWith("rota: ");
+        assertThat(result.lines()).singleElement().asString().startsWith("{\"error\":{\"code\":\"USAGE\",");
+    }
+
+    @Test
+    void aSlowCoordinatorIsNotReportedAsMissing() {
+        rota.operator.failing(Status.DEADLINE_EXCEEDED, "");
+
+        Result result = rota.line("plan chat --to 2");
+
+        assertThat(result.exitCode()).isEqualTo(5);
+        assertThat(result.err()).startsWith("rota: the request to c1:7000 timed out\n").contains("--timeout");
+    }
+
+    @Test
     void aMethodThatAnOlderCoordinatorLacksAdvisesItsUpgrade() {
         assertThat(rota.line("console").err()).contains("Method not found", "older release of Rota");
     }

@@ -2,14 +2,20 @@ package dev.rota.cli.command.admin;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.InventoryChangeView;
 import dev.rota.wire.inventory.v1.AddNodeRequest;
+import dev.rota.wire.inventory.v1.InventoryChange;
 import dev.rota.wire.inventory.v1.NodeInventoryGrpc;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.Node;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,6 +56,9 @@ public final class AddNodeCommand extends RemoteCommand {
     @Option(names = "--recipe", paramLabel = "RECIPE", description = "The recipe of a new cluster.")
     String recipe = "";
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public AddNodeCommand(CommandContext context) {
         super(context);
     }
@@ -66,7 +75,32 @@ public final class AddNodeCommand extends RemoteCommand {
         }
         Optional.ofNullable(role).ifPresent(request::setRole);
         Optional.ofNullable(host).ifPresent(request::setHost);
-        return context()
-                .show(client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()), InventoryChangeView::text);
+        return ifNeeded.unlessFound(context(), () -> existing(client), node + " is in cluster " + cluster, () -> context()
+                .show(client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()), InventoryChangeView::text));
+    }
+
+    /** The cluster, if it has the node with the given settings. */
+    private Optional<InventoryChange> existing(OperatorClient client) {
+        List<Node> all = client.nodes(ListNodesRequest.getDefaultInstance()).getNodesList();
+        List<Node> members = all.stream().filter(n -> n.getCluster().equals(cluster)).toList();
+        String hostName = all.stream()
+                .filter(n -> n.getName().equals(host) && !n.getHost().isEmpty())
+                .map(Node::getHost)
+                .findFirst()
+                .orElse(host == null ? "" : host);
+        boolean holds = members.stream()
+                        .anyMatch(n -> n.getName().equals(node)
+                                && (zone == null || zone.equals(n.getZone()))
+                                && (role == null || role.equals(n.getRole()))
+                                && (host == null || n.getHost().equals(hostName)))
+                && (recipe.isEmpty()
+                        || client.status().getClustersList().stream()
+                                .anyMatch(c -> c.getName().equals(cluster) && c.getRecipe().equals(recipe)));
+        return holds
+                ? Optional.of(InventoryChange.newBuilder()
+                        .setCluster(cluster)
+                        .addAllNodes(members.stream().map(Node::getName).toList())
+                        .build())
+                : Optional.empty();
     }
 }

@@ -2,12 +2,15 @@ package dev.rota.cli.command.admin;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.InventoryChangeView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.inventory.v1.NodeInventoryGrpc;
 import dev.rota.wire.inventory.v1.RemoveNodeRequest;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rota nodes remove}: removes a node from its cluster. */
@@ -23,6 +26,9 @@ public final class RemoveNodeCommand extends RemoteCommand {
     @Parameters(paramLabel = "NODE", description = "The node to remove.")
     String node = "";
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public RemoveNodeCommand(CommandContext context) {
         super(context);
     }
@@ -32,7 +38,7 @@ public final class RemoveNodeCommand extends RemoteCommand {
         RemoveNodeRequest.Builder request = RemoveNodeRequest.newBuilder()
                 .setRequestId(context().requestId())
                 .setNode(node);
-        return context()
-                .show(client.call(NodeInventoryGrpc.getRemoveNodeMethod(), request.build()), InventoryChangeView::text);
+        return ifNeeded.unlessAbsent(context(), RefusalCode.NO_NODE, () -> context()
+                .show(client.call(NodeInventoryGrpc.getRemoveNodeMethod(), request.build()), InventoryChangeView::text));
     }
 }

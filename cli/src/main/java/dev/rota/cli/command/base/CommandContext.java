@@ -10,7 +10,6 @@ import dev.rota.cli.command.watch.RolloutWatch;
 import dev.rota.cli.command.watch.RunWatch;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.cli.view.Json;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.input.UserPaths;
 import dev.rota.wire.operator.v1.Binding;
@@ -58,7 +57,11 @@ public final class CommandContext {
 
     /** Prints a response in the requested format. */
     public <M extends Message> ExitCode show(M answer, BiFunction<M, Page, String> view) {
-        console.print(json() ? Json.document(answer) : view.apply(answer, console.page()));
+        if (json()) {
+            console.document(answer);
+        } else {
+            console.print(view.apply(answer, console.page()));
+        }
         return ExitCode.DONE;
     }
 

@@ -3,6 +3,7 @@ package dev.rota.cli.command.calendar;
 import com.google.protobuf.util.Timestamps;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.LengthConverter;
 import dev.rota.cli.command.option.TimeArgument;
@@ -16,6 +17,8 @@ import dev.rota.wire.operator.v1.GetCalendarRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -102,6 +105,9 @@ public final class AddFreezeCommand extends RemoteCommand {
     @Option(names = "--replace", description = "Replace an existing freeze of the same name.")
     boolean replace;
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public AddFreezeCommand(CommandContext context) {
         super(context);
     }
@@ -130,6 +136,31 @@ public final class AddFreezeCommand extends RemoteCommand {
                 .setReason(reason)
                 .setScope(scope.scope())
                 .build();
+        boolean moves = (from.relative() && begins.isAfter(now)) || (end.to == null ? from : end.to).relative();
+        if (ifNeeded.begin(context()) && moves && name.isEmpty()) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    "--if-needed cannot recognize a freeze with relative times and no name",
+                    "give fixed times, or --name and --replace");
+        }
+        return ifNeeded.unlessFound(
+                context(), () -> existing(client, freeze), "the freeze exists", () -> add(client, freeze, clocks));
+    }
+
+    /** The same freeze. Starts that have both passed count as equal. */
+    private Optional<Freeze> existing(OperatorClient client, Freeze wanted) {
+        Calendar calendar = client.calendar(GetCalendarRequest.getDefaultInstance());
+        Predicate<Freeze> begun = f -> Timestamps.compare(f.getFrom(), calendar.getNow()) <= 0;
+        return calendar.getFreezesList().stream()
+                .filter(f -> (name.isEmpty() || f.getName().equals(name))
+                        && (f.getFrom().equals(wanted.getFrom()) || (begun.test(f) && begun.test(wanted)))
+                        && f.getTo().equals(wanted.getTo())
+                        && f.getReason().strip().equals(reason.strip())
+                        && scope.is(f.getScope()))
+                .findFirst();
+    }
+
+    private ExitCode add(OperatorClient client, Freeze freeze, ZoneId clocks) {
         return context()
                 .show(
                         client.addFreeze(AddFreezeRequest.newBuilder()

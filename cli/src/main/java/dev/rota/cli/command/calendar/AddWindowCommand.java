@@ -2,6 +2,7 @@ package dev.rota.cli.command.calendar;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.LengthConverter;
 import dev.rota.cli.command.option.WallClockTime;
@@ -11,6 +12,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.WindowsView;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.wire.operator.v1.AddWindowRequest;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.Window;
 import java.time.Duration;
@@ -116,6 +118,9 @@ public final class AddWindowCommand extends RemoteCommand {
             description = "Show when the window would open, without adding it. The viewer role is sufficient.")
     boolean dryRun;
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public AddWindowCommand(CommandContext context) {
         super(context);
     }
@@ -146,7 +151,13 @@ public final class AddWindowCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) {
         Window window = window();
         try {
-            return add(client, window);
+            return ifNeeded.unlessFound(
+                    context(),
+                    () -> client.calendar(GetCalendarRequest.getDefaultInstance()).getWindowsList().stream()
+                            .filter(stored -> same(stored, window))
+                            .findFirst(),
+                    "window " + name + " exists",
+                    () -> add(client, window));
         } catch (CommandFailure refused) {
             throw ZoneParser.meant(zone)
                     .filter(meant -> !refused.sentence().contains(meant))
@@ -172,6 +183,26 @@ public final class AddWindowCommand extends RemoteCommand {
                                 .setReplace(replace)
                                 .build()),
                         WindowsView::one);
+    }
+
+    private boolean same(Window stored, Window wanted) {
+        LocalDateTime since = LocalDateTime.parse(stored.getStart());
+        LocalDateTime first = LocalDateTime.parse(wanted.getStart());
+        // A start without a date moves on from day to day. An earlier one gives the same openings, unless the rule skips some.
+        boolean sameStart = since.equals(first)
+                || (start.date().isEmpty()
+                        && recurrence.every == 1
+                        && since.isBefore(first)
+                        && since.toLocalTime().equals(first.toLocalTime()));
+        return stored.getName().equals(name)
+                && sameStart
+                && stored.getProblem().isEmpty()
+                && stored.getZone().equals(zone)
+                && stored.getRule().equalsIgnoreCase(wanted.getRule())
+                && stored.getDurationMs() == wanted.getDurationMs()
+                && ScopeOptions.same(stored.getDatesList(), wanted.getDatesList())
+                && ScopeOptions.same(stored.getExceptList(), wanted.getExceptList())
+                && scope.is(stored.getScope());
     }
 
     private Window window() {

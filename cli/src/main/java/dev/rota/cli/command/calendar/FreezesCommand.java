@@ -2,12 +2,15 @@ package dev.rota.cli.command.calendar;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.FreezesView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rota freezes}: lists and removes freezes. */
@@ -70,6 +73,9 @@ public final class FreezesCommand extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The freeze's name.")
         String name = "";
 
+        @Mixin
+        IfNeeded ifNeeded = new IfNeeded();
+
         public Remove(CommandContext context) {
             super(context);
         }
@@ -80,7 +86,10 @@ public final class FreezesCommand extends RemoteCommand {
                     .setRequestId(context().requestId())
                     .setName(name)
                     .build();
-            return context().show(client.removeFreeze(request), FreezesView::removed);
+            return ifNeeded.unlessAbsent(
+                    context(),
+                    RefusalCode.NO_FREEZE,
+                    () -> context().show(client.removeFreeze(request), FreezesView::removed));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rota.cli.command.calendar;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -13,9 +14,11 @@ import dev.rota.wire.operator.v1.ListRolloutsRequest;
 import dev.rota.wire.operator.v1.ReleaseAllRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code rota hold}: shows, sets or releases the global pause. */
@@ -45,12 +48,32 @@ public final class HoldCommand extends RemoteCommand {
         boolean release;
     }
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public HoldCommand(CommandContext context) {
         super(context);
     }
 
     @Override
     protected ExitCode run(OperatorClient client) {
+        return ifNeeded.unlessFound(
+                context(),
+                () -> Optional.of(client.calendar(GetCalendarRequest.getDefaultInstance())).filter(this::holds),
+                change != null && change.release ? "there is no global pause" : "all rollouts are paused",
+                () -> show(client));
+    }
+
+    private boolean holds(Calendar calendar) {
+        if (change == null) {
+            throw CommandFailure.of(ExitCode.USAGE, "--if-needed needs --all or --release");
+        }
+        return change.reason == null
+                ? !calendar.hasStandstill()
+                : calendar.getStandstill().getReason().strip().equals(change.reason.strip());
+    }
+
+    private ExitCode show(OperatorClient client) {
         Calendar calendar = change == null
                 ? client.calendar(GetCalendarRequest.getDefaultInstance())
                 : change.reason == null ? release(client) : hold(client, change.reason);

@@ -3,6 +3,7 @@ package dev.rota.cli.command.calendar;
 import com.google.protobuf.ByteString;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -56,6 +57,9 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
     private final boolean freezes;
     private ByteString content = ByteString.EMPTY;
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     ImportCalendarCommand(CommandContext context, boolean freezes) {
         super(context);
         this.freezes = freezes;
@@ -87,6 +91,8 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                 .setDryRun(dryRun)
                 .build());
         if (done.getProblemsCount() == 0) {
+            ifNeeded.begin(context());
+            context().console().changed(done.getChangesList().stream().anyMatch(c -> !c.getChange().equals("unchanged")));
             return context().show(done, (answer, page) -> ImportView.text(answer, dryRun, page));
         }
         if (context().json()) {

@@ -5,6 +5,7 @@ import dev.rota.cli.command.option.Choices.Mode;
 import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Scope;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** Options that limit the scope of a window or freeze. By default it covers all clusters and operations. */
@@ -32,6 +33,18 @@ final class ScopeOptions {
             completionCandidates = Choices.Modes.class,
             description = "Only for plans of this mode: soft or full-stop. Default: both.")
     List<Mode> modes = List.of();
+
+    /** Whether the options give this scope, in any order. */
+    boolean is(Scope other) {
+        Scope own = scope();
+        return same(own.getClustersList(), other.getClustersList())
+                && same(own.getOperationsList(), other.getOperationsList())
+                && same(own.getModesList(), other.getModesList());
+    }
+
+    static boolean same(List<String> one, List<String> other) {
+        return Set.copyOf(one).equals(Set.copyOf(other));
+    }
 
     Scope scope() {
         return Scope.newBuilder()

@@ -2,17 +2,20 @@ package dev.rota.cli.command.calendar;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.PreviewView;
 import dev.rota.cli.view.calendar.WindowsView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import dev.rota.wire.operator.v1.Window;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -172,6 +175,9 @@ public final class WindowsCommand extends RemoteCommand {
                         "Remove the window even if unapplied plans are bound to it. Those plans must then be created again.")
         boolean force;
 
+        @Mixin
+        IfNeeded ifNeeded = new IfNeeded();
+
         public Remove(CommandContext context) {
             super(context);
         }
@@ -183,7 +189,10 @@ public final class WindowsCommand extends RemoteCommand {
                     .setName(name)
                     .setForce(force)
                     .build();
-            return context().show(client.removeWindow(request), WindowsView::removed);
+            return ifNeeded.unlessAbsent(
+                    context(),
+                    RefusalCode.NO_WINDOW,
+                    () -> context().show(client.removeWindow(request), WindowsView::removed));
         }
     }
 

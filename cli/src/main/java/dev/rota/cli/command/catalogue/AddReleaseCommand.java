@@ -2,6 +2,7 @@ package dev.rota.cli.command.catalogue;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -86,6 +87,9 @@ public final class AddReleaseCommand extends RemoteCommand {
         boolean fullStop;
     }
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public AddReleaseCommand(CommandContext context) {
         super(context);
     }
@@ -103,6 +107,10 @@ public final class AddReleaseCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
+        if (ifNeeded.begin(context())) {
+            // The coordinator accepts an identical release again, and refuses any other.
+            context().console().changed(UploadOptions.find(client, product, version).isEmpty());
+        }
         Release release = upload.add(context(), client, source, header());
         if (upload.importNotes(context(), client, product)) {
             release = UploadOptions.release(client, release.getProduct(), release.getVersion());

@@ -2,6 +2,7 @@ package dev.rota.cli.command.catalogue;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,6 +45,9 @@ public final class ImportNotesCommand extends RemoteCommand {
     boolean prune;
 
     private NotesFolder found = new NotesFolder(List.of(), List.of(), List.of());
+
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
 
     public ImportNotesCommand(CommandContext context) {
         super(context);
@@ -91,6 +96,8 @@ public final class ImportNotesCommand extends RemoteCommand {
                         .setPrune(prune)
                         .build(),
                 found.upload());
+        ifNeeded.begin(context());
+        context().console().changed(done.getAddedCount() + done.getReplacedCount() + done.getRemovedCount() > 0);
         context().show(done, NotesView::text);
         return done.getHopCount() == 0 ? ExitCode.NOT_FOUND : ExitCode.DONE;
     }

@@ -14,6 +14,7 @@ import dev.rota.input.UserPaths;
 import dev.rota.internal.release.Checksums;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.NotesHeader;
+import dev.rota.wire.operator.v1.NotesImport;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import java.io.IOException;
@@ -99,7 +100,9 @@ public final class UploadOptions {
                         .setProduct(product)
                         .setVersion(version)
                         .build();
-                upload(context, client, source, header, find(client, product, version));
+                Optional<Release> existing = find(client, product, version);
+                context.console().changed(existing.isEmpty());
+                upload(context, client, source, header, existing);
             }
         } catch (CommandFailure e) {
             if (RefusalCode.NO_RELEASE.matches(e.rotaCode())) {
@@ -128,12 +131,15 @@ public final class UploadOptions {
             return false;
         }
         try {
-            client.importNotes(
+            NotesImport done = client.importNotes(
                     NotesHeader.newBuilder()
                             .setRequestId(context.requestId())
                             .setProduct(product)
                             .build(),
                     toSend);
+            if (done.getAddedCount() + done.getReplacedCount() > 0) {
+                context.console().changed(true);
+            }
             return true;
         } catch (CommandFailure e) {
             throw e.hint("the release was added without its notes; run the same command again to add them");

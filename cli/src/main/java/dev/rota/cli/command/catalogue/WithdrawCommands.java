@@ -2,12 +2,15 @@ package dev.rota.cli.command.catalogue;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.ReleasesView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.RemoveReleaseRequest;
 import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,7 +45,12 @@ public final class WithdrawCommands {
                     .setVersion(version)
                     .setReason(reason)
                     .build();
-            return context().show(client.withdraw(request), ReleasesView::text);
+            return ifNeeded.unlessFound(
+                    context(),
+                    () -> UploadOptions.find(client, product, version)
+                            .filter(r -> r.hasWithdrawn() && r.getWithdrawn().getReason().equals(reason)),
+                    product + " " + version + " is withdrawn",
+                    () -> context().show(client.withdraw(request), ReleasesView::text));
         }
     }
 
@@ -66,7 +74,10 @@ public final class WithdrawCommands {
                     .setProduct(product)
                     .setVersion(version)
                     .build();
-            return context().show(client.remove(request), ReleasesView::removed);
+            return ifNeeded.unlessAbsent(
+                    context(),
+                    RefusalCode.NO_RELEASE,
+                    () -> context().show(client.remove(request), ReleasesView::removed));
         }
     }
 
@@ -76,6 +87,9 @@ public final class WithdrawCommands {
 
         @Parameters(index = "1", paramLabel = "VERSION", description = "The release's version.")
         String version = "";
+
+        @Mixin
+        IfNeeded ifNeeded = new IfNeeded();
 
         OneRelease(CommandContext context) {
             super(context);

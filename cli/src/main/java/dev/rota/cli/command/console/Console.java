@@ -1,5 +1,7 @@
 package dev.rota.cli.command.console;
 
+import com.google.protobuf.Message;
+import dev.rota.cli.view.Json;
 import dev.rota.cli.view.layout.Page;
 import java.io.PrintWriter;
 import java.time.ZoneId;
@@ -12,6 +14,9 @@ public final class Console {
     private final PrintWriter err;
     private final Terminal terminal;
     private final Supplier<Page> page;
+    private boolean reportsChange;
+    private boolean changed;
+    private boolean hasDocument;
 
     public Console(PrintWriter out, PrintWriter err, Terminal terminal, Supplier<Page> page) {
         this.out = out;
@@ -37,6 +42,36 @@ public final class Console {
     public void print(String text) {
         out.print(text);
         out.flush();
+    }
+
+    /** Prints the command's only JSON document. */
+    public void document(Message message) {
+        hasDocument = true;
+        json(Json.document(message));
+    }
+
+    /** Whether standard output has a document that nothing may follow. */
+    public boolean hasDocument() {
+        return hasDocument;
+    }
+
+    /** Prints a JSON document on one line. */
+    public void line(Message message) {
+        json(Json.line(message));
+    }
+
+    private void json(String text) {
+        print(reportsChange ? Json.withChanged(text, changed) : text);
+    }
+
+    /** Makes JSON output say what {@link #changed} has recorded. */
+    public void reportChange() {
+        reportsChange = true;
+    }
+
+    /** Records whether the command changes something. */
+    public void changed(boolean value) {
+        changed = value;
     }
 
     /** Writes a diagnostic line to standard error. */

@@ -2,15 +2,24 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.catalogue.RunningVersion;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.rollout.RolloutView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rollout;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,6 +59,9 @@ public final class ApplyCommand extends RemoteCommand {
             description = "Planning options; rejected here.")
     @Nullable String binding;
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public ApplyCommand(CommandContext context) {
         super(context);
     }
@@ -66,8 +78,42 @@ public final class ApplyCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        Rollout rollout = start(context(), client, plan, noWait);
+        ifNeeded.begin(context());
+        Rollout rollout;
+        try {
+            rollout = start(context(), client, plan, noWait);
+        } catch (CommandFailure refusal) {
+            ifNeeded.require(RefusalCode.PLAN_APPLIED, refusal);
+            rollout = applied(client).orElseThrow(() -> refusal);
+            if (!wait || rollout.hasEndedAt()) {
+                return IfNeeded.holds(
+                        context(), rollout, "the plan is rollout " + rollout.getId() + " (" + rollout.getState() + ")");
+            }
+        }
         return wait ? context().follow(client, rollout) : context().show(client, rollout, RolloutView::acknowledged);
+    }
+
+    /** The plan's rollout, if it is the cluster's newest, and is on its way or has left the nodes serving its version. */
+    private Optional<Rollout> applied(OperatorClient client) {
+        Plan saved = client.plan(GetPlanRequest.newBuilder().setPlanId(plan).build());
+        Rollout newest = client.rollout(
+                GetRolloutRequest.newBuilder().setRollout(saved.getCluster()).build());
+        String state = newest.getState();
+        if (!newest.getPlanId().equals(saved.getId()) || saved.getHostsCount() > 0) {
+            return Optional.empty();
+        }
+        if (state.equals("succeeded")) {
+            RunningVersion.require(
+                    context(),
+                    client,
+                    CreatePlanRequest.newBuilder()
+                            .setCluster(saved.getCluster())
+                            .setTo(saved.getTo())
+                            .addAllNodes(saved.getScope().getNodesList())
+                            .addAllExclude(saved.getScope().getExcludeList()));
+            return Optional.of(newest);
+        }
+        return Optional.of(newest).filter(r -> state.equals("running") || (state.equals("waiting") && !noWait));
     }
 
     /**
@@ -77,11 +123,13 @@ public final class ApplyCommand extends RemoteCommand {
      */
     static Rollout start(CommandContext context, OperatorClient client, String plan, boolean noWait) {
         try {
-            return client.apply(ApplyPlanRequest.newBuilder()
+            Rollout started = client.apply(ApplyPlanRequest.newBuilder()
                     .setRequestId(context.requestId())
                     .setPlanId(plan)
                     .setNoWait(noWait)
                     .build());
+            context.console().changed(true);
+            return started;
         } catch (CommandFailure refused) {
             throw refused.exitCode() == ExitCode.OUTSIDE_WINDOW
                     ? refused.hint("to start it automatically when allowed: rota apply " + IdFormat.shown(plan))

@@ -2,12 +2,16 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.catalogue.RunningVersion;
 import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.Plan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -71,6 +75,9 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
                     + " while a rollout is in progress.")
     boolean dryRun;
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public PlanCommand(CommandContext context) {
         super(context);
     }
@@ -112,8 +119,24 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
 
     @Override
     protected ExitCode run(OperatorClient client) {
+        ifNeeded.begin(context());
+        try {
+            return plan(client);
+        } catch (CommandFailure refusal) {
+            ifNeeded.require(RefusalCode.ALREADY_THERE, refusal);
+            if (to.isEmpty()) {
+                throw refusal;
+            }
+            String version = RunningVersion.require(context(), client, request());
+            return IfNeeded.holds(
+                    context(), Plan.newBuilder().setCluster(cluster).setTo(version).build(), refusal.sentence());
+        }
+    }
+
+    private ExitCode plan(OperatorClient client) {
         return rehearse.plan(context(), client, request())
                 .map(plan -> {
+                    context().console().changed(true);
                     ExitCode shown = context().show(client, plan, explain::text);
                     if (rehearse.enabled()) {
                         RehearseOption.requireEvidence(plan);

@@ -2,9 +2,11 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.ArtifactOptions;
 import dev.rota.cli.command.catalogue.ReviewPrompt;
+import dev.rota.cli.command.catalogue.RunningVersion;
 import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
@@ -17,7 +19,9 @@ import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Hop;
+import dev.rota.wire.operator.v1.ListReleasesRequest;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.ReleaseList;
 import dev.rota.wire.operator.v1.Requirement;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
@@ -86,6 +90,9 @@ public final class UpgradeCommand extends RemoteCommand {
     @Mixin
     ExplainOption explain = new ExplainOption();
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public UpgradeCommand(CommandContext context) {
         super(context);
     }
@@ -113,9 +120,23 @@ public final class UpgradeCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
+        ifNeeded.begin(context());
+        try {
+            return upgrade(client);
+        } catch (CommandFailure refusal) {
+            ifNeeded.require(RefusalCode.ALREADY_THERE, refusal);
+            String version = RunningVersion.require(context(), client, upgrade.request(cluster, to));
+            return IfNeeded.holds(
+                    context(), Rollout.newBuilder().setCluster(cluster).setTo(version).build(), refusal.sentence());
+        }
+    }
+
+    private ExitCode upgrade(OperatorClient client) throws IOException, InterruptedException {
         String product = product(client);
         if (source == null) {
+            Optional<ReleaseList> before = catalogue(client, product);
             to = SourceCommands.ensure(context(), client, cluster, product, to);
+            context().console().changed(!before.equals(catalogue(client, product)));
             // The notes are stored under the version.
             upload.check(null, to);
         }
@@ -127,6 +148,13 @@ public final class UpgradeCommand extends RemoteCommand {
                 .flatMap(plan -> offerRehearsal(client, plan))
                 .map(plan -> apply(client, plan))
                 .orElse(ExitCode.INTERRUPTED);
+    }
+
+    /** The product's releases and notes; empty unless a change must be reported. */
+    private Optional<ReleaseList> catalogue(OperatorClient client, String product) {
+        return Optional.of(ListReleasesRequest.newBuilder().setProduct(product).build())
+                .filter(request -> ifNeeded.begin(context()))
+                .map(client::releases);
     }
 
     /** Empty after Ctrl-C. */

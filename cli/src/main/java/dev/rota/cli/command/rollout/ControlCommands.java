@@ -2,6 +2,7 @@ package dev.rota.cli.command.rollout;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.RolloutView;
@@ -12,6 +13,7 @@ import dev.rota.wire.operator.v1.RolloutControl;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,8 +28,17 @@ public final class ControlCommands {
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts pause chat")
     public static final class Pause extends Control {
+        @Mixin
+        IfNeeded ifNeeded = new IfNeeded();
+
         public Pause(CommandContext context) {
             super(context, RolloutControl.ROLLOUT_CONTROL_PAUSE);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            return ifNeeded.unlessFound(
+                    context(), () -> inState(client, "paused", "pausing"), "the rollout is paused or pausing", () -> super.run(client));
         }
     }
 
@@ -38,8 +49,17 @@ public final class ControlCommands {
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts resume chat")
     public static final class Resume extends Control {
+        @Mixin
+        IfNeeded ifNeeded = new IfNeeded();
+
         public Resume(CommandContext context) {
             super(context, RolloutControl.ROLLOUT_CONTROL_RESUME);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            return ifNeeded.unlessFound(
+                    context(), () -> inState(client, "running", "waiting", "succeeded"), "the rollout is not paused", () -> super.run(client));
         }
     }
 
@@ -64,6 +84,9 @@ public final class ControlCommands {
         @Option(names = "--yes", description = "Accepted for scripts; this command never asks.")
         boolean yes;
 
+        @Mixin
+        IfNeeded ifNeeded = new IfNeeded();
+
         public Abort(CommandContext context) {
             super(context);
         }
@@ -77,6 +100,14 @@ public final class ControlCommands {
 
         @Override
         protected ExitCode run(OperatorClient client) {
+            return ifNeeded.unlessFound(
+                    context(),
+                    () -> force ? inState(client, "aborted") : inState(client, "aborted", "aborting"),
+                    "the rollout is aborted or aborting",
+                    () -> abort(client));
+        }
+
+        private ExitCode abort(OperatorClient client) {
             ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
                     .setRequestId(context().requestId())
                     .setRollout(name())
@@ -264,7 +295,7 @@ public final class ControlCommands {
         }
 
         @Override
-        protected final ExitCode run(OperatorClient client) {
+        protected ExitCode run(OperatorClient client) {
             ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
                     .setRequestId(context().requestId())
                     .setRollout(name())

@@ -2,6 +2,7 @@ package dev.rota.cli.command.rollout;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
@@ -12,7 +13,9 @@ import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Rollout;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,6 +42,9 @@ public final class FinalizeCommand extends RemoteCommand {
             description = "Do not ask. Required if standard input is not a terminal, and with --output json.")
     boolean yes;
 
+    @Mixin
+    IfNeeded ifNeeded = new IfNeeded();
+
     public FinalizeCommand(CommandContext context) {
         super(context);
     }
@@ -59,6 +65,14 @@ public final class FinalizeCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) {
         Rollout upgrade = upgrade(client);
+        return ifNeeded.unlessFound(
+                context(),
+                () -> Optional.of(upgrade).filter(r -> r.getFinalization().equals("done")),
+                "rollout " + upgrade.getId() + " is finalized",
+                () -> start(client, upgrade));
+    }
+
+    private ExitCode start(OperatorClient client, Rollout upgrade) {
         ExitCode answer = yes ? ExitCode.DONE : context().session().interrupts().guard(() -> confirm(upgrade));
         if (answer != ExitCode.DONE) {
             return answer;

@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -170,6 +172,12 @@ public final class RolloutsCommand extends CommandGroup {
 
         OneRollout(CommandContext context) {
             super(context);
+        }
+
+        /** The rollout, if it is in one of these states. */
+        final Optional<Rollout> inState(OperatorClient client, String... states) {
+            return Optional.of(client.rollout(GetRolloutRequest.newBuilder().setRollout(name).build()))
+                    .filter(rollout -> Set.of(states).contains(rollout.getState()));
         }
 
         final String name() {

@@ -48,6 +48,7 @@ final class OperationReader {
             "explain",
             "from",
             "from-backups",
+            "if-needed",
             "in-window",
             "no-backup",
             "no-wait",

@@ -3,7 +3,6 @@ package dev.rota.cli.command.watch;
 import com.google.protobuf.Message;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.view.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Prints each new state as one line of JSON. */
@@ -22,7 +21,7 @@ final class JsonOutput<T extends Message> implements WatchOutput<T> {
         boolean old = last != null && (look.revision(now) < look.revision(last) || now.equals(last));
         if (!old) {
             last = now;
-            console.print(Json.line(now));
+            console.line(now);
         }
     }
 

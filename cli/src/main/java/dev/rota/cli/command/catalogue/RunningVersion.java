@@ -1,0 +1,84 @@
+package dev.rota.cli.command.catalogue;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.Node;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The check behind {@code --if-needed}. {@code ALREADY_THERE} is not enough: the coordinator also says so if nodes are stopped or
+ * unhealthy, and for {@code latest} if some do not answer.
+ */
+public final class RunningVersion {
+    private RunningVersion() {}
+
+    /**
+     * Returns the request's version if every selected node serves it now, and the cluster has no active rollout. For {@code latest}, any
+     * version that those nodes share will do.
+     *
+     * @throws CommandFailure otherwise
+     */
+    public static String require(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request) {
+        String to = request.getTo().equals(SourceCommands.LATEST)
+                ? selected(client, request).stream()
+                        .map(Node::getVersion)
+                        .filter(version -> !version.isEmpty())
+                        .findFirst()
+                        .orElseThrow(() -> refused(request, "no selected node reports its version"))
+                : request.getTo();
+        try {
+            // Planning observes the nodes afresh, and refuses a silent one.
+            client.createPlan(request.clone()
+                    .setRequestId(context.requestId())
+                    .setTo(to)
+                    .setDryRun(true)
+                    .build());
+        } catch (CommandFailure e) {
+            if (!RefusalCode.ALREADY_THERE.matches(e.rotaCode()) && !RefusalCode.NO_RELEASE.matches(e.rotaCode())) {
+                throw e;
+            }
+        }
+        List<Node> nodes = selected(client, request);
+        for (Node node : nodes) {
+            if (!node.getPhase().isEmpty()) {
+                throw refused(request, "a rollout of " + request.getCluster() + " has not ended");
+            }
+            if (!node.getConnected()
+                    || !node.getServing()
+                    || !Version.tryParse(node.getVersion()).equals(Optional.of(Version.parseInput(to)))) {
+                throw refused(request, "node " + node.getName() + " does not serve version " + to);
+            }
+        }
+        return nodes.stream()
+                .map(Node::getVersion)
+                .findFirst()
+                .orElseThrow(() -> refused(request, "no node is selected"));
+    }
+
+    private static List<Node> selected(OperatorClient client, CreatePlanRequest.Builder request) {
+        return client
+                .nodes(ListNodesRequest.newBuilder()
+                        .setCluster(request.getCluster())
+                        .build())
+                .getNodesList()
+                .stream()
+                .filter(node ->
+                        request.getNodesCount() == 0 || request.getNodesList().contains(node.getName()))
+                .filter(node -> !request.getExcludeList().contains(node.getName()))
+                .toList();
+    }
+
+    private static CommandFailure refused(CreatePlanRequest.Builder request, String why) {
+        return CommandFailure.of(
+                ExitCode.REFUSED,
+                "the requested state does not hold: " + why,
+                "see: rota doctor " + request.getCluster());
+    }
+}

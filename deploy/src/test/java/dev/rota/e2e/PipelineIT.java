@@ -1,0 +1,161 @@
+package dev.rota.e2e;
+
+import static dev.rota.e2e.Scene.DONE;
+import static dev.rota.e2e.Scene.REFUSED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.google.gson.JsonObject;
+import dev.rota.demo.Json;
+import dev.rota.demo.Ports;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Processes.Outcome;
+import dev.rota.demo.Site;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.standin.CondaEnvironment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands that a pipeline repeats with {@code --if-needed}. */
+@Tag("engine")
+class PipelineIT {
+    private final Path directory;
+    private final SampleScene scene;
+    private final String cluster;
+
+    PipelineIT(@TempDir Path directory) throws IOException, InterruptedException {
+        this.directory = directory;
+        scene = new SampleScene(directory, Optional.empty());
+        cluster = scene.cluster();
+    }
+
+    @AfterEach
+    void close() {
+        scene.close();
+    }
+
+    @Test
+    void theSecondRunOfTheManualsPlayChangesNothing() throws IOException, InterruptedException {
+        Path ansible = ansible();
+        scene.rota("releases", "remove", "sample", "1.1").orThrow("removing the release");
+        Runbook page = new Runbook("ansible.md", scene.rota(), directory);
+        Path artifact = scene.product().releases().get(1).artifact();
+        page.shell("sha256sum " + artifact.getParent() + "/*.tar* > SHA256SUMS").orThrow("sha256sum");
+        page.set(
+                "ansible-playbook ansible.yaml",
+                "LC_ALL=C.UTF-8 HOME=%s %s/bin/ansible-playbook %s/deploy/doc/examples/ansible.yaml"
+                        .formatted(directory, ansible, Scene.repository()));
+        page.set("cluster=shop product=shop version=2.0", "cluster=" + cluster + " product=sample version=1.1");
+        page.set("/srv/shop-2.0.tar.gz", artifact);
+        page.set("/srv/SHA256SUMS", directory.resolve("SHA256SUMS"));
+
+        assertThat(page.run("ansible-playbook")).containsPattern("ok=3 +changed=3 ");
+        scene.assertRuns("1.1");
+        Map<String, Integer> operations = scene.counted();
+
+        page.repeat(1);
+        assertThat(page.run("ansible-playbook")).containsPattern("ok=3 +changed=0 ");
+        assertThat(scene.counted()).isEqualTo(operations);
+        assertThat(Json.objects(scene.rota().query("rollouts", "list"), "rollouts")).hasSize(1);
+    }
+
+    @Test
+    void aRepeatedChangeSucceedsAndADifferentOneIsRefused() throws IOException, InterruptedException {
+        int year = LocalDate.now(ZoneOffset.UTC).getYear() + 1;
+        String window = "windows add w --weekly sun,sat --zone UTC --operation upgrade,restart --duration 4h --start ";
+        changesOnce(window + "02:00");
+        refused(window + "02:00", "WINDOW_EXISTS");
+        refused(window + "03:00 --if-needed", "WINDOW_EXISTS");
+        changesOnce(window + "03:00 --replace");
+        changesOnce("windows remove w");
+
+        changesOnce("freezes add --reason audit --to " + year + "-06-01");
+        assertThat(Json.objects(scene.rota().query("freezes"), "freezes")).hasSize(1);
+        refused("freezes add --name freeze-1 --reason audit --if-needed --to " + year + "-06-02", "FREEZE_EXISTS");
+        assertThat(run("freezes add --reason audit --for 2h --if-needed").exit()).isEqualTo(2);
+        changesOnce("freezes remove freeze-1");
+
+        changesOnce("nodes add other x1 --recipe sample --zone a");
+        changesOnce("nodes add other x1 --zone b");
+        assertThat(run("nodes add other x1 --recipe etcd --if-needed").exit()).isNotZero();
+        changesOnce("nodes remove x1");
+
+        String release = "releases add sample 1:3.0+build5-4ubuntu1 --file ";
+        changesOnce(release + scene.product().releases().get(1).artifact());
+        refused(release + scene.product().releases().get(2).artifact() + " --if-needed", "RELEASE_EXISTS");
+        changesOnce("releases withdraw sample 3.0 --reason broken");
+        changesOnce("releases remove sample 3.0");
+        changesOnce("releases import sample " + scene.product().notes().orElseThrow());
+    }
+
+    @Test
+    void aVersionHoldsOnlyWhileEveryNodeServesIt() throws IOException, InterruptedException {
+        assertThat(changed("upgrade " + cluster + " --to 1.0 --yes")).isFalse();
+        String apply = "apply " + scene.plan("1.1");
+        changesOnce("hold --all maintenance");
+        changesOnce(apply);
+        changesOnce("rollouts pause " + cluster);
+        refused(apply + " --if-needed", "PLAN_APPLIED");
+        refused("plan " + cluster + " --to 1.0 --dry-run --if-needed", "REFUSED");
+        changesOnce("hold --release");
+        changesOnce("rollouts resume " + cluster);
+        assertThat(changed(apply + " --wait")).isFalse();
+
+        String upgrade = "upgrade " + cluster + " --to 1.1 --yes";
+        refused(upgrade, "ALREADY_THERE");
+        assertThat(changed(apply)).isFalse();
+        assertThat(changed(upgrade)).isFalse();
+        assertThat(changed("plan " + cluster + " --to 1:1.1-2")).isFalse();
+
+        String node = scene.product().nodes().get(2);
+        scene.product().kill(node);
+        refused(upgrade + " --if-needed", "REFUSED");
+        scene.rota().killAgent(node);
+        refused(upgrade + " --if-needed", "NODE_SILENT");
+        refused(apply + " --if-needed", "NODE_SILENT");
+        assertThat(changed(upgrade + " --exclude " + node)).isFalse();
+    }
+
+    private Path ansible() throws IOException, InterruptedException {
+        try (Processes processes = new Processes(directory)) {
+            Site site = new Site(Scene.repository(), directory, 0, new Ports(), processes);
+            CondaEnvironment ansible = new CondaEnvironment(site, "ansible-core", "2.20.3");
+            ansible.prepare();
+            return ansible.prefix();
+        } catch (Unavailable e) {
+            return abort(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void changesOnce(String line) throws IOException, InterruptedException {
+        assertThat(changed(line)).as("first %s", line).isTrue();
+        assertThat(changed(line)).as("second %s", line).isFalse();
+    }
+
+    private boolean changed(String line) throws IOException, InterruptedException {
+        String output = scene.expect(DONE, run(line + " --if-needed")).output();
+        JsonObject document = Json.parse(
+                line.endsWith("--wait") ? output.lines().findFirst().orElseThrow() : output);
+        assertThat(document.has("changed")).as(output).isTrue();
+        return Json.flag(document, "changed");
+    }
+
+    private void refused(String line, String code) throws IOException, InterruptedException {
+        String output = scene.expect(REFUSED, run(line)).output();
+        // The output starts with standard error.
+        JsonObject document = Json.parse(output.substring(output.indexOf('{')));
+        assertThat(Json.text(Json.object(document, "error"), "code")).as("%s", document).isEqualTo(code);
+    }
+
+    private Outcome run(String line) throws IOException, InterruptedException {
+        return scene.rota((line + " --output json").split(" ", -1));
+    }
+}
