@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonStreamParser;
 import dev.rota.demo.Json;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
@@ -14,6 +15,7 @@ import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
 import dev.rota.demo.standin.CondaEnvironment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -124,6 +126,26 @@ class PipelineIT {
         assertThat(changed(upgrade + " --exclude " + node)).isFalse();
     }
 
+    @Test
+    void theLatestVersionHoldsOnlyWhileEveryNodeAnswers() throws IOException, InterruptedException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("mirror/sample")).resolve("index.yaml"),
+                "releases: [{version: 1.0, file: unused.tar.gz, sha256: '" + "0".repeat(64) + "'}]");
+        Path config = scene.rota().data().resolveSibling("coordinator.yaml");
+        JsonObject settings = Json.parse(Files.readString(config));
+        settings.add("releases", Json.parse("{mirror: '" + directory.resolve("mirror") + "'}"));
+        scene.rota().killCoordinator();
+        Files.writeString(config, settings.toString());
+        scene.rota().startCoordinator();
+        scene.rota().awaitServing();
+
+        String upgrade = "upgrade " + cluster + " --to latest --yes";
+        assertThat(changed(upgrade)).isFalse();
+        scene.rota().killAgent(scene.product().nodes().get(2));
+        refused(upgrade, "ALREADY_THERE");
+        refused(upgrade + " --if-needed", "NODE_SILENT");
+    }
+
     private Path ansible() throws IOException, InterruptedException {
         try (Processes processes = new Processes(directory)) {
             Site site = new Site(Scene.repository(), directory, 0, new Ports(), processes);
@@ -142,17 +164,19 @@ class PipelineIT {
 
     private boolean changed(String line) throws IOException, InterruptedException {
         String output = scene.expect(DONE, run(line + " --if-needed")).output();
-        JsonObject document = Json.parse(
-                line.endsWith("--wait") ? output.lines().findFirst().orElseThrow() : output);
+        JsonObject document = document(output);
         assertThat(document.has("changed")).as(output).isTrue();
         return Json.flag(document, "changed");
     }
 
     private void refused(String line, String code) throws IOException, InterruptedException {
-        String output = scene.expect(REFUSED, run(line)).output();
-        // The output starts with standard error.
-        JsonObject document = Json.parse(output.substring(output.indexOf('{')));
+        JsonObject document = document(scene.expect(REFUSED, run(line)).output());
         assertThat(Json.text(Json.object(document, "error"), "code")).as("%s", document).isEqualTo(code);
+    }
+
+    /** The first document. Standard error may precede it. */
+    private static JsonObject document(String output) {
+        return new JsonStreamParser(output.substring(output.indexOf('{'))).next().getAsJsonObject();
     }
 
     private Outcome run(String line) throws IOException, InterruptedException {
