@@ -66,7 +66,8 @@ class PipelineIT {
         page.repeat(1);
         assertThat(page.run("ansible-playbook")).containsPattern("ok=3 +changed=0 ");
         assertThat(scene.counted()).isEqualTo(operations);
-        assertThat(Json.objects(scene.rota().query("rollouts", "list"), "rollouts")).hasSize(1);
+        assertThat(Json.objects(scene.rota().query("rollouts", "list"), "rollouts"))
+                .hasSize(1);
     }
 
     @Test
@@ -82,7 +83,8 @@ class PipelineIT {
         changesOnce("freezes add --reason audit --to " + year + "-06-01");
         assertThat(Json.objects(scene.rota().query("freezes"), "freezes")).hasSize(1);
         refused("freezes add --name freeze-1 --reason audit --if-needed --to " + year + "-06-02", "FREEZE_EXISTS");
-        assertThat(run("freezes add --reason audit --for 2h --if-needed").exit()).isEqualTo(2);
+        assertThat(run("freezes add --reason audit --for 2h --if-needed").exit())
+                .isEqualTo(2);
         changesOnce("freezes remove freeze-1");
 
         changesOnce("nodes add other x1 --recipe sample --zone a");
@@ -171,12 +173,16 @@ class PipelineIT {
 
     private void refused(String line, String code) throws IOException, InterruptedException {
         JsonObject document = document(scene.expect(REFUSED, run(line)).output());
-        assertThat(Json.text(Json.object(document, "error"), "code")).as("%s", document).isEqualTo(code);
+        assertThat(Json.text(Json.object(document, "error"), "code"))
+                .as("%s", document)
+                .isEqualTo(code);
     }
 
     /** The first document. Standard error may precede it. */
     private static JsonObject document(String output) {
-        return new JsonStreamParser(output.substring(output.indexOf('{'))).next().getAsJsonObject();
+        return new JsonStreamParser(output.substring(output.indexOf('{')))
+                .next()
+                .getAsJsonObject();
     }
 
     private Outcome run(String line) throws IOException, InterruptedException {

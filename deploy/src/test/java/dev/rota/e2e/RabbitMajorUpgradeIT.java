@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.ExecutionException;
 import com.google.gson.JsonObject;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Address;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -120,7 +120,8 @@ class RabbitMajorUpgradeIT {
     }
 
     /** Publishes through an exchange of the plugin on each node, and removes the exchange. */
-    private static void assertDelayedDelivery(RabbitProduct product) throws ExecutionException, IOException, InterruptedException, TimeoutException {
+    private static void assertDelayedDelivery(RabbitProduct product)
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         for (String node : product.nodes()) {
             try (Connection connection = connect(product, node)) {
                 Channel channel = connection.createChannel();

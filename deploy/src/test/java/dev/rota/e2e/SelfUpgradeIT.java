@@ -167,7 +167,9 @@ class SelfUpgradeIT {
         // A second agent on n1, which must be restarted as well.
         String join = rota("tokens create --cluster more 2> /dev/null").orThrow("token");
         hosts().sh("n1", join.strip() + " --recipe shop --recipes /etc/rota/recipes --instance more");
-        poll("the second agent serves", () -> rota("nodes more --output json").output().contains("\"serving\": true"));
+        poll(
+                "the second agent serves",
+                () -> rota("nodes more --output json").output().contains("\"serving\": true"));
         String newPackage = RotaPackages.share(hosts(), RotaPackages.deb(NEXT));
         String rpm = RotaPackages.share(hosts(), RotaPackages.rpm(NEXT));
 

@@ -2,8 +2,6 @@ package dev.rota.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
@@ -24,9 +22,11 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,7 +53,8 @@ class GroupObservationTest {
     Path dir;
 
     @Test
-    void theConfigurationOverridesTheInventoryWhichOverridesDiscovery() throws ExecutionException, IOException, InterruptedException, TimeoutException {
+    void theConfigurationOverridesTheInventoryWhichOverridesDiscovery()
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Files.writeString(dir.resolve("found"), "");
         assertThat(observe(Map.of()).getUnhealthyReason()).isEqualTo("the node has no role");
 
@@ -66,7 +67,8 @@ class GroupObservationTest {
     }
 
     @Test
-    void theShardIsRememberedOnlyWhileTheProductDoesNotAnswer() throws ExecutionException, IOException, InterruptedException, TimeoutException {
+    void theShardIsRememberedOnlyWhileTheProductDoesNotAnswer()
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Map<String, String> store = Map.of("role", "store");
         Files.writeString(dir.resolve("version"), "1.0");
         Files.writeString(dir.resolve("shard"), "a");
@@ -80,7 +82,8 @@ class GroupObservationTest {
     }
 
     @Test
-    void onlyAMarkedLineNamesTheCauseOfAnObjection() throws ExecutionException, IOException, InterruptedException, TimeoutException {
+    void onlyAMarkedLineNamesTheCauseOfAnObjection()
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         assertThat(observe(Map.of("role", "store")).getStopCausesList()).containsExactly("db2");
     }
 
@@ -89,7 +92,8 @@ class GroupObservationTest {
     }
 
     /** Each call is a new agent process on the same data directory. */
-    private Observation observe(Map<String, String> parameters) throws ExecutionException, IOException, InterruptedException, TimeoutException {
+    private Observation observe(Map<String, String> parameters)
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Map<String, String> configured = new TreeMap<>(parameters);
         configured.put("dir", dir.toString());
         ArtifactSource none = (sha256, offset, limit, sink) -> {

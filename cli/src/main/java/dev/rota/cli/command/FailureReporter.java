@@ -31,7 +31,10 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
     @Override
     public int handleExecutionException(Exception thrown, CommandLine commandLine, ParseResult parseResult) {
         CommandFailure failure = thrown instanceof CommandFailure known ? known : classify(thrown);
-        report(failure, TimeFormat.readable(failure.sentence(), context.console().page()), context.json());
+        report(
+                failure,
+                TimeFormat.readable(failure.sentence(), context.console().page()),
+                context.json());
         if (context.verbose()) {
             thrown.printStackTrace(context.session().err());
             context.session().err().flush();
@@ -53,7 +56,10 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
         }
         failure = failure.hint("see " + commandLine.getCommandSpec().qualifiedName(" ") + " --help");
         // Parsing may have stopped before --output.
-        report(failure, failure.sentence(), JSON_OPTION.matcher(String.join("\n", arguments)).find());
+        report(
+                failure,
+                failure.sentence(),
+                JSON_OPTION.matcher(String.join("\n", arguments)).find());
         return ExitCode.USAGE.code();
     }
 
@@ -64,7 +70,8 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
         failure.hints().forEach(hint -> console.note("hint: " + hint));
         if (json && !console.hasDocument()) {
             ExitCode exit = failure.exitCode();
-            console.print(Json.error(code.isEmpty() ? exit.name() : code, exit.code(), failure.sentence(), failure.hints()));
+            console.print(
+                    Json.error(code.isEmpty() ? exit.name() : code, exit.code(), failure.sentence(), failure.hints()));
         }
     }
 

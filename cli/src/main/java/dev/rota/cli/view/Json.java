@@ -26,8 +26,10 @@ public final class Json {
 
     /** Adds the field {@code changed} to a document or line. */
     public static String withChanged(String json, boolean changed) {
-        return (json.startsWith("{\n") ? "{\n  \"changed\": " : "{\"changed\":") + changed
-                + (json.startsWith("{}") ? "" : ",") + json.substring(1);
+        return (json.startsWith("{\n") ? "{\n  \"changed\": " : "{\"changed\":")
+                + changed
+                + (json.startsWith("{}") ? "" : ",")
+                + json.substring(1);
     }
 
     /** A failure on one line, so that it is valid both alone and after other lines. */

@@ -72,7 +72,9 @@ class FailureTest {
         Result result = rota.line("plan chat --to 2");
 
         assertThat(result.exitCode()).isEqualTo(5);
-        assertThat(result.err()).startsWith("rota: the request to c1:7000 timed out\n").contains("--timeout");
+        assertThat(result.err())
+                .startsWith("rota: the request to c1:7000 timed out\n")
+                .contains("--timeout");
     }
 
     @Test

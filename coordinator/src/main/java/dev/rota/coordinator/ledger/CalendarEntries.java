@@ -61,7 +61,8 @@ final class CalendarEntries {
         return windows.size() > Calendar.MAX_WINDOWS
                 ? new Outcome.Rejected(
                         RefusalCode.TOO_MANY_WINDOWS,
-                        "the calendar would exceed its limit of " + Calendar.MAX_WINDOWS + " windows; remove some, or add fewer")
+                        "the calendar would exceed its limit of " + Calendar.MAX_WINDOWS
+                                + " windows; remove some, or add fewer")
                 : CoordinatorStateMachine.accepted(
                         s.with(s.calendar().withWindows(windows)),
                         e.requestId(),
@@ -99,7 +100,8 @@ final class CalendarEntries {
         if (freezes.size() > Calendar.MAX_FREEZES) {
             return new Outcome.Rejected(
                     RefusalCode.TOO_MANY_FREEZES,
-                    "the calendar would exceed its limit of " + Calendar.MAX_FREEZES + " freezes; remove some, or add fewer");
+                    "the calendar would exceed its limit of " + Calendar.MAX_FREEZES
+                            + " freezes; remove some, or add fewer");
         }
         CoordinatorState frozen = admitting(
                 s.with(s.calendar().withFreezes(freezes)), f.at(), r -> f.stops(r.plan()) ? cut(r, f) : r.admission());

@@ -78,7 +78,8 @@ final class PlanPages {
                 api.status()::explain,
                 ExplainRequest.newBuilder().setSubject(plan.getId()).build());
         boolean rehearsable = visit.read(services.queries()::rehearsable, plan);
-        PlanActions next = new PlanActions(plan, why, rehearsable, visit.operator().name(), visit.isAdmin());
+        PlanActions next =
+                new PlanActions(plan, why, rehearsable, visit.operator().name(), visit.isAdmin());
         return visit.page(
                 "plan",
                 Map.of(

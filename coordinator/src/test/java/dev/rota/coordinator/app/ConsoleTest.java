@@ -43,7 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // each test starts its own installation
 final class ConsoleTest {
     private static final String WEB = "web: {listen: \"127.0.0.1:0\"}\n";
-    private static final List<String> PAGES = List.of("/", "/clusters/chat", "/calendar", "/releases", "/history", "/audit");
+    private static final List<String> PAGES =
+            List.of("/", "/clusters/chat", "/calendar", "/releases", "/history", "/audit");
 
     @TempDir
     Path directory;
@@ -125,7 +126,8 @@ final class ConsoleTest {
         Arrays.stream(RolloutAction.values()).forEach(action -> changes.add("/rollouts/chat-1/" + action.answerName()));
 
         for (String change : changes) {
-            assertThat(viewer.post(change, "csrf", token, "to", "2030-01-01T00:00", "zone", "UTC").body())
+            assertThat(viewer.post(change, "csrf", token, "to", "2030-01-01T00:00", "zone", "UTC")
+                            .body())
                     .as(change)
                     .contains("viewer (viewer) may not do this");
             assertThat(admin.post(change, "csrf", token).body()).as(change).contains("does not belong to this session");
@@ -156,7 +158,17 @@ final class ConsoleTest {
         String day = LocalDate.now(ZoneOffset.UTC).plusDays(3).toString();
 
         operator.post(
-                "/freezes", "csrf", token, "to", day + "T09:00", "zone", "Asia/Tokyo", "cluster", "chat", "reason", "r");
+                "/freezes",
+                "csrf",
+                token,
+                "to",
+                day + "T09:00",
+                "zone",
+                "Asia/Tokyo",
+                "cluster",
+                "chat",
+                "reason",
+                "r");
         operator.post("/pause-all", "csrf", token, "reason", "incident");
 
         Freeze freeze = api.getCalendar(all).getFreezes(0);

@@ -158,7 +158,11 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
 
     private Inventory.Cluster cluster(String name, String recipe, List<String> nodes) {
         return new Inventory.Cluster(
-                name, recipe, nodes.stream().map(n -> new Inventory.Node(n, "", "", hosts.getOrDefault(n, ""))).toList());
+                name,
+                recipe,
+                nodes.stream()
+                        .map(n -> new Inventory.Node(n, "", "", hosts.getOrDefault(n, "")))
+                        .toList());
     }
 
     /** Ends the leader's process. A coordinator that knows only the journal takes over, and the agents connect to it. */

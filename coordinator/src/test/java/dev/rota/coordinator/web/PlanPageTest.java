@@ -72,7 +72,8 @@ class PlanPageTest {
 
     /** Some facts apply only to certain plans. */
     private static List<Plan> samples() {
-        Plan.Builder simple = filled().clearGroups().clearNeighbours().clearPath().setRestores("");
+        Plan.Builder simple =
+                filled().clearGroups().clearNeighbours().clearPath().setRestores("");
         simple.setOkToStop(false).setRollbackObstacle("").getApprovalBuilder().setApproved(false);
         simple.getBatchesBuilder(0).setReversibility("reversible");
         simple.getHopsBuilder(0).setSoftEvidence("tested").setRollbackEvidence("tested");
@@ -168,11 +169,17 @@ class PlanPageTest {
         return Jsoup.parse(Templates.render(
                 "plan",
                 Map.of(
-                        "frame", new Frame(user, "operator", true, "", "c1", Map.of(), "/", Instant.EPOCH),
-                        "plan", plan,
-                        "why", why,
-                        "next", new PlanActions(plan, why, rehearsable, user, false),
-                        "notes", new Excerpts("shop", Map.of()),
-                        "notesChanged", false)));
+                        "frame",
+                        new Frame(user, "operator", true, "", "c1", Map.of(), "/", Instant.EPOCH),
+                        "plan",
+                        plan,
+                        "why",
+                        why,
+                        "next",
+                        new PlanActions(plan, why, rehearsable, user, false),
+                        "notes",
+                        new Excerpts("shop", Map.of()),
+                        "notesChanged",
+                        false)));
     }
 }

@@ -93,7 +93,8 @@ public final class YamlDocument {
         }
         Matcher address = BARE_IPV6.matcher(lines.isEmpty() ? "" : lines.get(lines.size() - 1));
         return new ConfigException(
-                at(source, mark), address.find() ? what + "; put the address in quotes: \"" + address.group() + "\"" : what);
+                at(source, mark),
+                address.find() ? what + "; put the address in quotes: \"" + address.group() + "\"" : what);
     }
 
     private YamlNode root() {

@@ -75,14 +75,21 @@ public final class AddNodeCommand extends RemoteCommand {
         }
         Optional.ofNullable(role).ifPresent(request::setRole);
         Optional.ofNullable(host).ifPresent(request::setHost);
-        return ifNeeded.unlessFound(context(), () -> existing(client), node + " is in cluster " + cluster, () -> context()
-                .show(client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()), InventoryChangeView::text));
+        return ifNeeded.unlessFound(
+                context(),
+                () -> existing(client),
+                node + " is in cluster " + cluster,
+                () -> context()
+                        .show(
+                                client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()),
+                                InventoryChangeView::text));
     }
 
     /** The cluster, if it has the node with the given settings. */
     private Optional<InventoryChange> existing(OperatorClient client) {
         List<Node> all = client.nodes(ListNodesRequest.getDefaultInstance()).getNodesList();
-        List<Node> members = all.stream().filter(n -> n.getCluster().equals(cluster)).toList();
+        List<Node> members =
+                all.stream().filter(n -> n.getCluster().equals(cluster)).toList();
         String hostName = all.stream()
                 .filter(n -> n.getName().equals(host) && !n.getHost().isEmpty())
                 .map(Node::getHost)
@@ -95,7 +102,8 @@ public final class AddNodeCommand extends RemoteCommand {
                                 && (host == null || n.getHost().equals(hostName)))
                 && (recipe.isEmpty()
                         || client.status().getClustersList().stream()
-                                .anyMatch(c -> c.getName().equals(cluster) && c.getRecipe().equals(recipe)));
+                                .anyMatch(c -> c.getName().equals(cluster)
+                                        && c.getRecipe().equals(recipe)));
         return holds
                 ? Optional.of(InventoryChange.newBuilder()
                         .setCluster(cluster)

@@ -38,7 +38,12 @@ public final class RemoveNodeCommand extends RemoteCommand {
         RemoveNodeRequest.Builder request = RemoveNodeRequest.newBuilder()
                 .setRequestId(context().requestId())
                 .setNode(node);
-        return ifNeeded.unlessAbsent(context(), RefusalCode.NO_NODE, () -> context()
-                .show(client.call(NodeInventoryGrpc.getRemoveNodeMethod(), request.build()), InventoryChangeView::text));
+        return ifNeeded.unlessAbsent(
+                context(),
+                RefusalCode.NO_NODE,
+                () -> context()
+                        .show(
+                                client.call(NodeInventoryGrpc.getRemoveNodeMethod(), request.build()),
+                                InventoryChangeView::text));
     }
 }

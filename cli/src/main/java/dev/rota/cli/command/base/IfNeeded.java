@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 public final class IfNeeded {
     @Option(
             names = "--if-needed",
-            description = "Exit with code 0 if the requested state already holds. JSON output gets the field 'changed'.")
+            description =
+                    "Exit with code 0 if the requested state already holds. JSON output gets the field 'changed'.")
     boolean given;
 
     /** Whether the option was given. If so, JSON output reports from now on whether something changed. */

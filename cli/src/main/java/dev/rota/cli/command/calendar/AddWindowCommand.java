@@ -188,7 +188,8 @@ public final class AddWindowCommand extends RemoteCommand {
     private boolean same(Window stored, Window wanted) {
         LocalDateTime since = LocalDateTime.parse(stored.getStart());
         LocalDateTime first = LocalDateTime.parse(wanted.getStart());
-        // A start without a date moves on from day to day. An earlier one gives the same openings, unless the rule skips some.
+        // A start without a date moves on from day to day. An earlier one gives the same openings, unless the rule
+        // skips some.
         boolean sameStart = since.equals(first)
                 || (start.date().isEmpty()
                         && recurrence.every == 1

@@ -59,7 +59,8 @@ public final class HoldCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) {
         return ifNeeded.unlessFound(
                 context(),
-                () -> Optional.of(client.calendar(GetCalendarRequest.getDefaultInstance())).filter(this::holds),
+                () -> Optional.of(client.calendar(GetCalendarRequest.getDefaultInstance()))
+                        .filter(this::holds),
                 change != null && change.release ? "there is no global pause" : "all rollouts are paused",
                 () -> show(client));
     }

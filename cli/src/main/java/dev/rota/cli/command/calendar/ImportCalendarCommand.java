@@ -92,7 +92,10 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                 .build());
         if (done.getProblemsCount() == 0) {
             ifNeeded.begin(context());
-            context().console().changed(done.getChangesList().stream().anyMatch(c -> !c.getChange().equals("unchanged")));
+            context()
+                    .console()
+                    .changed(done.getChangesList().stream()
+                            .anyMatch(c -> !c.getChange().equals("unchanged")));
             return context().show(done, (answer, page) -> ImportView.text(answer, dryRun, page));
         }
         if (context().json()) {

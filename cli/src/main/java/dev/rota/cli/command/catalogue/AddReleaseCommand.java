@@ -109,7 +109,9 @@ public final class AddReleaseCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         if (ifNeeded.begin(context())) {
             // The coordinator accepts an identical release again, and refuses any other.
-            context().console().changed(UploadOptions.find(client, product, version).isEmpty());
+            context()
+                    .console()
+                    .changed(UploadOptions.find(client, product, version).isEmpty());
         }
         Release release = upload.add(context(), client, source, header());
         if (upload.importNotes(context(), client, product)) {

@@ -48,7 +48,8 @@ public final class WithdrawCommands {
             return ifNeeded.unlessFound(
                     context(),
                     () -> UploadOptions.find(client, product, version)
-                            .filter(r -> r.hasWithdrawn() && r.getWithdrawn().getReason().equals(reason)),
+                            .filter(r -> r.hasWithdrawn()
+                                    && r.getWithdrawn().getReason().equals(reason)),
                     product + " " + version + " is withdrawn",
                     () -> context().show(client.withdraw(request), ReleasesView::text));
         }

@@ -129,7 +129,9 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
             }
             String version = RunningVersion.require(context(), client, request());
             return IfNeeded.holds(
-                    context(), Plan.newBuilder().setCluster(cluster).setTo(version).build(), refusal.sentence());
+                    context(),
+                    Plan.newBuilder().setCluster(cluster).setTo(version).build(),
+                    refusal.sentence());
         }
     }
 

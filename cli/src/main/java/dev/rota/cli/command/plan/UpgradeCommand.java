@@ -127,7 +127,9 @@ public final class UpgradeCommand extends RemoteCommand {
             ifNeeded.require(RefusalCode.ALREADY_THERE, refusal);
             String version = RunningVersion.require(context(), client, upgrade.request(cluster, to));
             return IfNeeded.holds(
-                    context(), Rollout.newBuilder().setCluster(cluster).setTo(version).build(), refusal.sentence());
+                    context(),
+                    Rollout.newBuilder().setCluster(cluster).setTo(version).build(),
+                    refusal.sentence());
         }
     }
 

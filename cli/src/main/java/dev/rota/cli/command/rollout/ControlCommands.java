@@ -38,7 +38,10 @@ public final class ControlCommands {
         @Override
         protected ExitCode run(OperatorClient client) {
             return ifNeeded.unlessFound(
-                    context(), () -> inState(client, "paused", "pausing"), "the rollout is paused or pausing", () -> super.run(client));
+                    context(),
+                    () -> inState(client, "paused", "pausing"),
+                    "the rollout is paused or pausing",
+                    () -> super.run(client));
         }
     }
 
@@ -59,7 +62,10 @@ public final class ControlCommands {
         @Override
         protected ExitCode run(OperatorClient client) {
             return ifNeeded.unlessFound(
-                    context(), () -> inState(client, "running", "waiting", "succeeded"), "the rollout is not paused", () -> super.run(client));
+                    context(),
+                    () -> inState(client, "running", "waiting", "succeeded"),
+                    "the rollout is not paused",
+                    () -> super.run(client));
         }
     }
 

@@ -176,7 +176,8 @@ public final class RolloutsCommand extends CommandGroup {
 
         /** The rollout, if it is in one of these states. */
         final Optional<Rollout> inState(OperatorClient client, String... states) {
-            return Optional.of(client.rollout(GetRolloutRequest.newBuilder().setRollout(name).build()))
+            return Optional.of(client.rollout(
+                            GetRolloutRequest.newBuilder().setRollout(name).build()))
                     .filter(rollout -> Set.of(states).contains(rollout.getState()));
         }
 

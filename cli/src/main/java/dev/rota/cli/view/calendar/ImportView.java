@@ -8,6 +8,7 @@ import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.summary.RecurrenceFormat;
 import dev.rota.wire.operator.v1.CalendarChange;
 import dev.rota.wire.operator.v1.CalendarImport;
 import dev.rota.wire.operator.v1.CalendarProblem;

@@ -9,6 +9,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.summary.RecurrenceFormat;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.Opening;
 import dev.rota.wire.operator.v1.Window;

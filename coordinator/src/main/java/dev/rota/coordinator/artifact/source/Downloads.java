@@ -47,7 +47,6 @@ final class Downloads {
     /** A release is on the disk up to three times, and the journal needs room too. */
     private static final int DISK_SHARE = 4;
 
-
     private final ArtifactStore store;
     private final Path scratch;
     private final FormatCheck formats;

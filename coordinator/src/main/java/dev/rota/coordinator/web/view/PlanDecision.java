@@ -48,8 +48,10 @@ public final class PlanDecision {
     public static String work(Batch batch) {
         List<String> nodes = batch.getLanesList().stream().map(Lane::getNode).toList();
         String names = NameLists.text(nodes);
-        long estimate =
-                batch.getLanesList().stream().mapToLong(Lane::getEstimateMs).max().orElse(0);
+        long estimate = batch.getLanesList().stream()
+                .mapToLong(Lane::getEstimateMs)
+                .max()
+                .orElse(0);
         return (batch.getTitle().endsWith(names) ? "" : names + ": ")
                 + batch.getLanesList().stream()
                         .flatMap(lane -> lane.getPhasesList().stream())

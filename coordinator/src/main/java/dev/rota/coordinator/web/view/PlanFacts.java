@@ -46,7 +46,10 @@ public final class PlanFacts {
         f.changes();
         f.monitoring(plan.getOversight());
         PlanSummary.hops(plan).forEach(f::hop);
-        f.each("Order", plan.getOrderList(), p -> p.getNode() + ", step " + (p.getBatch() + 1) + ": " + p.getSentence());
+        f.each(
+                "Order",
+                plan.getOrderList(),
+                p -> p.getNode() + ", step " + (p.getBatch() + 1) + ": " + p.getSentence());
         f.each(
                 "Schedule, if applied now",
                 plan.getBinding().getForecastList(),

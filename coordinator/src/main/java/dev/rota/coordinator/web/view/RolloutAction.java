@@ -68,7 +68,8 @@ public enum RolloutAction {
 
     private static Action of(Rollout rollout, Answer answer, boolean admin) {
         if (answer.getName().equals("lift") || answer.getName().equals("release")) {
-            return new Action("Open calendar", answer.getEffect(), answer.getCommand(), "/calendar", Action.Kind.LINK, "");
+            return new Action(
+                    "Open calendar", answer.getEffect(), answer.getCommand(), "/calendar", Action.Kind.LINK, "");
         }
         return Arrays.stream(values())
                 .filter(a -> a.answerName().equals(answer.getName()))

@@ -2,10 +2,10 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Objects;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.service.view.PlanViews;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -38,7 +38,9 @@ record Scripted(Session session) {
     dev.rota.wire.operator.v1.Plan plan() {
         CoordinatorState state = world().committed();
         return PlanViews.plan(
-                Objects.requireNonNull(state.plans().get(state.planOrder().get(state.planOrder().size() - 1))), false);
+                Objects.requireNonNull(state.plans()
+                        .get(state.planOrder().get(state.planOrder().size() - 1))),
+                false);
     }
 
     /** The nodes of each batch of the newest plan that has this phase. */
