@@ -14,17 +14,26 @@ public final class HostExclusion {
 
     /** Describes another cluster's rollout that has begun to change a cluster with which this plan shares a host. */
     public static Optional<String> conflict(CoordinatorState s, Inventory inventory, Plan plan) {
+        return conflict(
+                s,
+                inventory,
+                plan.cluster(),
+                plan.members().stream().map(Plan.Member::node).toList());
+    }
+
+    /** The same for these nodes of a cluster. */
+    public static Optional<String> conflict(CoordinatorState s, Inventory inventory, String own, List<String> nodes) {
         Map<String, List<String>> beside = inventory.neighbours();
-        return plan.members().stream()
-                .flatMap(m -> beside.getOrDefault(m.node(), List.of()).stream())
+        return nodes.stream()
+                .flatMap(node -> beside.getOrDefault(node, List.of()).stream())
                 .flatMap(node -> inventory.clusterOf(node).stream())
                 .map(Inventory.Cluster::name)
-                .filter(cluster -> !cluster.equals(plan.cluster()))
+                .filter(cluster -> !cluster.equals(own))
                 .distinct()
                 .flatMap(cluster -> s.active(cluster).stream())
                 .filter(r -> !FirstChange.ahead(r))
                 .findFirst()
-                .map(r -> describe(r, plan.cluster()));
+                .map(r -> describe(r, own));
     }
 
     /** Describes another cluster's patch that is taking this cluster's nodes out of service. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.NodeRole;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -16,6 +17,8 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -59,6 +62,7 @@ public final class AvailabilityPlanner implements Planner {
                         .flatMap(g -> breaksQuorum(in, plan, g, request.options()).or(() -> tooFew(plan, g)).stream())
                         .findFirst())
                 .or(() -> outOfOrder(in, plan))
+                .or(() -> absentGoesFirst(in, plan))
                 .or(() -> absentMayServe(plan, in.recipe(), in.observations())
                         .map(why -> new Refused(RefusalCode.NODE_UNKNOWN, why)));
         List<String> objections = AvailabilityWarnings.objections(in, takingTurns(plan));
@@ -121,6 +125,38 @@ public final class AvailabilityPlanner implements Planner {
                         "role " + topology.of(n).role() + " goes before role "
                                 + topology.of(last.orElseThrow()).role() + ", and " + n + " does not run " + plan.to()
                                 + " yet; include it, or leave out " + last.orElseThrow()));
+    }
+
+    /** The gates do not watch an absent node, which may return with its old release while a later role has its turn. */
+    private static Optional<Refused> absentGoesFirst(PlanInputs in, Plan plan) {
+        if (!(plan.operation() instanceof Operation.Upgrade)) {
+            return Optional.empty();
+        }
+        Topology topology = in.topology();
+        List<String> roles = new ArrayList<>(
+                in.recipe().availability().roles().stream().map(NodeRole::name).toList());
+        if (plan.to().compareTo(plan.from()) < 0) {
+            Collections.reverse(roles);
+        }
+        int last = plan.members().stream()
+                .filter(m -> !m.version().equals(plan.to())
+                        && plan.options().selection().includes(m.node()))
+                .mapToInt(m -> roles.indexOf(topology.of(m.node()).role()))
+                .max()
+                .orElse(0);
+        return in.absentNodes().stream()
+                .filter(n -> Math.max(0, roles.indexOf(topology.id(n).role())) < last)
+                .filter(n -> !Optional.ofNullable(in.observations().get(n.name()))
+                        .flatMap(in::installed)
+                        .equals(Optional.of(plan.to())))
+                .findFirst()
+                .map(n -> new Refused(
+                        RefusalCode.SELECTION,
+                        "the excluded node " + n.name() + " may have to go before role " + roles.get(last)
+                                + ", and is not known to have "
+                                + plan.to()
+                                + "; include it, or leave out that role. If its host is gone for good, run 'rota nodes remove "
+                                + n.name() + "'"));
     }
 
     /**

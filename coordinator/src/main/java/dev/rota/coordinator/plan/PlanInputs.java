@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * @param failed versions the cluster was rolled back from
  * @param monitoring the cluster's external checks and current probe result
  * @param recorded the version that each node was last recorded to run
- * @param absent excluded nodes that report no version, whether stopped or unknown; {@code cluster} omits them
+ * @param absentNodes excluded nodes that report no version, whether stopped or unknown; {@code cluster} omits them
  * @param reviews of release notes; empty while the journal cannot store review lists
  * @param data what earlier rollouts have proven about the cluster's data
  */
@@ -61,7 +61,7 @@ public record PlanInputs(
         String by,
         MonitoringInputs monitoring,
         Map<String, Version> recorded,
-        List<String> absent,
+        List<Inventory.Node> absentNodes,
         Optional<NotesReviews> reviews,
         ClusterData data) {
 
@@ -94,6 +94,11 @@ public record PlanInputs(
                 List.of(),
                 Optional.empty(),
                 ClusterData.UNKNOWN);
+    }
+
+    /** The names of the absent nodes. */
+    public List<String> absent() {
+        return absentNodes.stream().map(Inventory.Node::name).toList();
     }
 
     public Optional<Release> release(Version version) {
@@ -229,7 +234,7 @@ public record PlanInputs(
 
     /** The cluster's roles and shards. */
     public Topology topology() {
-        return new Topology(cluster, recipe, observations, absent);
+        return new Topology(cluster, recipe, observations, absentNodes);
     }
 
     /** The members that vote in some group, or are listed by it, and that match no observed node. */
@@ -277,7 +282,8 @@ public record PlanInputs(
                 by,
                 monitoring,
                 recorded,
-                Stream.concat(absent.stream(), down.stream()).toList(),
+                Stream.concat(absentNodes.stream(), cluster.nodes().stream().filter(n -> down.contains(n.name())))
+                        .toList(),
                 reviews,
                 data);
     }

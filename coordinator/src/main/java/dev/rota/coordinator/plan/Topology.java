@@ -26,18 +26,17 @@ public final class Topology {
     private final Inventory.Cluster cluster;
     private final Recipe recipe;
     private final Map<String, NodeObservation> view;
-    private final List<String> absent;
+    private final List<Inventory.Node> absent;
     private final Map<String, GroupId> ids = new TreeMap<>();
 
     /** {@code cluster} omits the {@code absent} nodes, which are excluded and down. */
-    public Topology(Inventory.Cluster cluster, Recipe recipe, Map<String, NodeObservation> view, List<String> absent) {
+    public Topology(
+            Inventory.Cluster cluster, Recipe recipe, Map<String, NodeObservation> view, List<Inventory.Node> absent) {
         this.cluster = cluster;
         this.recipe = recipe;
         this.view = view;
         this.absent = absent;
-        cluster.nodes()
-                .forEach(n -> ids.put(
-                        n.name(), reported(n.name()).orElse(new GroupId(recipe.grouped() ? n.role() : "", ""))));
+        cluster.nodes().forEach(n -> ids.put(n.name(), id(n)));
     }
 
     /**
@@ -48,8 +47,13 @@ public final class Topology {
      */
     public record Wave(GroupId id, List<String> nodes, boolean together) {}
 
-    private Optional<GroupId> reported(String node) {
-        return Optional.ofNullable(view.get(node)).map(NodeObservation::group).filter(id -> recipe.grouped());
+    /** What a node reports, or else its role in the inventory. It may be absent. */
+    GroupId id(Inventory.Node node) {
+        return recipe.grouped()
+                ? Optional.ofNullable(view.get(node.name()))
+                        .map(NodeObservation::group)
+                        .orElse(new GroupId(node.role(), ""))
+                : GroupId.NONE;
     }
 
     /** The role and shard of a node of the cluster. */
@@ -101,12 +105,15 @@ public final class Topology {
         String command = "'rota nodes add " + cluster.name() + " " + n.name() + " --role ";
         if (!view.containsKey(n.name()) || !recipe.grouped()) {
             return Optional.empty();
+        } else if (!roles.isEmpty()
+                && !n.role().isEmpty()
+                && !id.role().isEmpty()
+                && !n.role().equals(id.role())) {
+            return Optional.of("has role " + n.role() + " in the inventory, and " + id.role()
+                    + " in its agent's parameters; correct one of them");
         } else if (!roles.isEmpty() && !roles.contains(id.role())) {
             return Optional.of((id.role().isEmpty() ? "has no role" : "has the unknown role '" + id.role() + "'")
                     + "; run " + command + "ROLE' with one of " + String.join(", ", roles));
-        } else if (!roles.isEmpty() && !n.role().isEmpty() && !n.role().equals(id.role())) {
-            return Optional.of("has role " + n.role() + " in the inventory, and " + id.role()
-                    + " in its agent's parameters; correct one of them");
         }
         return id.shard().isEmpty()
                         && recipe.forRole(id.role()).availability().shard().isPresent()
@@ -132,9 +139,7 @@ public final class Topology {
     private NodeGroup group(GroupId id, Set<String> nodes, RolloutOptions options) {
         NodeGroup.Checks checks = NodeGroup.Checks.of(recipe.forRole(id.role()));
         int size = nodes.size();
-        int missing = (int) absent.stream()
-                .filter(n -> reported(n).orElse(GroupId.NONE).mayBe(id))
-                .count();
+        int missing = (int) absent.stream().filter(n -> id(n).mayBe(id)).count();
         if (!recipe.grouped()) {
             return new NodeGroup(
                     id,

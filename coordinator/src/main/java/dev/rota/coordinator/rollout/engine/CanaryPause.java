@@ -61,11 +61,17 @@ public record CanaryPause(Instant since, List<String> canaries) {
         return lines;
     }
 
+    /** Describes the cluster while the rollout has no node out of service. */
+    public static String inService(RolloutState s) {
+        List<String> absent = s.plan().safeguards().absent();
+        return "every node " + (absent.isEmpty() ? "" : "except " + NameLists.text(absent) + " ") + "is in service";
+    }
+
     /** Describes the effect of aborting the rollout here. */
     public static String abortEffect(RolloutState s) {
         return of(s).isEmpty()
-                ? "end the rollout here; every node is in service"
-                : "end the rollout here; every node is in service, and 'rota plan "
+                ? "end the rollout here; " + inService(s)
+                : "end the rollout here; " + inService(s) + ", and 'rota plan "
                         + s.plan().cluster() + " --rollback-of " + s.id() + "' rolls the canaries back";
     }
 }

@@ -182,7 +182,7 @@ final class HealthGate {
                             o.node() + " was planned in " + planned.id().label() + ", and now reports "
                                     + (o.group().mayBe(planned.id())
                                             ? "no shard"
-                                            : o.group().label() + "; abort, and plan again")));
+                                            : o.group().label() + "; move it back, or abort and plan again")));
         }
     }
 

@@ -15,6 +15,7 @@ import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.port.Clock;
@@ -128,8 +129,23 @@ public final class Doctor {
                     .forEach(all::add);
         }
         if (active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
-            repairs.recipe(cluster)
-                    .ifPresent(recipe -> all.addAll(QuorumDoctor.findings(cluster, recipe, view(cluster))));
+            repairs.recipe(cluster).ifPresent(recipe -> {
+                all.addAll(QuorumDoctor.findings(cluster, recipe, view(cluster)));
+                if (all.isEmpty()) {
+                    new Topology(cluster, recipe, view(cluster), List.of())
+                            .refusal()
+                            .ifPresent(r -> all.add(new Finding(
+                                    "",
+                                    cluster.name(),
+                                    "",
+                                    r.code(),
+                                    r.sentence(),
+                                    Optional.empty(),
+                                    "",
+                                    false,
+                                    "correct it; no plan can be made until then")));
+                }
+            });
         }
         return List.copyOf(all);
     }

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -161,6 +162,8 @@ public final class ExplanationViews {
                             bad == 0 ? "nothing: all nodes serve" : bad + " of " + nodes + " nodes to be repaired");
         }
         standstill(b);
+        HostExclusion.conflict(state.get(), config.inventory(), c.name(), c.nodeNames())
+                .ifPresent(why -> b.addEvidence("no rollout can start: " + why));
         modules.explain(b, bad == 0);
         Finalization.pending(state.get(), c.name())
                 .ifPresent(r -> b.addEvidence(

@@ -56,6 +56,27 @@ class GroupsTest {
     }
 
     @Test
+    void aStoppedNodeOfAnEarlierRoleCannotBeLeftBehind() {
+        Scripted.run(ROLES, s -> {
+            s.run("crash n5", "sleep 6");
+            assertThat(s.output("rota plan shop --to 2.0 --exclude n5,n6")).contains("role web goes before role edge");
+            assertThat(s.output("rota plan shop --to 2.0 --nodes n1,n2,n3")).doesNotContain("[SELECTION]");
+            s.run("rota restart shop --nodes n5 --apply", "settle", "crash n5", "crash n6", "sleep 6");
+            assertThat(s.output("rota plan shop --to 2.0 --exclude n5,n6"))
+                    .contains("the excluded node n5 may have to go before role edge", "[SELECTION]");
+            s.run("rota restart shop --nodes n5,n6 --apply", "settle");
+        });
+    }
+
+    @Test
+    void aSilentNodeCountsOnlyInTheRoleThatTheInventoryGivesIt() {
+        Scripted.run(ROLES, s -> {
+            s.run("rota nodes add shop n5 --role web", "stop-agent n5", "sleep 60", "rota restart shop --nodes n7");
+            assertThat(s.batches("stop")).containsExactly("n7");
+        });
+    }
+
+    @Test
     void theQuorumCountsOnlyItsOwnRole() {
         Scripted.run(ROLES, s -> {
             s.run("crash n3", "sleep 6");
@@ -76,6 +97,8 @@ class GroupsTest {
             assertThat(s.output("rota apply PLAN")).contains("node n5 has role edge now", "[STALE_PLAN]");
             assertThat(s.output("rota plan shop --to 2.0"))
                     .contains("role edge in the inventory, and web in", "[ROLE_UNKNOWN]");
+            assertThat(s.output("rota doctor")).contains("role edge in the inventory, and web in");
+            s.run("rota nodes add shop n5 --role web");
         });
     }
 

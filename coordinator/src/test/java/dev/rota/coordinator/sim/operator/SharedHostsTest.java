@@ -48,6 +48,7 @@ class SharedHostsTest {
             s.run("fail install FAILS_BEFORE_EFFECT", "rota patch shop --apply", "settle");
             assertThat(s.output("rota restart depot"))
                     .contains("rollout shop-1 is held on hosts that cluster depot shares", "[CLUSTER_BUSY]");
+            assertThat(s.output("rota why depot")).contains("no rollout can start: rollout shop-1 is held");
             assertThat(s.output("rota nodes add depot s2 --host other")).contains("[CLUSTER_BUSY]");
             s.run("rota rollouts abort shop", "settle");
             assertThat(s.world().committed().clusterFacts().leftOver("depot"))
