@@ -52,8 +52,8 @@ class PipelineIT {
         Path artifact = scene.product().releases().get(1).artifact();
         page.shell("sha256sum " + artifact.getParent() + "/*.tar* > SHA256SUMS").orThrow("sha256sum");
         page.set(
-                "ansible-playbook ansible.yaml",
-                "LC_ALL=C.UTF-8 HOME=%s %s/bin/ansible-playbook %s/deploy/doc/examples/ansible.yaml"
+                "ansible-playbook play.yaml",
+                "LC_ALL=C.UTF-8 HOME=%s %s/bin/ansible-playbook %s/deploy/doc/examples/ansible/play.yaml"
                         .formatted(directory, ansible, Scene.repository()));
         page.set("cluster=shop product=shop version=2.0", "cluster=" + cluster + " product=sample version=1.1");
         page.set("/srv/shop-2.0.tar.gz", artifact);
