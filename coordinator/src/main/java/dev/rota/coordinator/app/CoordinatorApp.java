@@ -126,7 +126,9 @@ public final class CoordinatorApp implements AutoCloseable {
         coordinator
                 .notifications()
                 .announceApprovals(new ApprovalPolicy(coordinator.stateReader(), coordinator.config())::required);
-        NotificationTransport messenger = ConsoleServer.linking(transport, coordinator.members());
+        // Loading ConsoleServer loads Jetty.
+        NotificationTransport messenger =
+                config.web().isEmpty() ? transport : ConsoleServer.linking(transport, coordinator.members());
         if (!config.notifications().isEmpty()) {
             DirectoryNotificationStore notices =
                     new DirectoryNotificationStore(DataLayout.notifications(config.data()));
