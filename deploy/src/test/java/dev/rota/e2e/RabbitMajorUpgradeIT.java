@@ -49,7 +49,8 @@ class RabbitMajorUpgradeIT {
     }
 
     @Test
-    void isHeldInCheckUntilNothingWouldBeLostAndThenLosesNoMessage() throws ExecutionException, IOException, InterruptedException, TimeoutException {
+    void isHeldInCheckUntilNothingWouldBeLostAndThenLosesNoMessage()
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         try (var stage = Scene.started(directory, site -> RabbitProduct.fromTarballs(site, OLD, NEW))) {
             RabbitProduct product = stage.product();
             for (String node : product.nodes()) {
