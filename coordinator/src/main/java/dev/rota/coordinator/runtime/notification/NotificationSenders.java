@@ -52,6 +52,9 @@ final class NotificationSenders implements AutoCloseable {
     private boolean keeping;
 
     private volatile NotificationBacklog backlog;
+    /** Set by the caller, so that a target is known before the loop has reported on it. */
+    private volatile List<NotificationTarget> configured;
+
     private volatile List<TargetHealth> health = List.of();
 
     NotificationSenders(
@@ -64,6 +67,7 @@ final class NotificationSenders implements AutoCloseable {
         this.messenger = messenger;
         this.store = store;
         this.clock = clock;
+        this.configured = targets;
         this.all = targets.stream()
                 .map(t -> new NotificationSender(t, messenger, loop, clock, store::add, this::changed))
                 .toList();
@@ -77,6 +81,7 @@ final class NotificationSenders implements AutoCloseable {
 
     /** Replaces the targets. One that keeps its name keeps its queue. */
     void retarget(List<NotificationTarget> targets) {
+        configured = targets;
         EventLoops.execute(loop, () -> {
             Map<String, NotificationSender> before = new TreeMap<>();
             all.forEach(sender -> before.put(sender.target().name(), sender));
@@ -173,7 +178,12 @@ final class NotificationSenders implements AutoCloseable {
 
     /** The health of the targets, in configuration order. Thread-safe. */
     List<TargetHealth> health() {
-        return health;
+        return configured.stream()
+                .map(target -> health.stream()
+                        .filter(h -> h.target().equals(target))
+                        .findFirst()
+                        .orElseGet(() -> new TargetHealth(target, 0, 0, Optional.empty(), "", Optional.empty())))
+                .toList();
     }
 
     /** The results of the latest deliveries. Thread-safe. */

@@ -86,6 +86,15 @@ class NotificationSendersTest {
     }
 
     @Test
+    void targetsAreKnownBeforeTheLoopRuns() {
+        NotificationSenders c = senders(store, target("chat"));
+        assertThat(c.health()).extracting(h -> h.target().name()).containsExactly("chat");
+
+        c.retarget(List.of(target("pager"), target("mail")));
+        assertThat(c.health()).extracting(h -> h.target().name()).containsExactly("pager", "mail");
+    }
+
+    @Test
     void eachIsToldWhatItWantsInOrder() {
         NotificationSenders c = leading(target("chat"), target("pager", NotificationKind.HELD));
 
