@@ -1,9 +1,9 @@
 package dev.rota.coordinator.explain;
 
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.rollout.engine.GateHandler;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -60,20 +60,16 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
                     Optional.of(r.phase()),
                     "the retry of the " + r.phase().label() + " step of " + node));
         }
-        return state instanceof NodeState.Gating g
-                ? Optional.of(new Stall(
-                        (TurnGates.holds(g) ? TurnGates.deadline(s, g) : g.since())
-                                .plus(longest(s.plan(), g.purpose())),
-                        Optional.of(node),
-                        Optional.of(g.phase()),
-                        "the " + g.purpose().label() + " gate of " + node))
-                : Optional.empty();
-    }
-
-    /** A gate's maximum duration: it fails for as long as allowed, then passes for the whole stability period. */
-    private static Duration longest(Plan plan, GatePurpose purpose) {
-        Duration whole = GateHandler.longestFailure(plan, purpose).plus(GateHandler.stable(plan, purpose));
-        return purpose == GatePurpose.VERIFY ? plan.gate().initial().plus(whole) : whole;
+        if (!(state instanceof NodeState.Gating g)) {
+            return Optional.empty();
+        }
+        // At worst, a gate fails for as long as allowed and then passes for the whole stability period.
+        GateStrategy gate = GateStrategy.of(g.purpose());
+        return Optional.of(new Stall(
+                gate.notBefore(s, g).plus(gate.longestFailure(s.plan())).plus(gate.stable(s.plan())),
+                Optional.of(node),
+                Optional.of(g.phase()),
+                "the " + g.purpose().label() + " gate of " + node));
     }
 
     private static Instant lastChange(RolloutState s) {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.explain;
 
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
@@ -344,12 +345,6 @@ public record WaitExplanation(
         return RolloutDescriptions.does(s.plan()) + " is waiting for " + silent(s, node, w);
     }
 
-    /** What an open metric gate waits for. */
-    public static String observing(RolloutState s, NodeState.Gating gate) {
-        return "observing " + String.join(", ", TurnGates.checkpoint(s).names()) + " until "
-                + Instant.ofEpochSecond(TurnGates.deadline(s, gate).getEpochSecond());
-    }
-
     private static Optional<WaitExplanation> busy(
             RolloutState s, Map.Entry<String, NodeState> e, Predicate<String> connected) {
         String node = e.getKey();
@@ -371,25 +366,19 @@ public record WaitExplanation(
                             : Stream.concat(answers(s).stream(), Stream.of(HoldAnswers.forceAbort(s)))
                                     .distinct()
                                     .toList()));
-        } else if (e.getValue() instanceof NodeState.Gating g
-                && g.purpose() == GatePurpose.METRICS
-                && g.evidence().isEmpty()) {
-            List<String> evidence = MetricCheck.of(s).stream()
-                    .flatMap(c -> Stream.of(
-                            c.gate().name() + " must be " + c.gate().limits(),
-                            "query: " + c.query().text()))
-                    .toList();
-            return Optional.of(new WaitExplanation(
-                    "",
-                    s.status().label(),
-                    "the metrics gate of "
-                            + NameLists.text(TurnGates.checkpoint(s).nodes()) + ": " + observing(s, g),
-                    Optional.of(g.since()),
-                    Optional.of(node),
-                    Optional.of(g.phase()),
-                    evidence,
-                    answers(s)));
         } else if (e.getValue() instanceof NodeState.Gating g) {
+            Optional<GateStrategy.Progress> progress = GateStrategy.of(g.purpose()).progress(s, g);
+            if (progress.isPresent() && g.evidence().isEmpty()) {
+                return Optional.of(new WaitExplanation(
+                        "",
+                        s.status().label(),
+                        "the " + g.purpose().label() + " gate of " + NameLists.text(TurnGates.judged(s)) + ": " + progress.get().text(),
+                        Optional.of(g.since()),
+                        Optional.of(node),
+                        Optional.of(g.phase()),
+                        progress.get().conditions(),
+                        answers(s)));
+            }
             boolean passing = g.passingSince().isPresent();
             Optional<BlockedNode> blocked = BlockedNode.of(s, node, g);
             List<String> evidence = new ArrayList<>(g.evidence());

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.history;
 
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
@@ -80,8 +81,8 @@ public final class RemainingTime {
     /** Of the current batch's metric gates. */
     private Duration observationLeft() {
         Optional<NodeState> holder = TurnGates.pending(rollout).map(rollout::node);
-        if (holder.isPresent() && holder.get() instanceof NodeState.Gating g && g.purpose() == GatePurpose.METRICS) {
-            Duration left = Duration.between(now, TurnGates.deadline(rollout, g));
+        if (holder.isPresent() && holder.get() instanceof NodeState.Gating g && GateStrategy.of(g.purpose()).progress(rollout, g).isPresent()) {
+            Duration left = Duration.between(now, GateStrategy.of(g.purpose()).notBefore(rollout, g));
             return left.isNegative() ? Duration.ZERO : left;
         }
         return holder.isPresent() ? TurnGates.checkpoint(rollout).observation() : Duration.ZERO;

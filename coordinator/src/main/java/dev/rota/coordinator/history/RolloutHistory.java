@@ -366,8 +366,7 @@ public final class RolloutHistory {
                     ? Reversibility.REVERSIBLE
                     : Reversibility.IRREVERSIBLE;
         }
-        if (state.plan().operation() instanceof Operation.Finalize
-                || state.plan().upgradesRota()) {
+        if (state.plan().operation().oneWay().isPresent()) {
             return Reversibility.IRREVERSIBLE;
         }
         return state.plan().operation().keepsReleaseAndData()
@@ -386,7 +385,7 @@ public final class RolloutHistory {
     /** What a plan to roll it back would find, given later rollouts and the catalogue. */
     public static Outlook outlook(CoordinatorState all, RolloutState state, MissedHazards missed) {
         if (!state.status().ended()
-                || state.plan().upgradesRota()
+                || state.plan().operation().oneWay().isPresent()
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
             return new Outlook(fromHere(state, missed), sentence(state, missed));

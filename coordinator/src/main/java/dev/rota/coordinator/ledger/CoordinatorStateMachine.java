@@ -292,7 +292,7 @@ public final class CoordinatorStateMachine {
 
     /** Whether the inventory still has exactly the plan's nodes, product and zones. */
     private static boolean inventoryHolds(CoordinatorState s, Plan plan) {
-        if (plan.upgradesRota()) {
+        if (plan.operation().spansAllClusters()) {
             return s.inventory().nodeCount() == plan.members().size()
                     && plan.members().stream()
                             .allMatch(m -> s.inventory().clusterOf(m.node()).isPresent());

@@ -108,7 +108,7 @@ public final class Drift {
      * node is out of service.
      */
     static ClusterFacts ended(ClusterFacts before, RolloutState r) {
-        if (r.plan().upgradesRota()) {
+        if (!r.plan().operation().operatesProduct()) {
             return before;
         }
         SortedMap<String, RecordedNode> recorded = new TreeMap<>(before.recorded());

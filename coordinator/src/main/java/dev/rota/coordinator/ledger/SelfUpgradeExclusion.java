@@ -11,12 +11,12 @@ public final class SelfUpgradeExclusion {
 
     /** The unfinished self-upgrade, if there is one. */
     public static Optional<RolloutState> active(CoordinatorState s) {
-        return s.active(Operation.SelfUpgrade.CLUSTER).filter(r -> r.plan().upgradesRota());
+        return s.active(Operation.SelfUpgrade.CLUSTER).filter(r -> r.plan().operation().spansAllClusters());
     }
 
     /** Why a plan cannot start now, if it or an unfinished rollout is a self-upgrade. */
     public static Optional<String> conflict(CoordinatorState s, Plan plan) {
-        if (!plan.upgradesRota()) {
+        if (!plan.operation().spansAllClusters()) {
             return active(s).map(r -> "Rota is upgrading itself: " + unfinished(r));
         }
         return s.inOrder().stream()

@@ -147,14 +147,14 @@ public final class RolloutService {
     /** Only admins start and control a self-upgrade. The leader decides, because a follower may not know the plan yet. */
     private void requireAdminForRota(Identity caller, Futures.Refusable<Plan> subject) throws Refusal {
         gate.requireLeader();
-        boolean upgradesRota;
+        boolean adminOnly;
         try {
-            upgradesRota = subject.get().upgradesRota();
+            adminOnly = subject.get().operation().spansAllClusters();
         } catch (Refusal unknown) {
             // The command reports this itself, unless the request is a repetition.
             return;
         }
-        if (upgradesRota) {
+        if (adminOnly) {
             RequestGate.authorize(caller, Role.ADMIN);
         }
     }

@@ -153,4 +153,37 @@ public sealed interface Operation
             case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, REPAIR, FINALIZE -> false;
         };
     }
+
+    /** Whether it acts on the product, so that the product's health, data and configuration matter. */
+    default boolean operatesProduct() {
+        return switch (kind()) {
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> true;
+            case SELF_UPGRADE -> false;
+        };
+    }
+
+    /** Whether it belongs to no cluster of the inventory but changes the hosts of all. It runs alone, and only an admin controls it. */
+    default boolean spansAllClusters() {
+        return switch (kind()) {
+            case SELF_UPGRADE -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> false;
+        };
+    }
+
+    /** Whether a node that already runs the target version has nothing left to do. */
+    default boolean raisesVersion() {
+        return switch (kind()) {
+            case UPGRADE, SELF_UPGRADE -> true;
+            case ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> false;
+        };
+    }
+
+    /** Why nothing that it has done can be rolled back; empty if that depends on the plan. */
+    default Optional<String> oneWay() {
+        return switch (kind()) {
+            case FINALIZE -> Optional.of("finalization cannot be undone");
+            case SELF_UPGRADE -> Optional.of(SelfUpgrade.ONE_WAY);
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR -> Optional.empty();
+        };
+    }
 }

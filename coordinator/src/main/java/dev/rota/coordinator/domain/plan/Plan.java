@@ -89,11 +89,6 @@ public record Plan(
         return undo ? phase == Phase.STAGE : patch().isPresent() && Patch.PHASES.contains(phase);
     }
 
-    /** Whether it upgrades Rota itself, and so belongs to no cluster of the inventory. */
-    public boolean upgradesRota() {
-        return operation instanceof Operation.SelfUpgrade;
-    }
-
     /** The id of the rollout that this plan rolls back, if any. */
     public Optional<String> rollbackOf() {
         return operation.rollbackOf();

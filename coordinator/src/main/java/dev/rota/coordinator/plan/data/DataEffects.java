@@ -70,7 +70,7 @@ public final class DataEffects {
     /** A repair may only guess the release of a stopped member. */
     private static SortedMap<String, Version> running(Plan plan) {
         SortedMap<String, Version> running = new TreeMap<>();
-        if (!plan.operation().onlyCompensates() && !plan.upgradesRota()) {
+        if (!plan.operation().onlyCompensates() && plan.operation().operatesProduct()) {
             plan.members().stream()
                     .filter(m -> !plan.basis().containsKey(PlanBasis.stopped(m.node())))
                     .forEach(m -> running.put(m.node(), m.version()));

@@ -29,7 +29,7 @@ public final class LeaderDeferral {
             RolloutState s, String node, Map<String, NodeObservation> view, Instant now) {
         Plan plan = s.plan();
         boolean movable = leads(plan.member(node), view)
-                && (plan.upgradesRota() || !plan.operation().keepsNodesInService())
+                && (!plan.operation().operatesProduct() || !plan.operation().keepsNodesInService())
                 && !plan.options().canaries().nodes().contains(node)
                 // SQL steps are tied to the node that was planned first, whose backup holds the dump.
                 && !plan.runsSql(s.hop())
@@ -66,7 +66,7 @@ public final class LeaderDeferral {
                 || plan.safeguards().groups().stream().anyMatch(g -> g.has(node) != g.has(other.node()))) {
             return false;
         }
-        if (plan.upgradesRota()) {
+        if (!plan.operation().operatesProduct()) {
             return SelfUpgradeRules.runsCoordinator(plan, other.node());
         }
         boolean alone = plan.batches().get(s.batch()).lanes().size() == 1

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -114,7 +115,13 @@ public final class Engine {
 
         @Override
         public Transition looked(Event.GateObserved e) {
-            return GateHandler.observed(state, e);
+            if (!(state.nodes().get(e.node()) instanceof NodeState.Gating g)
+                    || g.purpose() != e.purpose()
+                    || g.attempt() != e.attempt()) {
+                return new Transition.Rejected(RefusalCode.LATE, "this gate of " + e.node() + " is not open");
+            }
+            GateStrategy gate = GateStrategy.of(g.purpose());
+            return new Transition.Accepted(e.at().isBefore(gate.notBefore(state, g)) ? state : gate.observed(state, g, e));
         }
 
         @Override

@@ -20,18 +20,8 @@ final class FailureText {
                 + (own ? "" : " (step run on " + executor + ")") + cause;
     }
 
-    static String gate(String node, GatePurpose purpose, Phase phase, boolean rollback, String problem) {
-        String what = switch (purpose) {
-            case TAKE_OUT -> " cannot be taken out";
-            case LEAVE -> " cannot leave the cluster";
-            case JOIN -> " cannot join the cluster";
-            case VERIFY -> " failed its health check";
-            case STOP -> phase == Phase.RESTORE ? " cannot be restored" : " cannot be stopped";
-            case FINALIZE -> " cannot finalize the upgrade";
-            case SMOKE -> " failed its smoke gate";
-            case METRICS -> " failed a metric gate";
-        };
-        return node + what + during(rollback) + ": " + problem;
+    static String gate(String node, StepGate gate, Phase phase, boolean rollback, String problem) {
+        return node + " " + gate.failure(phase) + during(rollback) + ": " + problem;
     }
 
     private static String during(boolean rollback) {

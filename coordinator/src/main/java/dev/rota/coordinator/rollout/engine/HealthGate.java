@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
+import java.util.function.Consumer;
+import dev.rota.coordinator.rollout.cluster.ExternalCheckGate;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NameLists;
@@ -44,6 +46,8 @@ final class HealthGate {
     private final PlannedHop hop;
     private final String node;
     private final Map<String, NodeObservation> view;
+    private final Gating gate;
+    private final Event.GateObserved observed;
     private final boolean known;
     private final boolean back;
     /** The nodes that should currently run as cluster members, with their member names. */
@@ -53,15 +57,17 @@ final class HealthGate {
     private final SortedSet<String> elsewhere;
     private final List<GateProblem> problems = new ArrayList<>();
 
-    private HealthGate(RolloutState state, String node, Map<String, NodeObservation> view, boolean known) {
+    private HealthGate(RolloutState state, Gating gate, Event.GateObserved observed) {
         this.state = state;
         this.plan = state.plan();
         this.hop = state.hop();
-        this.node = node;
-        this.view = view;
-        this.known = known;
+        this.node = observed.node();
+        this.view = observed.view();
+        this.gate = gate;
+        this.observed = observed;
+        this.known = gate.purpose() == GatePurpose.TAKE_OUT || gate.purpose() == GatePurpose.VERIFY;
         this.group = plan.groupOf(node);
-        this.back = state.node(node) instanceof NodeState.Gating g && PendingEffects.rollsBack(state, node, g.step());
+        this.back = PendingEffects.rollsBack(state, node, gate.step());
         this.members = new TreeMap<>();
         for (Plan.Member m : plan.members()) {
             if (state.facts().member(m.node())) {
@@ -72,45 +78,37 @@ final class HealthGate {
     }
 
     /** All problems that keep the gate from passing; empty if it passes. Problems from external blockers come last. */
-    static List<GateProblem> problems(RolloutState state, Gating gate, Event.GateObserved e) {
-        boolean known = gate.purpose() == GatePurpose.TAKE_OUT || gate.purpose() == GatePurpose.VERIFY;
-        HealthGate h = new HealthGate(state, e.node(), e.view(), known);
-        switch (gate.purpose()) {
-            case TAKE_OUT -> {
-                h.takeOut();
-                if (gate.phase() != Phase.DRAIN) {
-                    h.stillStopped();
-                }
-                if (!h.cures()) {
-                    h.problems.addAll(ExternalCheckGate.probe(state, e.checkResults(), gate.passingSince(), e.at()));
-                    h.problems.addAll(ExternalCheckGate.blockers(state, e.checkResults()));
-                }
-            }
-            case LEAVE -> h.leave();
-            case JOIN -> h.join();
-            case STOP -> {
-                // Before a drain, this gate only finds out whether the node may be serving.
-                if (gate.phase() == Phase.STOP) {
-                    h.quorum();
-                }
-                h.writesSurviveRestore();
-            }
-            case SMOKE, METRICS -> throw new IllegalArgumentException("a gate after a turn has its own evaluation");
-            case FINALIZE -> {
-                h.problems.addAll(FinalizeRules.problems(state, e.view()));
-                if (h.problems.isEmpty() && h.plan.oversight().runsSmokeTests()) {
-                    h.problems.addAll(new SmokeEvaluation(state, e.view()).problems());
-                }
-            }
-            case VERIFY -> {
-                h.verify();
-                if (!h.cures() && h.reachable()) {
-                    h.problems.addAll(ExternalCheckGate.probe(state, e.checkResults(), gate.passingSince(), e.at()));
-                }
-            }
-        }
+    static List<GateProblem> problems(RolloutState state, Gating gate, Event.GateObserved e, Consumer<HealthGate> checks) {
+        HealthGate h = new HealthGate(state, gate, e);
+        checks.accept(h);
         h.problems.addAll(NeighbourRules.problems(state, gate, e, h.cures()));
         return List.copyOf(h.problems);
+    }
+
+    void stop() {
+        // Before a drain, this gate only finds out whether the node may be serving.
+        if (gate.phase() == Phase.STOP) {
+            quorum();
+        }
+        writesSurviveRestore();
+    }
+
+    void finalization() {
+        problems.addAll(FinalizeRules.problems(state, view));
+        if (problems.isEmpty() && plan.oversight().runsSmokeTests()) {
+            problems.addAll(new SmokeEvaluation(state, view).problems());
+        }
+    }
+
+    void verify() {
+        installedAndServing();
+        if (!cures() && reachable()) {
+            probe();
+        }
+    }
+
+    private void probe() {
+        problems.addAll(ExternalCheckGate.probe(state, observed.checkResults(), gate.passingSince(), observed.at()));
     }
 
     private void quorum() {
@@ -186,7 +184,7 @@ final class HealthGate {
         }
     }
 
-    private void takeOut() {
+    void takeOut() {
         quorum();
         if (!plan.operation().keepsNodesInService() && !stopped()) {
             slots();
@@ -198,13 +196,20 @@ final class HealthGate {
         versionsKnown();
         groupsUnchanged();
         productAgrees();
+        if (gate.phase() != Phase.DRAIN) {
+            stillStopped();
+        }
+        if (!cures()) {
+            probe();
+            problems.addAll(ExternalCheckGate.blockers(state, observed.checkResults()));
+        }
     }
 
     /**
      * A rollback ignores the node's own reports, because it may be broken and its data came from its peers. It also ignores other nodes
      * that are out of service. Otherwise all remaining members, including drained ones, must agree on members and replicas.
      */
-    private void leave() {
+    void leave() {
         boolean gone = back || goneAlready();
         SortedSet<String> unasked = back ? elsewhere : new TreeSet<>();
         quorum();
@@ -231,7 +236,7 @@ final class HealthGate {
     }
 
     /** The joining node may already be listed, because an earlier attempt may have partly succeeded. */
-    private void join() {
+    void join() {
         if (PeerSelector.candidates(state, node).isEmpty()) {
             add(HoldCode.NO_PEER, "no serving node is available for " + node + " to join");
         }
@@ -239,7 +244,7 @@ final class HealthGate {
         membersAgree(true, elsewhere, elsewhere);
     }
 
-    private void verify() {
+    private void installedAndServing() {
         NodeObservation own = view.get(node);
         if (own == null) {
             silent(node);

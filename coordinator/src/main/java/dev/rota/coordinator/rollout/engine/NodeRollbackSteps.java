@@ -91,11 +91,8 @@ public final class NodeRollbackSteps {
         if (state.plan().operation().onlyCompensates()) {
             return Optional.of("a repair installs nothing that could be rolled back");
         }
-        if (state.plan().operation() instanceof Operation.Finalize) {
-            return Optional.of("finalization cannot be undone");
-        }
-        if (state.plan().upgradesRota()) {
-            return Optional.of(Operation.SelfUpgrade.ONE_WAY);
+        if (state.plan().operation().oneWay().isPresent()) {
+            return state.plan().operation().oneWay();
         }
         if (undoesSomething()) {
             return Optional.of(node + " has finished its turn; this step undoes a change from before the turn");

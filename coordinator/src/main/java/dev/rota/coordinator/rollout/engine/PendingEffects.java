@@ -62,22 +62,15 @@ public final class PendingEffects {
     }
 
     private static Effect.ObserveGate look(RolloutState state, String node, NodeState.Gating g) {
-        if (g.purpose() == GatePurpose.METRICS) {
-            return new Effect.ObserveGate(
-                    state.id(), node, g.purpose(), g.attempt(), false, false, TurnGates.deadline(state, g));
-        }
-        Duration initial =
-                g.purpose() == GatePurpose.VERIFY ? state.plan().gate().initial() : Duration.ZERO;
-        boolean takesOut = g.purpose() == GatePurpose.TAKE_OUT || g.purpose() == GatePurpose.LEAVE;
-        boolean replicas = takesOut && state.plan().replicasCompared();
+        GateStrategy gate = GateStrategy.of(g.purpose());
         return new Effect.ObserveGate(
                 state.id(),
                 node,
                 g.purpose(),
                 g.attempt(),
-                replicas,
-                SmokeEvaluation.needed(state, g),
-                g.since().plus(initial));
+                gate.comparesReplicas() && state.plan().replicasCompared(),
+                state.plan().oversight().runsSmokeTests() && gate.runsSmokeTests(state, g),
+                gate.notBefore(state, g));
     }
 
     /** The step at this index of the node's current lane. */

@@ -92,7 +92,7 @@ public final class SkipRules {
     }
 
     private static Optional<String> turnObstacle(RolloutState s, String node, String ifChanged) {
-        if (s.plan().upgradesRota() && SelfUpgradeRules.runsCoordinator(s.plan(), node)) {
+        if (!s.plan().operation().operatesProduct() && SelfUpgradeRules.runsCoordinator(s.plan(), node)) {
             return Optional.of(node + " runs a coordinator, and all coordinators must be upgraded before the agents");
         }
         if (s.plan().runsSql(s.hop())) {

@@ -74,18 +74,11 @@ public final class SmokeEvaluation {
         }
     }
 
-    /** Whether a gate needs the tests. A take-out gate does unless it follows the last verdict, or the baseline, without a wait. */
-    public static boolean needed(RolloutState s, Gating gate) {
-        return s.plan().oversight().runsSmokeTests()
-                && switch (gate.purpose()) {
-                    case SMOKE, FINALIZE -> true;
-                    case TAKE_OUT ->
-                        !s.plan().operation().recovers() && s.rollbacks().isEmpty() && outdated(s, gate);
-                    case LEAVE, JOIN, VERIFY, STOP, METRICS -> false;
-                };
-    }
-
-    private static boolean outdated(RolloutState s, Gating gate) {
+    /** Whether a take-out gate needs the tests. It does unless it follows the last verdict, or the baseline, without a wait. */
+    public static boolean dueBeforeTurn(RolloutState s, Gating gate) {
+        if (s.plan().operation().recovers() || !s.rollbacks().isEmpty()) {
+            return false;
+        }
         List<StepRecord> history = s.history();
         int next = history.size();
         while (next > 0 && !history.get(next - 1).gate().equals(Optional.of(GatePurpose.SMOKE))) {

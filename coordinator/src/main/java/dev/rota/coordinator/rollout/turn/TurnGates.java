@@ -95,13 +95,6 @@ public final class TurnGates {
         return state.step() == LAST;
     }
 
-    /** When the observation ends and the queries are evaluated. */
-    public static Instant deadline(RolloutState s, Gating gate) {
-        return gate.purpose() == GatePurpose.METRICS
-                ? gate.since().plus(checkpoint(s).observation())
-                : gate.since();
-    }
-
     /** How often the gate that is due has failed. */
     public static int failures(RolloutState s, String node) {
         return (int) due(s).stream().flatMap(gate -> verdicts(s, node, gate)).count();

@@ -28,7 +28,7 @@ public final class ApprovalPolicy {
      * clusters, so it needs one if any of them does; so does a patch for the clusters on its hosts.
      */
     public boolean required(Plan plan) {
-        if (plan.upgradesRota()) {
+        if (plan.operation().spansAllClusters()) {
             return config.inventory().clusters().stream().anyMatch(c -> config.requiresApproval(c.name()));
         }
         return plan.clusters().stream().anyMatch(config::requiresApproval)
@@ -57,7 +57,7 @@ public final class ApprovalPolicy {
             return;
         }
         String revoked = approvals(plan).stream().map(Approval::by).collect(Collectors.joining(", "));
-        throw refusal((plan.upgradesRota()
+        throw refusal((plan.operation().spansAllClusters()
                         ? "a self-upgrade"
                         : "cluster "
                                 + plan.clusters().stream()

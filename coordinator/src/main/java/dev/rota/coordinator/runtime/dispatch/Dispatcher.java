@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -26,7 +27,6 @@ import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.engine.Engine;
 import dev.rota.coordinator.rollout.engine.FailedMigrations;
-import dev.rota.coordinator.rollout.engine.GateHandler;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.Event;
@@ -289,7 +289,7 @@ public final class Dispatcher {
 
     /** An agent that has not found this leader yet must not fail a gate whose time ran out while nobody observed it. */
     private boolean premature(RolloutState rollout, Effect.ObserveGate look, Instant now) {
-        Instant limit = look.notBefore().plus(GateHandler.longestFailure(rollout.plan(), look.purpose()));
+        Instant limit = look.notBefore().plus(GateStrategy.of(look.purpose()).longestFailure(rollout.plan()));
         return hearing(now) && look.notBefore().isBefore(leaderSince) && !now.isBefore(limit);
     }
 
@@ -522,7 +522,7 @@ public final class Dispatcher {
                             new ExternalCheckResults(Optional.empty(), List.of(), results)));
         } else if (!connected && (settledTerm < term || premature(rollout, look, clock.now()))) {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
-        } else if (rollout.plan().upgradesRota()) {
+        } else if (!rollout.plan().operation().operatesProduct()) {
             rotaGates.observe(rollout, look.node(), view -> looked(rollout, look, view, List.of()));
         } else if (look.purpose() == GatePurpose.TAKE_OUT) {
             blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -394,9 +395,7 @@ public final class Doctor {
 
     /** A self-upgrade that waits for an operator. It belongs to no cluster of the inventory. */
     public Optional<Finding> selfUpgrade() {
-        return state.get()
-                .active(Operation.SelfUpgrade.CLUSTER)
-                .filter(r -> r.plan().upgradesRota())
+        return SelfUpgradeExclusion.active(state.get())
                 .flatMap(this::waits);
     }
 

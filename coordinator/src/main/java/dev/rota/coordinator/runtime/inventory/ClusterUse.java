@@ -65,7 +65,7 @@ final class ClusterUse {
         Map<String, List<String>> was = before.neighbours();
         Map<String, List<String>> becomes = after.neighbours();
         return state.inOrder().stream()
-                .filter(r -> !r.status().ended() && !r.plan().upgradesRota())
+                .filter(r -> !r.status().ended() && !r.plan().operation().spansAllClusters())
                 .filter(r -> r.plan().members().stream()
                                 .anyMatch(m -> !Objects.equals(was.get(m.node()), becomes.get(m.node())))
                         || r.plan().safeguards().neighbours().stream()

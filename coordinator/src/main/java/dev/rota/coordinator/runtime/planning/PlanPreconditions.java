@@ -39,7 +39,7 @@ public final class PlanPreconditions {
 
     /** The cluster of a plan. That of a self-upgrade has no nodes, because no product is observed for it. */
     Inventory.Cluster cluster(Plan plan) throws Refusal {
-        if (plan.upgradesRota()) {
+        if (plan.operation().spansAllClusters()) {
             return new Inventory.Cluster(plan.cluster(), plan.product(), List.of());
         }
         return config.inventory()

@@ -81,9 +81,7 @@ public final class PlanRequirements {
 
     /** The nodes whose agents must answer. Once a rollout skips a node, its gates decide whether the node may be down. */
     static List<String> awaited(Plan plan, Optional<RolloutState> rollout) {
-        Stream<String> nodes = plan.upgradesRota()
-                ? plan.turns().order().stream().map(Turns.Place::node)
-                : plan.members().stream().map(Plan.Member::node);
+        Stream<String> nodes = plan.operation().operatesProduct() ? plan.members().stream().map(Plan.Member::node) : plan.turns().order().stream().map(Turns.Place::node);
         return nodes.filter(node -> rollout.filter(
                                 r -> r.leftOut(node) || (r.passedOver(node) && plan.mode() == Mode.SOFT))
                         .isEmpty())
@@ -111,8 +109,7 @@ public final class PlanRequirements {
                 all.add(evaluate(Kind.CLUSTER, this::cluster));
             }
             Map<String, List<String>> beside = config.inventory().neighbours();
-            if (!plan.upgradesRota()
-                    && (!plan.safeguards().neighbours().isEmpty()
+            if (!plan.operation().spansAllClusters() && (!plan.safeguards().neighbours().isEmpty()
                             || plan.members().stream().anyMatch(m -> beside.containsKey(m.node())))) {
                 all.add(evaluate(Kind.HOSTS, () -> hosts(beside)));
             }
@@ -169,7 +166,7 @@ public final class PlanRequirements {
             Optional<PlanResult.Refused> unfit = config.recipes()
                     .find(plan.product(), plan.recipeDigest())
                     .flatMap(recipe -> DataRules.refusal(plan, recipe, DataRecords.of(state.get(), plan.cluster())));
-            requireFresh(unfit.filter(refused -> !plan.upgradesRota())
+            requireFresh(unfit.filter(refused -> plan.operation().operatesProduct())
                     .map(refused -> "the cluster's data has changed since planning ("
                             + refused.sentence().split("; ", 2)[0] + ")"));
         }
@@ -209,7 +206,7 @@ public final class PlanRequirements {
                 }
             }
             preconditions.recipesMatch(preconditions.cluster(plan), plan.recipeDigest());
-            if (!plan.upgradesRota()) {
+            if (plan.operation().operatesProduct()) {
                 requireFresh(staleness.basis(plan).or(() -> staleness.configured(plan)));
             }
             if (!plan.safeguards().quorum() && config.checks(plan.cluster()).quorum()) {
@@ -219,7 +216,7 @@ public final class PlanRequirements {
 
         private void nodes() throws Refusal {
             List<String> awaited = awaited(plan, rollout);
-            if (plan.upgradesRota()) {
+            if (!plan.operation().operatesProduct()) {
                 List<String> connected =
                         awaited.stream().filter(n -> agents.node(n).connected()).toList();
                 requireFresh(SelfUpgradePlans.staleness(plan, connected, agents));
@@ -346,7 +343,7 @@ public final class PlanRequirements {
                     List.of(new Answer(
                             "doctor",
                             "list the problems of the nodes",
-                            plan.upgradesRota() ? "rota doctor" : "rota doctor " + plan.cluster()));
+                            plan.operation().spansAllClusters() ? "rota doctor" : "rota doctor " + plan.cluster()));
                 default -> List.of();
             };
         }

@@ -73,7 +73,7 @@ public final class PlanSurveys {
     CompletableFuture<PlanSurvey> take(Plan plan) {
         List<Inventory.Node> nodes = Stream.concat(
                         plan.members().stream().map(Plan.Member::node), plan.safeguards().absent().stream())
-                .filter(node -> !plan.upgradesRota())
+                .filter(node -> plan.operation().operatesProduct())
                 .map(node -> new Inventory.Node(node, ""))
                 .toList();
         // A soft turn asks about package locks at its own gate.
@@ -126,7 +126,7 @@ public final class PlanSurveys {
                 // After an incomplete survey or a lock, the next tick asks again.
                 if (failure == null
                         && survey.packageLock(r).isEmpty()
-                        && (r.plan().upgradesRota()
+                        && (!r.plan().operation().operatesProduct()
                                 || survey.report().nodes().keySet().containsAll(awaited))) {
                     answered.run();
                 }

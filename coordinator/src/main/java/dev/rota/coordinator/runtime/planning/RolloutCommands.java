@@ -81,7 +81,7 @@ public final class RolloutCommands {
             Plan plan = state.plan(planRef);
             preconditions.notApplied(plan);
             Inventory.Cluster cluster =
-                    plan.upgradesRota() ? preconditions.cluster(plan) : config.cluster(plan.cluster());
+                    plan.operation().spansAllClusters() ? preconditions.cluster(plan) : config.cluster(plan.cluster());
             return () -> observer.tryMetricGates(plan)
                     .thenCompose(warnings -> surveys.take(plan))
                     .thenCompose(survey -> proposer.submit(() -> repeated(requestId), () -> {

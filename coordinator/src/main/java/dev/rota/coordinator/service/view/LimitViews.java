@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.rollout.engine.GateStrategy;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
@@ -68,7 +70,7 @@ public final class LimitViews {
     }
 
     private void nodes() {
-        if (plan.upgradesRota() || plan.hops().stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
+        if (!plan.operation().operatesProduct() || plan.hops().stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
             return;
         }
         for (NodeGroup group : plan.groups()) {
@@ -108,7 +110,7 @@ public final class LimitViews {
         time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "the gate passes");
         time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "the gate has failed");
         time("health gate, every", g.every(), source(g.every(), r.every(), d.every()), "the gate checks again");
-        Duration patience = plan.upgradesRota() ? g.retry() : Engine.PERMIT_RETRY;
+        Duration patience = GateStrategy.of(GatePurpose.LEAVE).longestFailure(plan);
         time("take-out, leave and join gates", patience, BUILT_IN, HELD + "the gate has failed");
         time(
                 "a node's response to a check",

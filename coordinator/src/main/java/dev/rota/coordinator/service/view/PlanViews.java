@@ -101,7 +101,7 @@ public final class PlanViews {
             b.setReboot(patch.reboot().label()).setSecurityOnly(patch.securityOnly());
             patch.packages().forEach((node, changes) -> changes.forEach(c -> b.addPackages(module(node, c))));
         });
-        if (p.upgradesRota()) {
+        if (p.operation().spansAllClusters()) {
             p.turns()
                     .order()
                     .forEach(place -> b.addHostsBuilder()
@@ -152,7 +152,7 @@ public final class PlanViews {
 
     /** The nodes that are left out or skipped, except those that already run the target of an upgrade. */
     static List<String> remaining(Plan p, Predicate<String> skipped) {
-        boolean upgrade = p.operation() instanceof Operation.Upgrade || p.upgradesRota();
+        boolean upgrade = p.operation().raisesVersion();
         Stream<String> members = p.members().stream()
                 .filter(m -> !upgrade || !m.version().equals(p.to()))
                 .map(Plan.Member::node)

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -237,7 +238,7 @@ public final class RolloutViews {
 
             @Override
             public NodeProgress.Builder gating(NodeState.Gating g) {
-                String idle = g.purpose() == GatePurpose.METRICS ? ": " + WaitExplanation.observing(s, g) : "";
+                String idle = GateStrategy.of(g.purpose()).progress(s, g).map(p -> ": " + p.text()).orElse("");
                 String why = g.evidence().isEmpty() ? idle : ": " + g.evidence().get(0);
                 return b.setState("gate")
                         .putAllGateFacts(g.trace().facts())

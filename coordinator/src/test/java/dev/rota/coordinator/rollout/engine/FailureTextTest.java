@@ -38,9 +38,9 @@ class FailureTextTest {
 
     @Test
     void aFailedGateSaysWhatTheNodeCannotDo() {
-        assertThat(FailureText.gate("n2", GatePurpose.TAKE_OUT, Phase.DRAIN, false, "n3 is not serving"))
+        assertThat(FailureText.gate("n2", StepGate.TAKE_OUT, Phase.DRAIN, false, "n3 is not serving"))
                 .isEqualTo("n2 cannot be taken out: n3 is not serving");
-        assertThat(FailureText.gate("n2", GatePurpose.VERIFY, Phase.VERIFY, true, "n2 is not serving"))
+        assertThat(FailureText.gate("n2", StepGate.VERIFY, Phase.VERIFY, true, "n2 is not serving"))
                 .isEqualTo("n2 failed its health check during rollback: n2 is not serving");
     }
 }

@@ -1,4 +1,4 @@
-package dev.rota.coordinator.rollout.engine;
+package dev.rota.coordinator.rollout.cluster;
 
 import dev.rota.coordinator.domain.monitoring.BlockerPlan;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Converts probe and blocker results to gate problems. */
-final class ExternalCheckGate {
+public final class ExternalCheckGate {
     private ExternalCheckGate() {}
 
     /**
@@ -24,7 +24,7 @@ final class ExternalCheckGate {
      *
      * @param holdingSince since when the gate has been passing; a probe that failed after that fails the gate
      */
-    static List<GateProblem> probe(
+    public static List<GateProblem> probe(
             RolloutState state, ExternalCheckResults sight, Optional<Instant> holdingSince, Instant now) {
         MonitoringPolicy o = state.plan().oversight();
         if (o.probe().isEmpty() || state.monitoring().probe().excused()) {
@@ -54,7 +54,7 @@ final class ExternalCheckGate {
     }
 
     /** Every blocker of the plan must have run and must not block. */
-    static List<GateProblem> blockers(RolloutState state, ExternalCheckResults sight) {
+    public static List<GateProblem> blockers(RolloutState state, ExternalCheckResults sight) {
         List<GateProblem> problems = new ArrayList<>();
         for (BlockerPlan b : state.plan().oversight().blockers()) {
             Optional<BlockerResult> answer = sight.blockers().stream()

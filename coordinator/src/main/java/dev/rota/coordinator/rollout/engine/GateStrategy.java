@@ -1,0 +1,65 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The behaviour of one kind of gate: what it observes and when, how long it may take, and what an observation leads to. */
+public sealed interface GateStrategy permits StepGate, TurnGate {
+    static GateStrategy of(GatePurpose purpose) {
+        return switch (purpose) {
+            case TAKE_OUT -> StepGate.TAKE_OUT;
+            case LEAVE -> StepGate.LEAVE;
+            case JOIN -> StepGate.JOIN;
+            case VERIFY -> StepGate.VERIFY;
+            case STOP -> StepGate.STOP;
+            case FINALIZE -> StepGate.FINALIZE;
+            case SMOKE -> TurnGate.SMOKE;
+            case METRICS -> TurnGate.METRICS;
+        };
+    }
+
+    /** The state after an observation that is not {@linkplain #notBefore early}: the gate passes, keeps waiting, or has failed for too long. */
+    RolloutState observed(RolloutState s, Gating gate, Event.GateObserved e);
+
+    /** When observations begin to count. */
+    default Instant notBefore(RolloutState s, Gating gate) {
+        return gate.since();
+    }
+
+    /** How long the gate must pass continuously. */
+    default Duration stable(Plan plan) {
+        return Duration.ZERO;
+    }
+
+    /** The longest that the gate may fail continuously, for any reason. */
+    default Duration longestFailure(Plan plan) {
+        return plan.operation().operatesProduct()
+                ? Engine.PERMIT_RETRY
+                : plan.gate().retry();
+    }
+
+    /** Whether the observations must include the replicas, if the plan compares them. */
+    default boolean comparesReplicas() {
+        return false;
+    }
+
+    /** Whether the observations must include the smoke tests, if the plan has any. */
+    default boolean runsSmokeTests(RolloutState s, Gating gate) {
+        return false;
+    }
+
+    /** What the gate waits for while it has no problem to report; empty if it waits only to pass. */
+    default Optional<Progress> progress(RolloutState s, Gating gate) {
+        return Optional.empty();
+    }
+
+    /** What a gate is doing, and the conditions that it will check. */
+    record Progress(String text, List<String> conditions) {}
+}

@@ -1,0 +1,334 @@
+package dev.rota.coordinator.rollout.engine;
+
+import java.util.Collections;
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
+import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.state.Transition;
+import dev.rota.coordinator.rollout.state.Transition.Accepted;
+import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import dev.rota.coordinator.rollout.turn.MetricEvaluation;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
+import dev.rota.coordinator.rollout.turn.TurnGates;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The gates that guard a step of a node's lane. {@link StepScheduler#gateBefore} decides which step has which. */
+enum StepGate implements GateStrategy {
+    TAKE_OUT("cannot be taken out") {
+        @Override
+        public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
+            boolean held = s.status() instanceof Held;
+            Optional<RolloutState> deferred =
+                    held ? Optional.empty() : LeaderDeferral.of(s, e.node(), e.view(), e.at());
+            if (deferred.isPresent()) {
+                return deferred.get();
+            }
+            List<GateProblem> own = problems(s, g, e);
+            Optional<SmokeEvaluation> smoke = own.isEmpty() && s.plan().oversight().runsSmokeTests() && runsSmokeTests(s, g)
+                    ? Optional.of(SmokeEvaluation.beforeTurn(s, e.view()))
+                    : Optional.empty();
+            List<GateProblem> problems = smoke.map(SmokeEvaluation::problems).orElse(own);
+            if (held || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at()).isPresent()) {
+                return s.with(e.node(), problems.isEmpty() ? g.passing(e.at()) : g.failing(e.at(), problems));
+            }
+            return judged(s, g, e, problems, smoke);
+        }
+
+        @Override
+        void check(HealthGate health) {
+            health.takeOut();
+        }
+
+        @Override
+        RolloutState passed(RolloutState s, Gating g, Plan.PlannedStep step, Event.GateObserved e) {
+            boolean serves = s.plan().operation().keepsNodesInService();
+            RolloutState out = serves ? s : s.with(s.facts().takenOut(e.node()));
+            return g.phase() == Phase.LEAVE
+                    ? out.with(e.node(), g.thenGate(GatePurpose.LEAVE, e.at()))
+                    : super.passed(out, g, step, e);
+        }
+
+        @Override
+        public Duration stable(Plan plan) {
+            return plan.oversight().betweenStable();
+        }
+
+        @Override
+        public Duration longestFailure(Plan plan) {
+            Duration usual = super.longestFailure(plan);
+            Duration limit = plan.oversight().blockers().isEmpty() ? usual : longer(usual, plan.oversight().blockedLimit());
+            return asksProduct(plan) ? longer(limit, plan.gate().retry()) : limit;
+        }
+
+        /** Failures from blockers or {@code ok_to_stop} alone may last longer than problems of the cluster itself. */
+        @Override
+        boolean failsTooLong(Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
+            boolean objected = Optional.ofNullable(e.view().get(e.node()))
+                    .flatMap(NodeObservation::stopObjection)
+                    .filter(objection -> !objection.isEmpty())
+                    .isPresent();
+            if (plan.oversight().blockers().isEmpty() && !asksProduct(plan) && !objected) {
+                return super.failsTooLong(plan, failing, problems, e, since);
+            }
+            boolean sick = failing.trace()
+                    .sickSince()
+                    .map(t -> t.isBefore(since) ? since : t)
+                    .filter(t -> Duration.between(t, e.at()).compareTo(Engine.PERMIT_RETRY) >= 0)
+                    .isPresent();
+            boolean objects = problems.stream().anyMatch(p -> p.code() == HoldCode.NOT_OK_TO_STOP);
+            Duration limit = objects || plan.oversight().blockers().isEmpty()
+                    ? longer(Engine.PERMIT_RETRY, plan.gate().retry())
+                    : plan.oversight().blockedLimit();
+            return sick || Duration.between(since, e.at()).compareTo(limit) >= 0;
+        }
+
+        @Override
+        public boolean comparesReplicas() {
+            return true;
+        }
+
+        @Override
+        public boolean runsSmokeTests(RolloutState s, Gating gate) {
+            return SmokeEvaluation.dueBeforeTurn(s, gate);
+        }
+    },
+
+    LEAVE("cannot leave the cluster") {
+        @Override
+        void check(HealthGate health) {
+            health.leave();
+        }
+
+        @Override
+        RolloutState passed(RolloutState s, Gating g, Plan.PlannedStep step, Event.GateObserved e) {
+            boolean out = s.facts().outOfService().contains(e.node());
+            return super.passed(out ? s : s.with(s.facts().takenOut(e.node())), g, step, e);
+        }
+
+        @Override
+        public boolean comparesReplicas() {
+            return true;
+        }
+    },
+
+    JOIN("cannot join the cluster") {
+        @Override
+        void check(HealthGate health) {
+            health.join();
+        }
+    },
+
+    STOP("cannot be stopped") {
+        @Override
+        void check(HealthGate health) {
+            health.stop();
+        }
+
+        @Override
+        String failure(Phase phase) {
+            return phase == Phase.RESTORE ? "cannot be restored" : super.failure(phase);
+        }
+    },
+
+    FINALIZE("cannot finalize the upgrade") {
+        @Override
+        void check(HealthGate health) {
+            health.finalization();
+        }
+
+        @Override
+        public boolean runsSmokeTests(RolloutState s, Gating gate) {
+            return true;
+        }
+    },
+
+    VERIFY("failed its health check") {
+        @Override
+        void check(HealthGate health) {
+            health.verify();
+        }
+
+        @Override
+        RolloutState passed(RolloutState s, Gating g, Plan.PlannedStep step, Event.GateObserved e) {
+            String node = e.node();
+        boolean back = PendingEffects.rollsBack(s, node, g.step());
+        NodeFacts facts = back ? s.facts().rollbackVerified(node) : s.facts().verified(node);
+        boolean undrain = s.hasAhead(node, Phase.UNDRAIN);
+        RolloutState t = Compensations.verified(s, node, undrain)
+                .with(undrain ? facts : facts.backInService(node))
+                .with(node, g.done());
+        long there = t.plan().members().stream()
+                .filter(m -> t.facts().upgraded().contains(m.node())
+                        || t.versionBefore(m.node()).equals(t.hop().to()))
+                .count();
+        // An absent node is not known to run the target.
+        boolean absentBehind = !t.plan().safeguards().absent().isEmpty()
+                && (t.mixedSince().isPresent() || !t.hop().from().equals(t.hop().to()));
+        boolean mixed = there > 0 && (there < t.plan().members().size() || absentBehind);
+        Optional<Instant> begins = t.hop().mode() == Mode.SOFT ? Optional.of(e.at()) : Optional.empty();
+        return t.withMixedSince(mixed ? t.mixedSince().or(() -> begins) : Optional.empty());
+    }
+
+
+        /** The node's own turn has failed, so the failure policy applies. */
+        @Override
+        RolloutState failed(RolloutState s, Gating g, Held held, Event.GateObserved e) {
+            return FailureHandler.failed(s, e.node(), g.stuck(), held, false, e.at());
+        }
+
+        @Override
+        public Instant notBefore(RolloutState s, Gating gate) {
+            return gate.since().plus(s.plan().gate().initial());
+        }
+
+        @Override
+        public Duration stable(Plan plan) {
+            return plan.gate().stable();
+        }
+
+        @Override
+        public Duration longestFailure(Plan plan) {
+            return plan.gate().retry();
+        }
+    };
+
+    private final String failure;
+
+    StepGate(String failure) {
+        this.failure = failure;
+    }
+
+    /** Runs this gate's checks of the product. */
+    abstract void check(HealthGate health);
+
+    @Override
+    public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
+        return judged(s, g, e, problems(s, g, e), Optional.empty());
+    }
+
+    /** Begins the guarded step. */
+    RolloutState passed(RolloutState s, Gating g, Plan.PlannedStep step, Event.GateObserved e) {
+        return NodeRollbackSteps.skipsDrain(s, e.node(), step, e.view())
+                ? s.with(e.node(), g.done())
+                : StepScheduler.work(s, e.node(), g.step(), step, e.at());
+    }
+
+    /** Handles a gate that has failed for too long. */
+    RolloutState failed(RolloutState s, Gating g, Held held, Event.GateObserved e) {
+        return FailureHandler.hold(s.with(e.node(), g.stuck()), held);
+    }
+
+    /** Whether a gate that has been failing {@code since} has exceeded its time limit. */
+    boolean failsTooLong(Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
+        return Duration.between(since, e.at()).compareTo(longestFailure(plan)) >= 0;
+    }
+
+    /** What the node cannot do, for the sentence of a hold. */
+    String failure(Phase phase) {
+        return failure;
+    }
+
+    final List<GateProblem> problems(RolloutState s, Gating g, Event.GateObserved e) {
+        return s.plan().operation().operatesProduct()
+                ? HealthGate.problems(s, g, e, this::check)
+                : SelfUpgradeRules.problems(s.plan(), e.node(), g.purpose(), e.view());
+    }
+
+    /** Applies the time limits. {@code smoke} is present if the problems are those of smoke tests. */
+    final RolloutState judged(
+            RolloutState s, Gating g, Event.GateObserved e, List<GateProblem> problems, Optional<SmokeEvaluation> smoke) {
+        if (problems.isEmpty()) {
+            Gating passing = g.passing(e.at());
+            if (Duration.between(passing.passingSince().orElse(e.at()), e.at()).compareTo(stable(s.plan())) < 0) {
+                return s.with(e.node(), passing);
+            }
+            RolloutState recorded = s.with(gateRecord(s, e.node(), passing, e.view(), StepReport.Outcome.DONE, e.at()));
+            return passed(recorded, passing, PendingEffects.step(s, e.node(), g.step()).orElseThrow(), e);
+        }
+        Gating failing = g.failing(e.at(), problems);
+        RolloutState t = s.with(e.node(), failing);
+        Instant since = Collections.max(List.of(failing.failingSince(), notBefore(s, g)));
+        if (!failsTooLong(s.plan(), failing, problems, e, since)) {
+            return t;
+        }
+        StepRecord record = gateRecord(t, e.node(), failing, Map.of(), StepReport.Outcome.FAILED, e.at());
+        if (smoke.isPresent()) {
+            // No turn is known to have caused the failure, so the failure policy does not apply.
+            for (Map.Entry<String, String> fact : smoke.get().facts().entrySet()) {
+                record = record.withFact(fact.getKey(), fact.getValue());
+            }
+            return failed(t.with(record), failing, smoke.get().hold(e.node(), failing, e.at()), e);
+        }
+        return failed(t.with(record), failing, hold(t, e.node(), failing, problems, e.at()), e);
+    }
+
+    private Held hold(RolloutState s, String node, Gating g, List<GateProblem> problems, Instant now) {
+        GateProblem first = problems.get(0);
+        boolean rollback = PendingEffects.rollsBack(s, node, g.step());
+        String sentence = FailureText.gate(node, this, g.phase(), rollback, first.sentence());
+        List<String> faulty = problems.stream()
+                .map(GateProblem::node)
+                .filter(n -> !n.isEmpty())
+                .distinct()
+                .toList();
+        return new Held(first.code().name(), node, g.phase(), sentence, g.evidence(), now, Optional.empty(), faulty);
+    }
+
+    private static StepRecord gateRecord(
+            RolloutState s,
+            String node,
+            Gating g,
+            Map<String, NodeObservation> view,
+            StepReport.Outcome outcome,
+            Instant now) {
+        long productMs = view.values().stream()
+                .mapToLong(NodeObservation::productMs)
+                .max()
+                .orElse(0);
+        return new StepRecord(
+                s.batch(),
+                node,
+                g.phase(),
+                Optional.of(g.purpose()),
+                g.attempt(),
+                node,
+                outcome,
+                g.since(),
+                now,
+                productMs,
+                0,
+                "",
+                SmokeEvaluation.passingFacts(s, g, view),
+                PendingEffects.rollsBack(s, node, g.step()));
+    }
+
+    private static boolean asksProduct(Plan plan) {
+        return plan.safeguards().okToStop()
+                || plan.safeguards().neighbours().stream()
+                        .anyMatch(n -> n.group().checks().okToStop());
+    }
+
+    private static Duration longer(Duration a, Duration b) {
+        return a.compareTo(b) > 0 ? a : b;
+    }
+
+}
