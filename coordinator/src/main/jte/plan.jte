@@ -22,7 +22,7 @@
   </section>
   <div id="next" data-live>
     <section class="card edge ${why.getState().equals("applied") ? "idle" : why.getCode().isEmpty() ? "good" : "warn"}">
-      <h2>${sentence(why.getWaitingFor().substring(why.getWaitingFor().indexOf(':') + 1).strip())}</h2>
+      <h2>${sentence(why.getCause() + why.getOutcome())}</h2>
       @if(why.getCode().isEmpty())
         @for(var line : why.getEvidenceList())
           <p>${sentence(line)}</p>

@@ -40,7 +40,7 @@
           <h2>${readable(plain(rollout.getHold().getSentence()))}</h2>
           <p><code>${rollout.getHold().getCode()}</code> since ${time(rollout.getHold().getSince())}</p>
         @else
-          <h2>${sentence(why.getWaitingFor().replaceFirst("^nothing: ", "").replaceFirst("^the ", rollout.hasEndedAt() ? "the " : "waiting for the "))}</h2>
+          <h2>${headline(why)}</h2>
         @endif
         @template.part.requirements(all = why.getRequirementsList())
         @template.part.actions(frame = frame, actions = actions)
@@ -101,7 +101,7 @@
     </dl>
   </section>
   <div id="undo" data-live>
-    @if(RolloutAction.offersRollback(rollout))
+    @if(rollout.getRollbackPlannable())
       <form class="card" method="post" action="${Links.cluster(rollout.getCluster())}/plan">
         <input type="hidden" name="csrf" value="${frame.csrf()}">
         <input type="hidden" name="rollback-of" value="${rollout.getId()}">

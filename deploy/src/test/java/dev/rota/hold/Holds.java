@@ -305,7 +305,7 @@ final class Holds {
     private static String screen(RolloutState s, Calendar calendar, Instant now) {
         Predicate<String> connected = node -> true;
         return ExplanationView.text(
-                RolloutViews.explanation("chat-1", WaitExplanation.explain(s, calendar, connected, now)),
+                RolloutViews.explanation("chat-1", s, WaitExplanation.explain(s, calendar, connected, now)),
                 new Page(WIDTH, false, now.plusSeconds(90)));
     }
 }

@@ -30,7 +30,7 @@ final class CalendarWaitExplanation {
         return new WaitExplanation(
                 b.code(),
                 b.label(),
-                awaited(b) + b.sentence() + remedy(b),
+                awaited(b, b.sentence() + remedy(b)),
                 Optional.of(b.since()),
                 Optional.empty(),
                 Optional.empty(),
@@ -55,11 +55,11 @@ final class CalendarWaitExplanation {
         return lines;
     }
 
-    private static String awaited(WaitingForCalendar b) {
+    private static Awaited awaited(WaitingForCalendar b, String cause) {
         if (b.code().equals(CalendarAdmission.NOT_CHECKED)) {
-            return "the agents: ";
+            return Awaited.event("the agents: " + cause);
         }
-        return NEEDS_A_PERSON.contains(b.code()) ? "an operator: " : "the calendar: ";
+        return NEEDS_A_PERSON.contains(b.code()) ? Awaited.operator(cause) : Awaited.event("the calendar: " + cause);
     }
 
     /** No answer resolves this wait, so the cause itself names the command. */

@@ -42,10 +42,7 @@ import java.util.stream.Stream;
  */
 public record WaitExplanation(
         String code,
-        String state,
-        String waitingFor,
-        Optional<Instant> since,
-        Optional<String> node,
+        String state, Awaited awaited, Optional<Instant> since, Optional<String> node,
         Optional<Phase> phase,
         List<String> evidence,
         List<Answer> answers) {
@@ -55,6 +52,10 @@ public record WaitExplanation(
 
     /** An operator's possible answer and its command. */
     public record Answer(String name, String effect, String command) {}
+
+    public String waitingFor() {
+        return awaited.sentence();
+    }
 
     /** Explains a rollout without considering the calendar. */
     public static WaitExplanation explain(RolloutState s, Predicate<String> connected, Instant now) {
@@ -88,7 +89,7 @@ public record WaitExplanation(
         return new WaitExplanation(
                 alarm ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code(),
                 why.state(),
-                alarm ? why.waitingFor() + "; the cluster has run two versions for too long" : why.waitingFor(),
+                new Awaited(why.awaited().kind(), why.awaited().text() + (alarm ? "; the cluster has run two versions for too long" : "")),
                 why.since(),
                 why.node(),
                 why.phase(),
@@ -103,7 +104,7 @@ public record WaitExplanation(
         return new WaitExplanation(
                 DiagnosticCode.STALLED.name(),
                 why.state(),
-                stall.subject() + ", which is overdue",
+                Awaited.event(stall.subject() + ", which is overdue"),
                 Optional.of(stall.since()),
                 stall.node(),
                 stall.phase(),
@@ -125,8 +126,7 @@ public record WaitExplanation(
             h.asked().ifPresent(st -> evidence.add(HoldAnswers.asked(st)));
             return new WaitExplanation(
                     h.code(),
-                    h.label(),
-                    h.sentence(),
+                    h.label(), Awaited.event(h.sentence()),
                     Optional.of(h.since()),
                     Optional.of(h.node()),
                     Optional.of(h.phase()),
@@ -135,8 +135,7 @@ public record WaitExplanation(
         } else if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             return new WaitExplanation(
                     DiagnosticCode.MANUAL_STEP.name(),
-                    u.label(),
-                    manual(s, u),
+                    u.label(), Awaited.event(manual(s, u)),
                     Optional.of(u.since()),
                     Optional.empty(),
                     Optional.empty(),
@@ -147,30 +146,29 @@ public record WaitExplanation(
             return CanaryPause.of(s)
                     .map(pause -> new WaitExplanation(
                             DiagnosticCode.PAUSED_AFTER_CANARY.name(),
-                            p.label(),
-                            pause.sentence(),
+                            p.label(), Awaited.event(pause.sentence()),
                             Optional.of(p.at()),
                             Optional.empty(),
                             Optional.empty(),
                             pause.evidence(s),
                             answers(s)))
-                    .orElseGet(() -> simple(s, "paused by " + p.by(), Optional.of(p.at())));
+                    .orElseGet(() -> simple(s, Awaited.event("paused by " + p.by()), Optional.of(p.at())));
         } else if (s.status() instanceof RolloutStatus.Aborted
                 && !s.facts().outOfService().isEmpty()) {
             return simple(
                     s,
-                    "an operator: the rollout was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
-                            + s.plan().cluster() + "' lists the leftovers, and --fix undoes those it can",
+                    Awaited.operator("the rollout was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
+                            + s.plan().cluster() + "' lists the leftovers, and --fix undoes those it can"),
                     Optional.empty());
         } else if (s.status() instanceof RolloutStatus.RolledBack r) {
-            return simple(s, rolledBack(s, r), Optional.empty());
+            return simple(s, Awaited.nothing(rolledBack(s, r)), Optional.empty());
         } else if (s.status().ended()) {
-            return simple(s, "nothing: the rollout has ended", Optional.empty());
+            return simple(s, Awaited.nothing("the rollout has ended"), Optional.empty());
         }
         return s.nodes().entrySet().stream()
                 .flatMap(e -> busy(s, e, connected).stream())
                 .findFirst()
-                .orElseGet(() -> simple(s, "the next step to start", Optional.empty()));
+                .orElseGet(() -> simple(s, Awaited.event("the next step to start"), Optional.empty()));
     }
 
     /** Aborting a held rollout does not wait for the steps running on other nodes. */
@@ -197,7 +195,7 @@ public record WaitExplanation(
                         .orElse(n))
                 .collect(Collectors.joining(", "));
         boolean reload = s.plan().reload().isPresent();
-        return "nothing: the rollout has ended; " + nodes + " rolled back to "
+        return "the rollout has ended; " + nodes + " rolled back to "
                 + (reload ? "the previous modules" : s.hop().from()) + " (by " + r.by() + ")"
                 + (upgraded.isEmpty()
                         ? ""
@@ -290,12 +288,10 @@ public record WaitExplanation(
         return lines;
     }
 
-    private static WaitExplanation simple(RolloutState s, String waitingFor, Optional<Instant> since) {
+    private static WaitExplanation simple(RolloutState s, Awaited awaited, Optional<Instant> since) {
         return new WaitExplanation(
                 "",
-                s.status().label(),
-                waitingFor,
-                since,
+                s.status().label(), awaited, since,
                 Optional.empty(),
                 Optional.empty(),
                 outOfService(s),
@@ -353,10 +349,10 @@ public record WaitExplanation(
             return Optional.of(new WaitExplanation(
                     here ? "" : AGENT_SILENT,
                     s.status().label(),
-                    here
+                    Awaited.event(here
                             ? "the agent of " + w.executor() + " to finish " + attempt(s, node, w) + ", until "
                                     + w.deadline()
-                            : silent(s, node, w),
+                            : silent(s, node, w)),
                     Optional.of(w.since()),
                     Optional.of(node),
                     Optional.of(w.phase()),
@@ -372,7 +368,7 @@ public record WaitExplanation(
                 return Optional.of(new WaitExplanation(
                         "",
                         s.status().label(),
-                        "the " + g.purpose().label() + " gate of " + NameLists.text(TurnGates.judged(s)) + ": " + progress.get().text(),
+                        Awaited.event("the " + g.purpose().label() + " gate of " + NameLists.text(TurnGates.judged(s)) + ": " + progress.get().text()),
                         Optional.of(g.since()),
                         Optional.of(node),
                         Optional.of(g.phase()),
@@ -390,7 +386,7 @@ public record WaitExplanation(
             return Optional.of(new WaitExplanation(
                     passing ? "" : blocked.isPresent() ? BlockedNode.CODE : DiagnosticCode.GATE_NOT_PASSED.name(),
                     s.status().label(),
-                    "the " + g.purpose().label() + " gate of " + node + onItsWay(s, node)
+                    Awaited.event("the " + g.purpose().label() + " gate of " + node + onItsWay(s, node)
                             + (passing ? " to keep passing" : " to pass")
                             + g.evidence().stream()
                                     .filter(problem -> !passing)
@@ -398,7 +394,7 @@ public record WaitExplanation(
                                     .map(problem -> ": " + problem)
                                     .orElse("")
                             + blocked.map(b -> "; the rollout is held if still blocked at " + b.until())
-                                    .orElse(""),
+                                    .orElse("")),
                     Optional.of(g.passingSince().orElse(g.since())),
                     Optional.of(node),
                     Optional.of(g.phase()),
@@ -409,9 +405,9 @@ public record WaitExplanation(
             return Optional.of(new WaitExplanation(
                     DiagnosticCode.RETRYING.name(),
                     s.status().label(),
-                    "the retry of the "
+                    Awaited.event("the retry of the "
                             + (TurnGates.retries(r) ? "metrics gate" : r.phase().label() + " step") + " of " + node
-                            + " at " + r.until(),
+                            + " at " + r.until()),
                     Optional.empty(),
                     Optional.of(node),
                     Optional.of(r.phase()),

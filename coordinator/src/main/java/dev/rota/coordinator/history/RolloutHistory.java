@@ -375,8 +375,16 @@ public final class RolloutHistory {
                         .reversibility();
     }
 
-    /** A rollout's {@link Reversibility}, and the sentence that explains it to an operator. */
-    public record Outlook(Reversibility reversibility, String sentence) {
+    /**
+     * A rollout's {@link Reversibility}, and the sentence that explains it to an operator.
+     *
+     * @param plannable whether it has ended, and nothing is known that keeps a plan from rolling it back
+     */
+    public record Outlook(Reversibility reversibility, String sentence, boolean plannable) {
+        private Outlook(Reversibility reversibility, String sentence) {
+            this(reversibility, sentence, false);
+        }
+
         private static Outlook impossible(String sentence) {
             return new Outlook(Reversibility.IRREVERSIBLE, sentence);
         }
@@ -388,7 +396,9 @@ public final class RolloutHistory {
                 || state.plan().operation().oneWay().isPresent()
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
-            return new Outlook(fromHere(state, missed), sentence(state, missed));
+            Reversibility reversibility = fromHere(state, missed);
+            boolean reloaded = state.plan().reload().isPresent() && state.plan().rollbackOf().isEmpty() && !loaded(state).isEmpty();
+            return new Outlook(reversibility, sentence(state, missed), state.status().ended() && reloaded && reversibility == Reversibility.REVERSIBLE);
         }
         Optional<String> rolledBackBy = new RollbackChain(all, state).rolledBackBy();
         if (rolledBackBy.isPresent()) {
@@ -464,7 +474,7 @@ public final class RolloutHistory {
         String statement = unchanged
                 ? "possible, but only needed if a node is still outside the cluster"
                 : describe(state, past.hops(), verdict);
-        String failed = new RollbackChain(all, state)
+        Optional<String> failed = new RollbackChain(all, state)
                 .attempts().stream()
                         .filter(r -> verdict.reversibility() == Reversibility.REVERSIBLE
                                 && r.plan().to().equals(from)
@@ -473,9 +483,8 @@ public final class RolloutHistory {
                                                 && step.outcome() == StepReport.Outcome.FAILED))
                         .map(r -> "unproven: " + from + " failed to start in rollout " + r.id()
                                 + ", perhaps because of the current data")
-                        .findFirst()
-                        .orElse(statement);
-        return new Outlook(verdict.reversibility(), failed + conditions);
+                        .findFirst();
+ return new Outlook(verdict.reversibility(), failed.orElse(statement) + conditions, failed.isEmpty());
     }
 
     /** The sentence of the {@link #outlook}. */

@@ -26,8 +26,6 @@ public final class ClusterGauges {
     private static final List<String> STATES =
             List.of("running", "waiting", "pausing", "paused", HELD, "aborting", "succeeded", "aborted", "rolled-back");
 
-    private static final Pattern ALARM_CODE = Pattern.compile("[A-Z_]+(?=:)");
-
     private final StateReader state;
     private final ClusterConfig config;
     private final StatusViews views;
@@ -64,7 +62,7 @@ public final class ClusterGauges {
             STATES.forEach(each -> values.add(GaugeFamily.ROLLOUTS, 0, name, each));
             rollouts.stream().filter(r -> r.plan().cluster().equals(name)).forEach(r -> rollout(values, r));
             mixedVersions(values, cluster);
-            alarms(values, cluster);
+            cluster.getAlarmCodesList().forEach(code -> values.add(GaugeFamily.ALARMS, 1, name, code));
         }
     }
 
@@ -95,13 +93,6 @@ public final class ClusterGauges {
             double limit = Integer.toUnsignedLong(cluster.getMixedLimitMs()) / 1000.0;
             values.add(GaugeFamily.MIXED_AGE, age(TimeCodec.instant(cluster.getMixedSince())), cluster.getName());
             values.add(GaugeFamily.MIXED_LIMIT, limit, cluster.getName());
-        }
-    }
-
-    private static void alarms(GaugeValues values, Cluster cluster) {
-        for (String alarm : cluster.getAlarmsList()) {
-            Matcher code = ALARM_CODE.matcher(alarm);
-            values.add(GaugeFamily.ALARMS, 1, cluster.getName(), code.lookingAt() ? code.group() : "OTHER");
         }
     }
 

@@ -170,7 +170,7 @@ public final class RolloutService {
     private Rollout view(RolloutState s) {
         RolloutHistory.Outlook outlook = views.outlook(s);
         Rollout r = views.rollout(s).toBuilder()
-                .setGoingBack(outlook.sentence())
+                .setGoingBack(outlook.sentence()).setRollbackPlannable(outlook.plannable())
                 .setReversibility(outlook.reversibility().label())
                 .build();
         return r.hasBinding() && !s.status().ended()

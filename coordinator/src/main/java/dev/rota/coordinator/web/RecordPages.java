@@ -90,7 +90,7 @@ final class RecordPages {
             if (row.state().equals("succeeded") && !row.from().equals(row.to()) && clusters.add(row.cluster())) {
                 GetRolloutRequest q =
                         GetRolloutRequest.newBuilder().setRollout(row.id()).build();
-                if (RolloutAction.offersRollback(visit.read(services.api().rollouts()::get, q))) {
+                if (visit.read(services.api().rollouts()::get, q).getRollbackPlannable()) {
                     ids.add(row.id());
                 }
             }

@@ -1,5 +1,6 @@
 package dev.rota.cli.view.plan;
 
+import java.util.TreeMap;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.summary.PlanSummary;
@@ -15,9 +16,6 @@ import java.util.stream.Collectors;
 
 /** Renders a plan's SQL steps and manual steps. */
 final class PlanStepsView {
-    /** The mark of a step that applies only to some clusters. */
-    private static final Pattern CONDITION = Pattern.compile("\\[only (\\w+)=([^;\\]]+)");
-
     private static final int SUMMARY_LINES = 5;
 
     private PlanStepsView() {}
@@ -64,14 +62,13 @@ final class PlanStepsView {
 
     private static void assumeHint(Plan plan, Text text) {
         plan.getManualList().stream()
-                .map(step -> CONDITION.matcher(step.getTitle()))
-                .filter(Matcher::find)
-                .filter(m -> !plan.containsDetected(m.group(1)))
+                .flatMap(step -> new TreeMap<>(step.getOnlyMap()).entrySet().stream())
+                .filter(only -> !plan.containsDetected(only.getKey()))
                 .findFirst()
-                .ifPresent(m -> text.paragraph(
+                .ifPresent(only -> text.paragraph(
                         2,
-                        "To omit a step that does not apply, plan with --assume " + m.group(1) + "="
-                                + otherThan(m.group(2))));
+                        "To omit a step that does not apply, plan with --assume " + only.getKey() + "="
+                                + otherThan(only.getValue())));
     }
 
     private static String otherThan(String value) {

@@ -31,9 +31,6 @@ public final class ExplanationView {
     /** States that only an operator can end. */
     private static final Set<String> STOPPED = Set.of("held", "paused");
 
-    /** Marks a wait for an operator; the first form comes from older coordinators. */
-    private static final Pattern OPERATOR = Pattern.compile("^(a\\sperson|an operator): ");
-
     private ExplanationView() {}
 
     /** Renders the explanation on one screen. Evidence that does not fit is elided in the middle, with a count. */
@@ -60,8 +57,7 @@ public final class ExplanationView {
                 new HoldView.Lead(
                         isCause(explanation) ? "cause" : "waits for",
                         waitsFor(explanation, ahead, page),
-                        explanation.getCode(),
-                        evidence(explanation),
+                        explanation.getTaskList(), evidence(explanation),
                         next),
                 head);
         head.field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")
@@ -104,11 +100,11 @@ public final class ExplanationView {
     /** Whether the text states a cause, rather than naming an event that is awaited. */
     private static boolean isCause(Explanation explanation) {
         return STOPPED.contains(explanation.getState())
-                || OPERATOR.matcher(explanation.getWaitingFor()).find();
+                || !explanation.getCause().isEmpty();
     }
 
     private static String waitsFor(Explanation explanation, boolean ahead, Page page) {
-        String what = OPERATOR.matcher(explanation.getWaitingFor()).replaceFirst("");
+        String what = explanation.getCause().isEmpty() ? explanation.getWaitingFor() : explanation.getCause();
         if (what.isEmpty()) {
             return "nothing";
         }

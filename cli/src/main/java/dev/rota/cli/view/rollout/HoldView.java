@@ -15,13 +15,6 @@ import java.util.stream.Stream;
 
 /** Renders a hold with its cause, evidence and allowed answers. */
 public final class HoldView {
-    private static final String MANUAL_STEP = "MANUAL_STEP";
-
-    /** A manual step's evidence is {@code ID: TITLE (SOURCE)}, followed by its indented text. */
-    private static final Pattern TASK_LINE = Pattern.compile("\\S+: | {2}");
-
-    private static final Pattern ID_AND_SOURCE = Pattern.compile("^\\S+: | \\([^()]*:[\\d-]+\\)$");
-
     /** The column at which {@link Text#field} starts a value. */
     private static final int VALUE_COLUMN = 15;
 
@@ -32,7 +25,7 @@ public final class HoldView {
     private static final int CAUSE_LINES = 2;
 
     /** The content of the first lines: why work has stopped, and the answer to try first. */
-    record Lead(String label, String cause, String code, List<String> evidence, Optional<Answer> next) {}
+    record Lead(String label, String cause, List<String> task, List<String> evidence, Optional<Answer> next) {}
 
     private HoldView() {}
 
@@ -49,8 +42,7 @@ public final class HoldView {
                 new Lead(
                         "cause",
                         TimeFormat.readable(hold.getSentence()),
-                        hold.getCode(),
-                        hold.getEvidenceList(),
+                        hold.getTaskList(), hold.getEvidenceList(),
                         hold.getAnswersList().stream().findFirst()),
                 text);
         text.field("since", hold.hasSince() ? TimeFormat.withAge(hold.getSince(), page) : "")
@@ -72,9 +64,9 @@ public final class HoldView {
         boolean shortened = lead.next().isPresent() && cause.size() > CAUSE_LINES;
         text.field(lead.label(), shortened ? shortened(lead.cause(), CAUSE_LINES, " ...", text.page()) : lead.cause());
         List<String> evidence = lead.evidence();
-        if (lead.code().equals(MANUAL_STEP) && !evidence.isEmpty()) {
+        if (!lead.task().isEmpty()) {
             int room = CAUSE_LINES + 1 - Math.min(cause.size(), CAUSE_LINES);
-            evidence = addTask(evidence, lead.cause(), room, text) ? List.of() : evidence;
+            evidence = addTask(lead.task(), room, text) && lead.task().size() == evidence.size() ? List.of() : evidence;
         }
         lead.next().ifPresent(answer -> addNext(answer, text));
         if (shortened) {
@@ -83,23 +75,9 @@ public final class HoldView {
         return evidence;
     }
 
-    /**
-     * Adds the text of the manual steps, without a title that the cause already states. Part of a statement is never
-     * shown as the whole.
-     *
-     * @return whether this showed all of the evidence
-     */
-    private static boolean addTask(List<String> evidence, String cause, int room, Text text) {
+    /** Adds the text of the manual steps, and returns whether it is complete. Part of a statement is never shown as the whole. */
+    private static boolean addTask(List<String> task, int room, Text text) {
         Page page = text.page();
-        List<String> lines = evidence.stream().flatMap(String::lines).toList();
-        List<String> task = lines.stream()
-                .takeWhile(line -> TASK_LINE.matcher(line).lookingAt())
-                .map(String::strip)
-                .filter(line -> !line.isEmpty())
-                .toList();
-        if (!task.isEmpty() && cause.contains(ID_AND_SOURCE.matcher(task.get(0)).replaceAll(""))) {
-            task = task.subList(1, task.size());
-        }
         if (task.stream().mapToInt(line -> folded(line, page).size()).sum() > room) {
             text.field("to do", shortened(task.get(0), room, " ... (full text below)", page));
             return false;
@@ -107,7 +85,7 @@ public final class HoldView {
         for (int i = 0; i < task.size(); i++) {
             text.field(i == 0 ? "to do" : "", task.get(i));
         }
-        return task.size() == lines.size();
+        return true;
     }
 
     private static void addNext(Answer answer, Text text) {

@@ -49,11 +49,6 @@ class ExplanationViewTest {
     }
 
     @Test
-    void thePrefixOfAnOlderCoordinatorIsDropped() {
-        assertThat(lines(held("a person: " + CAUSE))).isEqualTo(lines(held(CAUSE)));
-    }
-
-    @Test
     void aLongCauseDoesNotDisplaceTheCommand() {
         List<String> lines = lines(held("word ".repeat(60) + "last"));
 
@@ -84,7 +79,7 @@ class ExplanationViewTest {
 
     @Test
     void aTitleThatTheCauseOmitsIsPartOfWhatToDo() {
-        assertThat(lines(manual("a person: manual step m1 must be confirmed")).subList(2, 5))
+        assertThat(lines(manual("manual step m1 must be confirmed").clearTask().addTask(TITLE).addTask(SQL)).subList(2, 5))
                 .containsExactly(
                         "  to do        " + TITLE,
                         "               " + SQL,
@@ -95,7 +90,7 @@ class ExplanationViewTest {
     void partOfAManualStepIsMarkedAsIncomplete() {
         List<String> lines = lines(manual("manual step m1 must be confirmed: run 1 SQL statement (mysql)")
                 .addEvidence("  second;")
-                .addEvidence("  third;"));
+                .addEvidence("  third;").addTask("second;").addTask("third;"));
 
         assertThat(lines.get(2)).isEqualTo("  to do        " + SQL + " ... (full text below)");
         assertThat(lines).contains("  |   third;");
@@ -117,7 +112,7 @@ class ExplanationViewTest {
         assertThat(lines(held("the calendar: a freeze").setState("waiting").setAnswers(0, lift)))
                 .contains("options:")
                 .noneMatch(line -> line.startsWith("  next"));
-        assertThat(lines(held("an operator: ben paused all rollouts")
+        assertThat(lines(held("an operator: ben paused all rollouts").setCause("ben paused all rollouts")
                         .setState("waiting")
                         .setAnswers(0, lift)))
                 .contains("  cause        ben paused all rollouts", "  next         " + lift.getCommand());
@@ -136,7 +131,7 @@ class ExplanationViewTest {
     private static Explanation.Builder manual(String cause) {
         return held(cause)
                 .setCode("MANUAL_STEP")
-                .addEvidence(TITLE)
+                .addTask(SQL).addEvidence(TITLE)
                 .addEvidence("  " + SQL)
                 .setAnswers(0, answer("confirm", "do the work, then confirm"));
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import java.util.TreeMap;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.plan.Evidence;
@@ -91,7 +92,7 @@ public final class EvidenceCodec {
                 .setId(step.id())
                 .setBeforeBatch(step.beforeBatch())
                 .setTitle(step.title())
-                .addAllLines(step.lines());
+                .addAllLines(step.lines()).putAllOnly(step.only());
         step.cited().ifPresent(c -> b.setCited(encode(c)));
         return b.build();
     }
@@ -102,7 +103,7 @@ public final class EvidenceCodec {
                 m.getBeforeBatch(),
                 m.getTitle(),
                 m.getLinesList(),
-                m.hasCited() ? Optional.of(decode(m.getCited())) : Optional.empty());
+                m.hasCited() ? Optional.of(decode(m.getCited())) : Optional.empty(), new TreeMap<>(m.getOnlyMap()));
     }
 
     static ReasonRecord encode(Reason reason) {

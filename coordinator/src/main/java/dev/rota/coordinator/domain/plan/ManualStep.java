@@ -1,5 +1,8 @@
 package dev.rota.coordinator.domain.plan;
 
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import dev.rota.coordinator.domain.Citation;
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +15,15 @@ import java.util.Optional;
  * @param title one line
  * @param lines the instructions from the notes; displayed, never run
  * @param cited the lines that ask for it
+ * @param only the assumptions under which the recipe asks for it
  */
-public record ManualStep(String id, int beforeBatch, String title, List<String> lines, Optional<Citation> cited) {
+public record ManualStep(String id, int beforeBatch, String title, List<String> lines, Optional<Citation> cited, SortedMap<String, String> only) {
     public ManualStep {
         lines = List.copyOf(lines);
+        only = Collections.unmodifiableSortedMap(new TreeMap<>(only));
+    }
+
+    public ManualStep(String id, int beforeBatch, String title, List<String> lines, Optional<Citation> cited) {
+        this(id, beforeBatch, title, lines, cited, new TreeMap<>());
     }
 }

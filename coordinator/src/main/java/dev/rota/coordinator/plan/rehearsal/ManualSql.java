@@ -4,7 +4,10 @@ import dev.rota.coordinator.domain.plan.ManualStep;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Extracts the SQL statements from the manual steps of a plan. */
+/**
+ * Extracts the SQL statements from the manual steps of a plan. Stored plans record the count and the dialect only in a step's title, so
+ * the title of such a step is a stored format and must not be reworded.
+ */
 final class ManualSql {
     /** Excludes the titles of conditional or truncated steps. */
     private static final String TITLE = "run \\d{1,6} SQL statements?( \\([^():]+\\))?";

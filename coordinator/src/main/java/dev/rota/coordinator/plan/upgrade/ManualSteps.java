@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.upgrade;
 
+import java.util.TreeMap;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Mode;
@@ -135,9 +136,7 @@ public final class ManualSteps {
                     case INSTALLED -> installed;
                     case END -> end;
                 },
-                m.what() + only,
-                List.of(),
-                Optional.empty()));
+                m.what() + only, List.of(), Optional.empty(), new TreeMap<>(m.when())));
     }
 
     private void take(Finding f) {

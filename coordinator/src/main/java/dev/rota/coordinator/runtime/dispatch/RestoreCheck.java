@@ -53,8 +53,7 @@ public final class RestoreCheck {
         return conflict(rollout, nodes)
                 .map(conflict -> new WaitExplanation(
                         why.code(),
-                        why.state(),
-                        why.waitingFor(),
+                        why.state(), why.awaited(),
                         why.since(),
                         why.node(),
                         why.phase(),

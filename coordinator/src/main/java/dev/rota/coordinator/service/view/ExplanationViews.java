@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.calendar.Forecast;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -84,7 +85,7 @@ public final class ExplanationViews {
     }
 
     private Explanation rollout(RolloutState s) {
-        Explanation.Builder b = RolloutViews.explanation(s.id(), rollouts.why(s)).toBuilder();
+        Explanation.Builder b = RolloutViews.explanation(s.id(), s, rollouts.why(s)).toBuilder();
         b.addAllEvidence(TransferViews.evidence(s, agents));
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
         b.addAllRequirements(RequirementViews.of(admission.of(s.plan())));
@@ -158,8 +159,7 @@ public final class ExplanationViews {
             b.setState("not known").setWaitingFor("the agents of " + silent + " of " + nodes + " nodes to connect");
         } else {
             b.setState(bad == 0 ? "serving" : bad == nodes ? "not serving" : "degraded")
-                    .setWaitingFor(
-                            bad == 0 ? "nothing: all nodes serve" : bad + " of " + nodes + " nodes to be repaired");
+                    .mergeFrom(RolloutViews.waitingFor(bad == 0 ? Awaited.nothing("all nodes serve") : Awaited.event(bad + " of " + nodes + " nodes to be repaired")));
         }
         standstill(b);
         HostExclusion.conflict(state.get(), config.inventory(), c.name(), c.nodeNames())
@@ -204,7 +204,7 @@ public final class ExplanationViews {
                     WaitExplanation why = rollouts.why(r);
                     b.addEvidence("the last rollout " + r.id() + " to "
                             + r.plan().to() + ": " + r.status().label()
-                            + (why.waitingFor().equals("nothing") ? "" : "; it waits for " + why.waitingFor()));
+                            + "; it waits for " + why.waitingFor());
                     b.addAllEvidence(why.evidence());
                     b.addAnswers(answer("why", "show details of the last rollout", "rota why " + r.id()));
                 });
@@ -239,8 +239,8 @@ public final class ExplanationViews {
             String id = run.get().id();
             return b.setState("applied")
                     .setCode(RefusalCode.PLAN_APPLIED.name())
-                    .setWaitingFor("nothing: it was applied as rollout " + id + ", which is "
-                            + run.get().status().label())
+                    .mergeFrom(RolloutViews.waitingFor(Awaited.nothing("it was applied as rollout " + id + ", which is "
+                            + run.get().status().label())))
                     .addAnswers(answer("why", "show what the rollout is waiting for", "rota why " + id))
                     .build();
         }
@@ -252,14 +252,14 @@ public final class ExplanationViews {
             begins(p).ifPresent(b::addEvidence);
             ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);
             return b.setState("planned")
-                    .setWaitingFor("an operator: the plan is ready to apply")
+                    .mergeFrom(RolloutViews.waitingFor(Awaited.operator("the plan is ready to apply")))
                     .addAnswers(answer("apply", "start the rollout", "rota apply " + shortId(p) + " --wait"))
                     .build();
         }
         found.forEach(r -> b.addEvidence("[" + AdmissionCheck.refusalCode(r) + "] " + r.sentence()));
         return b.setState("planned")
                 .setCode(AdmissionCheck.refusalCode(found.get(0)))
-                .setWaitingFor("an operator: the plan cannot start now")
+                .mergeFrom(RolloutViews.waitingFor(Awaited.operator("the plan cannot start now")))
                 .addAllAnswers(RolloutViews.answers(found.stream()
                         .flatMap(r -> r.answers().stream())
                         .distinct()

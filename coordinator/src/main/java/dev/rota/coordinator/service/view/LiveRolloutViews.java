@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
 import dev.rota.coordinator.explain.RecipeStatus;
@@ -91,7 +92,7 @@ public final class LiveRolloutViews {
         return new WaitExplanation(
                 RefusalCode.JOURNAL.name(),
                 recorded.state(),
-                "space for the journal: " + cause,
+                Awaited.event("space for the journal: " + cause),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -105,7 +106,7 @@ public final class LiveRolloutViews {
      * Explains the rollout for one of its nodes. A gate's hold is attributed to the nodes that fail the gate, not to the one that waits.
      */
     Explanation why(RolloutState s, String node) {
-        Explanation why = RolloutViews.explanation(node, why(s));
+        Explanation why = RolloutViews.explanation(node, s, why(s));
         List<String> faulty = faulty(s);
         if (faulty.isEmpty()) {
             return why;
@@ -135,7 +136,7 @@ public final class LiveRolloutViews {
     }
 
     /** The alarm for a rollout whose recipe the agents no longer have. */
-    Optional<String> recipeAlarm(RolloutState s) {
+    Optional<Alarm> recipeAlarm(RolloutState s) {
         RecipeStatus status = recipes.status(s);
         if (status.available()) {
             return Optional.empty();
@@ -145,7 +146,7 @@ public final class LiveRolloutViews {
                 .map(answer -> answer.effect() + ": " + answer.command())
                 .findFirst()
                 .orElse("see: rota why " + s.id());
-        return Optional.of(StepCode.RECIPE_MISMATCH.name() + ": recipe "
-                + s.plan().product() + " has changed since planning; " + next);
+        return Optional.of(new Alarm(StepCode.RECIPE_MISMATCH.name(), "recipe "
+                + s.plan().product() + " has changed since planning; " + next));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.explain.ReloadAnswers;
@@ -37,14 +38,14 @@ final class ModuleWarnings {
     }
 
     /** The cluster's alarms for the status, each starting with its code. */
-    List<String> alarms() {
-        List<String> all = new ArrayList<>();
+    List<Alarm> alarms() {
+ List<Alarm> all = new ArrayList<>();
         found.apart()
-                .forEach(a -> all.add(DiagnosticCode.MODULES_DIFFER.name() + ": " + a.sentence() + "; 'rota doctor "
-                        + cluster + "' shows how to complete or roll back the reload"));
+                .forEach(a -> all.add(new Alarm(DiagnosticCode.MODULES_DIFFER.name(), a.sentence() + "; 'rota doctor "
+                        + cluster + "' shows how to complete or roll back the reload")));
         found.stale().forEach((node, s) -> {
             if (!s.why().isEmpty()) {
-                all.add(DiagnosticCode.STALE_MODULES.name() + ": " + s.sentence(node));
+                all.add(new Alarm(DiagnosticCode.STALE_MODULES.name(), s.sentence(node)));
             }
         });
         return all;
@@ -55,7 +56,7 @@ final class ModuleWarnings {
         return stale(node)
                 .map(s -> new NodeWarnings(
                         DiagnosticCode.STALE_MODULES.name(),
-                        "an operator: the modules running on " + node + " are not verified",
+                        "the modules running on " + node + " are not verified",
                         List.of(s.sentence(node)),
                         answers(s.reload())));
     }
@@ -71,7 +72,7 @@ final class ModuleWarnings {
                 .findFirst()
                 .map(a -> new NodeWarnings(
                         DiagnosticCode.MODULES_DIFFER.name(),
-                        "an operator: " + node + " runs different module versions than other nodes",
+                        node + " runs different module versions than other nodes",
                         List.of(a.sentence()),
                         answers(a.reload())));
     }
@@ -81,7 +82,7 @@ final class ModuleWarnings {
         found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a.reload())));
         if (well && !found.apart().isEmpty()) {
             b.setCode(DiagnosticCode.MODULES_DIFFER.name())
-                    .setWaitingFor("an operator: all nodes serve, but they run different module versions");
+                    .mergeFrom(RolloutViews.waitingFor(Awaited.operator("all nodes serve, but they run different module versions")));
         }
     }
 
@@ -102,7 +103,7 @@ final class ModuleWarnings {
                                 apart.isEmpty()
                                         ? DiagnosticCode.STALE_MODULES.name()
                                         : DiagnosticCode.MODULES_DIFFER.name())
-                        .setWaitingFor("an operator: the reload ended before all nodes had the same modules")
+                        .mergeFrom(RolloutViews.waitingFor(Awaited.operator("the reload ended before all nodes had the same modules")))
                         .addAllEvidence(open)
                         .addAllAnswers(answers(rollout))
                         .build();

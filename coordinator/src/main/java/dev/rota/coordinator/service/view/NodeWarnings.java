@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
@@ -14,7 +15,7 @@ import java.util.Optional;
  *
  * @param evidence at least one sentence
  */
-record NodeWarnings(String code, String waitingFor, List<String> evidence, List<Answer> answers) {
+record NodeWarnings(String code, String cause, List<String> evidence, List<Answer> answers) {
     /** The warnings for a node; empty if there are none. */
     static Optional<NodeWarnings> of(CoordinatorState s, String cluster, String node) {
         List<String> left = s.clusterFacts().leftOver(cluster).stream()
@@ -24,7 +25,7 @@ record NodeWarnings(String code, String waitingFor, List<String> evidence, List<
         if (!left.isEmpty()) {
             return Optional.of(new NodeWarnings(
                     RefusalCode.LEFT_OVER.name(),
-                    "an operator: a rollout left changes on " + node + " that must be undone",
+                    "a rollout left changes on " + node + " that must be undone",
                     left,
                     List.of(answer("doctor", "list the leftovers and how to undo them", "rota doctor " + cluster))));
         }
@@ -33,7 +34,7 @@ record NodeWarnings(String code, String waitingFor, List<String> evidence, List<
                 .filter(drift -> !drift.isEmpty())
                 .map(drift -> new NodeWarnings(
                         RefusalCode.DRIFT.name(),
-                        "an operator: " + node + " differs from its recorded state",
+                        node + " differs from its recorded state",
                         drift,
                         List.of(answer(
                                 "accept",
@@ -44,7 +45,7 @@ record NodeWarnings(String code, String waitingFor, List<String> evidence, List<
     /** Adds the warnings to the node's explanation. */
     Explanation.Builder explain(Explanation.Builder b) {
         return b.setCode(code)
-                .setWaitingFor(waitingFor)
+                .mergeFrom(RolloutViews.waitingFor(Awaited.operator(cause)))
                 .addAllEvidence(evidence)
                 .addAllAnswers(answers);
     }

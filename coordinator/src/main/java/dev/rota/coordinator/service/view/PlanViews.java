@@ -270,7 +270,7 @@ public final class PlanViews {
                 .setWhen(after || upgraded(p, hop, m) ? "after" : stopped(p, hop, m) ? "stopped" : "before-start")
                 .setRelease(hop.to().text())
                 .setTitle(m.title())
-                .addAllLines(m.lines());
+                .addAllLines(m.lines()).putAllOnly(m.only());
         m.cited().ifPresent(c -> b.setCited(citation(c)));
         return b.build();
     }

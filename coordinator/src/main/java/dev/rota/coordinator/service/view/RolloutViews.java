@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -93,7 +94,7 @@ public final class RolloutViews {
             b.setHold(Hold.newBuilder()
                     .setCode(DiagnosticCode.MANUAL_STEP.name())
                     .setSentence(WaitExplanation.manual(u))
-                    .addAllSteps(u.open())
+                    .addAllSteps(u.open()).addAllTask(task(s))
                     .addAllEvidence(WaitExplanation.toDo(s))
                     .setSince(TimeCodec.timestamp(u.since()))
                     .addAllAnswers(answers(WaitExplanation.answers(s))));
@@ -290,18 +291,34 @@ public final class RolloutViews {
     }
 
     /** What a rollout waits for, as the answer about {@code subject}. */
-    public static Explanation explanation(String subject, WaitExplanation why) {
-        Explanation.Builder b = Explanation.newBuilder()
+    public static Explanation explanation(String subject, RolloutState s, WaitExplanation why) {
+        Explanation.Builder b = waitingFor(why.awaited()).toBuilder()
                 .setSubject(subject)
                 .setState(why.state())
-                .setWaitingFor(why.waitingFor())
+                
                 .addAllEvidence(why.evidence())
                 .addAllAnswers(answers(why.answers()))
                 .setCode(why.code());
+        if (why.code().equals(DiagnosticCode.MANUAL_STEP.name())) {
+            task(s).stream().skip(1).forEach(b::addTask);
+        }
         why.since().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
         why.node().ifPresent(b::setNode);
         why.phase().ifPresent(p -> b.setPhase(p.label()));
         return b.build();
+    }
+
+    /** The fields of an explanation that say what is awaited. */
+    static Explanation waitingFor(Awaited awaited) {
+        return Explanation.newBuilder()
+                .setWaitingFor(awaited.sentence())
+                .setCause(awaited.kind() == Awaited.Kind.OPERATOR ? awaited.text() : "")
+                .setOutcome(awaited.kind() == Awaited.Kind.NOTHING ? awaited.text() : "")
+                .build();
+    }
+
+    private static List<String> task(RolloutState s) {
+        return WaitExplanation.toDo(s).stream().flatMap(String::lines).map(String::strip).filter(line -> !line.isEmpty()).toList();
     }
 
     static List<Answer> answers(List<WaitExplanation.Answer> answers) {

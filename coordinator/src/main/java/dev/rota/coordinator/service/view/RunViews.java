@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -84,8 +85,8 @@ public final class RunViews {
         Explanation.Builder b = Explanation.newBuilder().setSubject(r.id()).setState(view.getState());
         if (view.hasHold()) {
             Hold hold = view.getHold();
-            String prefix = r.status() instanceof RunStatus.Stopped ? "an operator: " : "";
-            return b.setWaitingFor(prefix + hold.getSentence())
+            Awaited.Kind kind = r.status() instanceof RunStatus.Stopped ? Awaited.Kind.OPERATOR : Awaited.Kind.EVENT;
+ return b.mergeFrom(RolloutViews.waitingFor(new Awaited(kind, hold.getSentence())))
                     .setSince(hold.getSince())
                     .setCode(hold.getCode())
                     .setNode(hold.getNode())
@@ -102,7 +103,7 @@ public final class RunViews {
                     .addAnswers(abort(r))
                     .build();
         } else if (r.ended()) {
-            return b.setWaitingFor("nothing: the run has ended").build();
+            return b.mergeFrom(RolloutViews.waitingFor(Awaited.nothing("the run has ended"))).build();
         }
         r.work().ifPresent(w -> {
             b.setWaitingFor(at(r)).setSince(TimeCodec.timestamp(w.since()));

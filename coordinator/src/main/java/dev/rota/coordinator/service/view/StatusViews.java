@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -151,7 +152,8 @@ public final class StatusViews {
                         .toList())
                 .setActiveRollout(r.id())
                 .setActiveRolloutState(r.status().label())
-                .addAllAlarms(alarms(r));
+                ;
+ alarms(r).forEach(alarm -> alarm.addTo(b));
         ScheduleViews.barred(r).ifPresent(b::setBarred);
         return b.build();
     }
@@ -182,18 +184,19 @@ public final class StatusViews {
                     .setGoingBack(RolloutHistory.sentence(
                             r,
                             revisions.hazards(r.plan(), state.get().registry().rehearsals())))
-                    .addAllAlarms(alarms(r));
+                    ;
+ alarms(r).forEach(alarm -> alarm.addTo(b));
             ScheduleViews.barred(r).ifPresent(b::setBarred);
         });
         if (b.getActiveRollout().isEmpty()) {
             Finalization.pending(state.get(), c.name()).ifPresent(r -> b.setFinalizePending(r.id()));
         }
-        b.addAllAlarms(modules.alarms());
+        modules.alarms().forEach(alarm -> alarm.addTo(b));
         mixed(c, versions.size()).ifPresent(m -> {
             b.setMixedSince(TimeCodec.timestamp(m.since()))
                     .setMixedLimitMs((int) m.limit().toMillis());
             if (m.tooLong(clock.now())) {
-                b.addAlarms(DiagnosticCode.MIXED_TOO_LONG.name() + ": " + m.sentence(clock.now()));
+                new Alarm(DiagnosticCode.MIXED_TOO_LONG.name(), m.sentence(clock.now())).addTo(b);
             }
         });
         return b.build();
@@ -205,16 +208,15 @@ public final class StatusViews {
         return MixedVersions.of(state.get(), c.name()).filter(m -> now);
     }
 
-    private List<String> alarms(RolloutState r) {
-        Stream<String> stall = Stall.of(r, clock.now())
-                .map(s -> DiagnosticCode.STALLED.name() + ": " + s.subject() + " should have ended by " + s.since()
-                        + "; likely cause: " + s.cause(r, n -> agents.node(n).connected()))
+    private List<Alarm> alarms(RolloutState r) {
+        Stream<Alarm> stall = Stall.of(r, clock.now())
+                .map(s -> new Alarm(DiagnosticCode.STALLED.name(), s.subject() + " should have ended by " + s.since()
+                        + "; likely cause: " + s.cause(r, n -> agents.node(n).connected())))
                 .stream();
-        Stream<String> calendar = Stream.of(forecasts.of(r).alarm())
+        Stream<Alarm> calendar = Stream.of(forecasts.of(r).alarm())
                 .filter(alarm -> !alarm.isEmpty())
-                .map(alarm -> RefusalCode.NEVER_FITS.name() + ": " + alarm);
-        Stream<String> silent =
-                silentAgents.of(r.id()).stream().map(sentence -> WaitExplanation.AGENT_SILENT + ": " + sentence);
+                .map(alarm -> new Alarm(RefusalCode.NEVER_FITS.name(), alarm));
+        Stream<Alarm> silent = silentAgents.of(r.id()).stream().map(why -> new Alarm(WaitExplanation.AGENT_SILENT, why));
         return Stream.of(rollouts.recipeAlarm(r).stream(), silent, stall, calendar, MonitoringViews.alarms(r).stream())
                 .flatMap(alarms -> alarms)
                 .toList();
@@ -398,8 +400,8 @@ public final class StatusViews {
         if (alone.isPresent()) {
             return b.setState("not serving")
                     .setCode(RefusalCode.MEMBERS_DISAGREE.name())
-                    .setWaitingFor("an operator: " + node
-                            + " is outside the cluster; rejoin it manually and return it to the load balancer")
+                    .mergeFrom(RolloutViews.waitingFor(Awaited.operator("" + node
+                            + " is outside the cluster; rejoin it manually and return it to the load balancer")))
                     .addEvidence(alone.get())
                     .build();
         }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web.view;
 
+import dev.rota.wire.operator.v1.Explanation;
 import com.google.protobuf.Timestamp;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.service.console.ConsoleQueries;
@@ -135,5 +136,12 @@ public final class Formats {
                 .filter(part -> !part.isEmpty())
                 .map(part -> String.join(", ", part))
                 .collect(Collectors.joining("; "));
+    }
+
+    /** What an explanation waits for, as a heading. */
+    public static String headline(Explanation why) {
+        String stated = why.getCause() + why.getOutcome();
+        String awaited = (why.getState().equals("paused") ? "" : "waiting for ") + why.getWaitingFor();
+        return sentence(stated.isEmpty() ? awaited : stated);
     }
 }

@@ -80,14 +80,6 @@ public enum RolloutAction {
                 .orElseGet(() -> Action.commandOnly(answer));
     }
 
-    /** Whether the rollout has ended, and its page says that a plan can roll it back. */
-    public static boolean offersRollback(Rollout r) {
-        boolean undoable = r.getOperation().equals("reload")
-                ? r.getGoingBack().contains("--rollback-of")
-                : r.getOperation().equals("upgrade") || r.getOperation().equals("rollback");
-        return r.hasEndedAt() && undoable && r.getGoingBack().startsWith("possible");
-    }
-
     /** Differs from one hold to the next; empty without a hold. */
     public static String holdId(Rollout rollout) {
         Hold hold = rollout.getHold();
