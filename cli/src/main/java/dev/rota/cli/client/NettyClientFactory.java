@@ -60,7 +60,7 @@ public final class NettyClientFactory implements ClientFactory {
                 target.coordinators().stream().map(Address::toString).toList();
         Endpoints endpoints = new Endpoints(
                 addresses, target.identity().toString(), address -> channel(Address.parse(address), tls, loop), pacer);
-        return new GrpcOperatorClient(endpoints, target.timeout(), () -> close(loop));
+        return new OperatorClient(endpoints, target.timeout(), () -> close(loop));
     }
 
     private static ManagedChannel channel(Address address, SslContext tls, EventLoopGroup loop) {

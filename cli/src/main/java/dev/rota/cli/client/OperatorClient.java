@@ -1,198 +1,193 @@
 package dev.rota.cli.client;
 
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
-import dev.rota.wire.operator.v1.AddFreezeRequest;
-import dev.rota.wire.operator.v1.AddWindowRequest;
-import dev.rota.wire.operator.v1.AdoptRecipeRequest;
-import dev.rota.wire.operator.v1.ApplyPlanRequest;
-import dev.rota.wire.operator.v1.BackupList;
-import dev.rota.wire.operator.v1.Calendar;
-import dev.rota.wire.operator.v1.CalendarImport;
-import dev.rota.wire.operator.v1.ChangeCoordinatorRequest;
-import dev.rota.wire.operator.v1.ControlRolloutRequest;
-import dev.rota.wire.operator.v1.ControlRunRequest;
+import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.CoordinatorList;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
-import dev.rota.wire.operator.v1.ExplainRequest;
-import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
-import dev.rota.wire.operator.v1.Freeze;
-import dev.rota.wire.operator.v1.GetCalendarRequest;
-import dev.rota.wire.operator.v1.GetPlanRequest;
-import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
-import dev.rota.wire.operator.v1.HoldAllRequest;
-import dev.rota.wire.operator.v1.ImportCalendarRequest;
-import dev.rota.wire.operator.v1.ListBackupsRequest;
-import dev.rota.wire.operator.v1.ListModulesRequest;
-import dev.rota.wire.operator.v1.ListNodesRequest;
-import dev.rota.wire.operator.v1.ListNotificationsRequest;
-import dev.rota.wire.operator.v1.ListReleasesRequest;
-import dev.rota.wire.operator.v1.ListRolloutsRequest;
-import dev.rota.wire.operator.v1.ListRunsRequest;
+import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.ImportNotesRequest;
+import dev.rota.wire.operator.v1.ListCoordinatorsRequest;
 import dev.rota.wire.operator.v1.LogChunk;
 import dev.rota.wire.operator.v1.ModulesHeader;
 import dev.rota.wire.operator.v1.NodeList;
-import dev.rota.wire.operator.v1.NodeModuleList;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.NotesImport;
-import dev.rota.wire.operator.v1.Notification;
-import dev.rota.wire.operator.v1.NotificationList;
+import dev.rota.wire.operator.v1.OperatorGrpc;
+import dev.rota.wire.operator.v1.OperatorGrpc.OperatorBlockingStub;
+import dev.rota.wire.operator.v1.OperatorGrpc.OperatorStub;
 import dev.rota.wire.operator.v1.Plan;
-import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.ReadLogsRequest;
 import dev.rota.wire.operator.v1.Release;
-import dev.rota.wire.operator.v1.ReleaseAllRequest;
 import dev.rota.wire.operator.v1.ReleaseHeader;
-import dev.rota.wire.operator.v1.ReleaseList;
-import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
-import dev.rota.wire.operator.v1.RemoveReleaseRequest;
-import dev.rota.wire.operator.v1.RemovedRelease;
 import dev.rota.wire.operator.v1.RepairRequest;
 import dev.rota.wire.operator.v1.RepairResult;
 import dev.rota.wire.operator.v1.Rollout;
-import dev.rota.wire.operator.v1.RolloutList;
 import dev.rota.wire.operator.v1.Run;
-import dev.rota.wire.operator.v1.RunList;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.Status;
-import dev.rota.wire.operator.v1.StepDownRequest;
-import dev.rota.wire.operator.v1.TestNotificationRequest;
+import dev.rota.wire.operator.v1.UploadModulesRequest;
 import dev.rota.wire.operator.v1.UploadedModules;
-import dev.rota.wire.operator.v1.Window;
-import dev.rota.wire.operator.v1.WindowPreview;
-import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
 import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * The coordinator API used by commands. Calls fail over to the next coordinator; mutating requests carry an id that
  * makes this safe. Every call has a time limit and reports errors as {@code CommandFailure}.
  */
-public interface OperatorClient extends AutoCloseable {
+public final class OperatorClient implements AutoCloseable {
+    /**
+     * Extra time for calls in which the coordinator waits for unresponsive agents: first for modules or packages, then for observations.
+     */
+    private static final Duration AGENTS_ASKED = Duration.ofSeconds(20);
+
+    private final Endpoints endpoints;
+    private final Duration timeout;
+    private final Runnable afterClose;
+
+    /** Creates a client. {@code afterClose} releases the channels' event loop. */
+    OperatorClient(Endpoints endpoints, Duration timeout, Runnable afterClose) {
+        this.endpoints = endpoints;
+        this.timeout = timeout;
+        this.afterClose = afterClose;
+    }
+
     /** Calls a unary method of any coordinator service. */
-    <Q, A> A call(MethodDescriptor<Q, A> method, Q request);
+    public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+        return call(method, request, Duration.ZERO);
+    }
 
     /** Calls a unary method, adding {@code longer} to the usual timeout. */
-    <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration longer);
+    public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration longer) {
+        return call(
+                timeout.plus(longer),
+                stub -> ClientCalls.blockingUnaryCall(stub.getChannel(), method, stub.getCallOptions(), request));
+    }
 
-    Status status();
-
-    NodeList nodes(ListNodesRequest request);
-
-    BackupList backups(ListBackupsRequest request);
-
-    NodeModuleList modules(ListModulesRequest request);
+    public Status status() {
+        return call(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
+    }
 
     /** Uploads a module archive. Returns when the coordinator has stored and verified it. */
-    UploadedModules uploadModules(ModulesHeader header, Path archive, TransferListener listener)
-            throws IOException, InterruptedException;
+    public UploadedModules uploadModules(ModulesHeader header, Path archive, TransferListener listener)
+            throws IOException, InterruptedException {
+        return endpoints.<UploadedModules, IOException, InterruptedException>first(channel -> {
+            Transfer<UploadModulesRequest, UploadedModules> transfer = new Transfer<>(timeout);
+            OperatorGrpc.newStub(channel).uploadModules(transfer);
+            return Upload.modules(transfer, header, archive, listener);
+        });
+    }
 
     /** Uploads a release and its artifact. Returns when the coordinator has stored, verified and recorded it. */
-    Release addRelease(ReleaseHeader header, Path artifact, TransferListener listener)
-            throws IOException, InterruptedException;
-
-    ReleaseList releases(ListReleasesRequest request);
-
-    Release release(GetReleaseRequest request);
-
-    Release withdraw(WithdrawReleaseRequest request);
-
-    RemovedRelease remove(RemoveReleaseRequest request);
+    public Release addRelease(ReleaseHeader header, Path artifact, TransferListener listener)
+            throws IOException, InterruptedException {
+        return endpoints.<Release, IOException, InterruptedException>first(channel -> {
+            Transfer<AddReleaseRequest, Release> transfer = new Transfer<>(timeout);
+            OperatorGrpc.newStub(channel).addRelease(transfer);
+            return Upload.release(transfer, header, artifact, listener);
+        });
+    }
 
     /** Uploads a product's notes. Returns when all are stored and recorded. */
-    NotesImport importNotes(NotesHeader header, List<LocalNote> notes) throws IOException, InterruptedException;
+    public NotesImport importNotes(NotesHeader header, List<LocalNote> notes) throws IOException, InterruptedException {
+        return endpoints.<NotesImport, IOException, InterruptedException>first(channel -> {
+            Transfer<ImportNotesRequest, NotesImport> transfer = new Transfer<>(timeout);
+            OperatorGrpc.newStub(channel).importNotes(transfer);
+            return Upload.notes(transfer, header, notes);
+        });
+    }
 
-    Plan createPlan(CreatePlanRequest request);
-
-    Plan plan(GetPlanRequest request);
-
-    Rollout apply(ApplyPlanRequest request);
-
-    RolloutList rollouts(ListRolloutsRequest request);
-
-    Rollout rollout(GetRolloutRequest request);
-
-    Rollout control(ControlRolloutRequest request);
+    public Plan createPlan(CreatePlanRequest request) {
+        if (request.getFromBackups()) {
+            OptionSupport.requireDataRecord("--from-backups", coordinators());
+        }
+        return OptionSupport.require(request, call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request)));
+    }
 
     /** Starts the finalize phase that an upgrade left pending; returns the new rollout. */
-    Rollout finalizeRollout(FinalizeRolloutRequest request);
-
-    Rollout adoptRecipe(AdoptRecipeRequest request);
-
-    Explanation explain(ExplainRequest request);
+    public Rollout finalizeRollout(FinalizeRolloutRequest request) {
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.finalizeRollout(request));
+    }
 
     /** Lists the problems that need an operator. */
-    Diagnosis diagnose(DiagnoseRequest request);
-
-    /** Lists the notification targets and recent deliveries. */
-    NotificationList notifications(ListNotificationsRequest request);
-
-    /** Sends a test notification to one target and returns the delivery result. */
-    Notification testNotification(TestNotificationRequest request);
+    public Diagnosis diagnose(DiagnoseRequest request) {
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.diagnose(request));
+    }
 
     /** Undoes the leftovers of ended rollouts. */
-    RepairResult repair(RepairRequest request);
+    public RepairResult repair(RepairRequest request) {
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.repair(request));
+    }
 
     /** Records the current state of nodes as their expected state. */
-    NodeList acceptNodes(AcceptNodesRequest request);
+    public NodeList acceptNodes(AcceptNodesRequest request) {
+        if (request.getRestored()) {
+            OptionSupport.requireDataRecord("--restored", coordinators());
+        }
+        return call(stub -> stub.acceptNodes(request));
+    }
 
-    /** Returns the windows with their next openings, the freezes and the global pause. */
-    Calendar calendar(GetCalendarRequest request);
-
-    Window addWindow(AddWindowRequest request);
-
-    Window removeWindow(RemoveFromCalendarRequest request);
-
-    WindowPreview previewWindows(PreviewWindowsRequest request);
-
-    Freeze addFreeze(AddFreezeRequest request);
-
-    Freeze removeFreeze(RemoveFromCalendarRequest request);
-
-    /** Imports a calendar file as windows or freezes. */
-    CalendarImport importCalendar(ImportCalendarRequest request);
-
-    /** Stops every rollout at its next safe point. */
-    Calendar holdAll(HoldAllRequest request);
-
-    Calendar releaseAll(ReleaseAllRequest request);
-
-    CoordinatorList coordinators();
-
-    CoordinatorList addCoordinator(ChangeCoordinatorRequest request);
-
-    CoordinatorList removeCoordinator(ChangeCoordinatorRequest request);
-
-    /** Returns when the leader has stepped down. Its successor may not be known yet. */
-    CoordinatorList stepDown(StepDownRequest request);
+    public CoordinatorList coordinators() {
+        return call(stub -> stub.listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
+    }
 
     /** Streams the rollout's current state and every change from one coordinator. {@link ReconnectingFeed} resubscribes after a failure. */
-    Subscription<Rollout> watch(GetRolloutRequest request);
+    public Subscription<Rollout> watch(GetRolloutRequest request) {
+        return subscribe((stub, observer) -> stub.watchRollout(request, observer));
+    }
 
     /** Checks a script and, unless only a check was requested, runs it. */
-    ScriptAnswer runScript(RunScriptRequest request);
-
-    /** Lists script runs, oldest first. */
-    RunList runs(ListRunsRequest request);
-
-    Run run(GetRunRequest request);
-
-    Run control(ControlRunRequest request);
+    public ScriptAnswer runScript(RunScriptRequest request) {
+        OptionSupport.require(request.getScript(), this::coordinators);
+        return call(stub -> stub.runScript(request));
+    }
 
     /** Streams a script run, like {@link #watch(GetRolloutRequest)}. */
-    Subscription<Run> watch(GetRunRequest request);
+    public Subscription<Run> watch(GetRunRequest request) {
+        return subscribe((stub, observer) -> stub.watchRun(request, observer));
+    }
 
     /** Output of steps, oldest first, from one coordinator. */
-    Subscription<LogChunk> logs(ReadLogsRequest request);
+    public Subscription<LogChunk> logs(ReadLogsRequest request) {
+        return subscribe((stub, observer) -> stub.readLogs(request, observer));
+    }
 
     @Override
-    void close();
+    public void close() {
+        endpoints.close();
+        afterClose.run();
+    }
+
+    private <T> T call(Function<OperatorBlockingStub, T> rpc) {
+        return call(timeout, rpc);
+    }
+
+    private <T> T call(Duration within, Function<OperatorBlockingStub, T> rpc) {
+        return endpoints.<T, RuntimeException, RuntimeException>first(channel -> {
+            try {
+                return rpc.apply(OperatorGrpc.newBlockingStub(channel).withDeadlineAfter(within));
+            } catch (StatusRuntimeException e) {
+                throw CallFailures.of(e);
+            }
+        });
+    }
+
+    private <T> Subscription<T> subscribe(BiConsumer<OperatorStub, StreamObserver<T>> rpc) {
+        StreamSubscription<Object, T> subscription = new StreamSubscription<>(endpoints::left);
+        rpc.accept(OperatorGrpc.newStub(endpoints.channel()), subscription);
+        return subscription;
+    }
 }

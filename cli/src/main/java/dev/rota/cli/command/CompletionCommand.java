@@ -1,8 +1,7 @@
 package dev.rota.cli.command;
 
-import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.exit.ExitCode;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
@@ -17,9 +16,7 @@ import picocli.CommandLine.Spec;
         description = "Print a script that completes commands and options in bash or zsh.",
         footerHeading = "%nExamples:%n",
         footer = {"  source <(rota completion bash)", "  rota completion zsh > ~/.rota-completion.zsh"})
-final class CompletionCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class CompletionCommand extends Subcommand {
     @Spec
     @Nullable CommandSpec spec;
 
@@ -32,14 +29,10 @@ final class CompletionCommand implements Callable<Integer> {
         ZSH
     }
 
-    CompletionCommand(CommandContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() {
         if (spec != null) {
-            context.console().print(AutoComplete.bash("rota", spec.root().commandLine()));
+            context().console().print(AutoComplete.bash("rota", spec.root().commandLine()));
         }
         return ExitCode.DONE.code();
     }

@@ -1,10 +1,9 @@
 package dev.rota.cli.command;
 
-import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.exit.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -20,18 +19,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Show the help for a command. Same as COMMAND --help.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota help plan", "  rota help releases add"})
-final class HelpCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class HelpCommand extends Subcommand {
     @Spec
     @Nullable CommandSpec spec;
 
     @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "The command, optionally with a subcommand.")
     List<String> path = new ArrayList<>();
-
-    HelpCommand(CommandContext context) {
-        this.context = context;
-    }
 
     @Override
     public Integer call() {
@@ -44,7 +37,7 @@ final class HelpCommand implements Callable<Integer> {
                 }
                 command = next;
             }
-            context.console().print(command.getUsageMessage());
+            context().console().print(command.getUsageMessage());
         }
         return ExitCode.DONE.code();
     }

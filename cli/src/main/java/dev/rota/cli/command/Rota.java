@@ -1,5 +1,6 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.access.ConsoleCommand;
 import dev.rota.cli.command.access.IdentitiesCommand;
 import dev.rota.cli.command.access.JoinCommand;
@@ -118,10 +119,10 @@ public final class Rota {
         CommandContext context = new CommandContext(session, options);
         CommandLine rota = new CommandLine(new RotaCommand(options));
         for (String name : names) {
-            rota.addSubcommand(subcommand(name, context));
+            rota.addSubcommand(subcommand(name));
         }
         FailureReporter report = new FailureReporter(context);
-        Converters.register(rota)
+        Converters.register(Subcommand.attach(rota, context))
                 .registerConverter(CompletionCommand.Shell.class, Choices.converter(CompletionCommand.Shell.values()))
                 .setOut(session.out())
                 .setErr(session.err())
@@ -138,117 +139,58 @@ public final class Rota {
         return EmptyValues.refuse(rota);
     }
 
-    private static Object subcommand(String name, CommandContext context) {
+    private static Object subcommand(String name) {
         return switch (name) {
-            case "status" -> new StatusCommand(context);
+            case "status" -> new StatusCommand();
             case "nodes" ->
-                new CommandLine(new NodesCommand(context))
-                        .addSubcommand(new AddNodeCommand(context))
-                        .addSubcommand(new ReplaceNodeCommand(context))
-                        .addSubcommand(new RemoveNodeCommand(context))
-                        .addSubcommand(new BackupsCommand(context))
-                        .addSubcommand(new RestoreCommand(context))
-                        .addSubcommand(new ModulesCommand(context))
-                        .addSubcommand(new AcceptCommand(context));
+                group(new NodesCommand(), new AddNodeCommand(), new ReplaceNodeCommand(), new RemoveNodeCommand(), new BackupsCommand(), new RestoreCommand(), new ModulesCommand(), new AcceptCommand());
             case "releases" ->
-                new CommandLine(new ReleasesCommand())
-                        .addSubcommand(new SourceCommands.Check(context))
-                        .addSubcommand(new SourceCommands.Fetch(context))
-                        .addSubcommand(new AddReleaseCommand(context))
-                        .addSubcommand(new ReleasesCommand.List(context))
-                        .addSubcommand(new ReleasesCommand.Show(context))
-                        .addSubcommand(new ImportNotesCommand(context))
-                        .addSubcommand(new ReviewCommand(context))
-                        .addSubcommand(new WithdrawCommands.Withdraw(context))
-                        .addSubcommand(new WithdrawCommands.Remove(context));
-            case "upgrade" -> new UpgradeCommand(context);
+                group(new ReleasesCommand(), new SourceCommands.Check(), new SourceCommands.Fetch(), new AddReleaseCommand(), new ReleasesCommand.List(), new ReleasesCommand.Show(), new ImportNotesCommand(), new ReviewCommand(), new WithdrawCommands.Withdraw(), new WithdrawCommands.Remove());
+            case "upgrade" -> new UpgradeCommand();
             case "plan" ->
-                new CommandLine(new PlanCommand(context))
-                        .addSubcommand(new PlanCommand.Show(context))
-                        .addSubcommand(new ApproveCommand(context));
+                group(new PlanCommand(), new PlanCommand.Show(), new ApproveCommand());
             case "rehearse" ->
-                new CommandLine(new RehearseCommand(context))
-                        .addSubcommand(new RehearseCommand.Show(context))
-                        .addSubcommand(new RehearseCommand.Cancel(context))
-                        .addSubcommand(new RehearseCommand.OverrideFailure(context));
-            case "self-upgrade" -> new SelfUpgradeCommand(context);
-            case "patch" -> new PatchCommand(context);
-            case "reload" -> new ReloadCommand(context);
-            case "restart" -> new RestartCommand(context);
-            case "apply" -> new ApplyCommand(context);
+                group(new RehearseCommand(), new RehearseCommand.Show(), new RehearseCommand.Cancel(), new RehearseCommand.OverrideFailure());
+            case "self-upgrade" -> new SelfUpgradeCommand();
+            case "patch" -> new PatchCommand();
+            case "reload" -> new ReloadCommand();
+            case "restart" -> new RestartCommand();
+            case "apply" -> new ApplyCommand();
             case "rollouts" ->
-                new CommandLine(new RolloutsCommand())
-                        .addSubcommand(new RolloutsCommand.List(context))
-                        .addSubcommand(new RolloutsCommand.Show(context))
-                        .addSubcommand(new RolloutsCommand.Report(context))
-                        .addSubcommand(new RolloutsCommand.Watch(context))
-                        .addSubcommand(new ControlCommands.Pause(context))
-                        .addSubcommand(new ControlCommands.Resume(context))
-                        .addSubcommand(new ControlCommands.Abort(context))
-                        .addSubcommand(new ControlCommands.Retry(context))
-                        .addSubcommand(new ControlCommands.Rollback(context))
-                        .addSubcommand(new ControlCommands.Skip(context))
-                        .addSubcommand(new ControlCommands.AcceptMigration(context))
-                        .addSubcommand(new ControlCommands.AdoptRecipe(context))
-                        .addSubcommand(new FinalizeCommand(context))
-                        .addSubcommand(new ControlCommands.Confirm(context));
+                group(new RolloutsCommand(), new RolloutsCommand.List(), new RolloutsCommand.Show(), new RolloutsCommand.Report(), new RolloutsCommand.Watch(), new ControlCommands.Pause(), new ControlCommands.Resume(), new ControlCommands.Abort(), new ControlCommands.Retry(), new ControlCommands.Rollback(), new ControlCommands.Skip(), new ControlCommands.AcceptMigration(), new ControlCommands.AdoptRecipe(), new FinalizeCommand(), new ControlCommands.Confirm());
             case "windows" ->
-                new CommandLine(new WindowsCommand(context))
-                        .addSubcommand(new WindowsCommand.List(context))
-                        .addSubcommand(new WindowsCommand.Show(context))
-                        .addSubcommand(new AddWindowCommand(context))
-                        .addSubcommand(new ImportCalendarCommand.Windows(context))
-                        .addSubcommand(new WindowsCommand.Preview(context))
-                        .addSubcommand(new WindowsCommand.Remove(context));
+                group(new WindowsCommand(), new WindowsCommand.List(), new WindowsCommand.Show(), new AddWindowCommand(), new ImportCalendarCommand.Windows(), new WindowsCommand.Preview(), new WindowsCommand.Remove());
             case "freezes" ->
-                new CommandLine(new FreezesCommand(context))
-                        .addSubcommand(new FreezesCommand.List(context))
-                        .addSubcommand(new AddFreezeCommand(context))
-                        .addSubcommand(new ImportCalendarCommand.Freezes(context))
-                        .addSubcommand(new FreezesCommand.Remove(context));
-            case "audit" -> new AuditCommand(context);
-            case "hold" -> new HoldCommand(context);
+                group(new FreezesCommand(), new FreezesCommand.List(), new AddFreezeCommand(), new ImportCalendarCommand.Freezes(), new FreezesCommand.Remove());
+            case "audit" -> new AuditCommand();
+            case "hold" -> new HoldCommand();
             case "run" ->
-                new CommandLine(new RunCommand(context))
-                        .addSubcommand(new RunCommand.Runs(context))
-                        .addSubcommand(new RunCommand.Show(context))
-                        .addSubcommand(new RunCommand.Watch(context))
-                        .addSubcommand(new RunCommand.Confirm(context))
-                        .addSubcommand(new RunCommand.Abort(context));
-            case "why" -> new WhyCommand(context);
-            case "doctor" -> new DoctorCommand(context);
+                group(new RunCommand(), new RunCommand.Runs(), new RunCommand.Show(), new RunCommand.Watch(), new RunCommand.Confirm(), new RunCommand.Abort());
+            case "why" -> new WhyCommand();
+            case "doctor" -> new DoctorCommand();
             case "notifications" ->
-                new CommandLine(new NotificationsCommand(context))
-                        .addSubcommand(new NotificationsCommand.List(context))
-                        .addSubcommand(new NotificationsCommand.Test(context));
-            case "logs" -> new LogsCommand(context);
+                group(new NotificationsCommand(), new NotificationsCommand.List(), new NotificationsCommand.Test());
+            case "logs" -> new LogsCommand();
             case "recipes" ->
-                new CommandLine(new RecipesCommand())
-                        .addSubcommand(new RecipesCommand.List(context))
-                        .addSubcommand(new RecipesCommand.Show(context))
-                        .addSubcommand(new RecipesCommand.New(context))
-                        .addSubcommand(new RecipesCommand.Lint(context));
+                group(new RecipesCommand(), new RecipesCommand.List(), new RecipesCommand.Show(), new RecipesCommand.New(), new RecipesCommand.Lint());
             case "coordinators" ->
-                new CommandLine(new CoordinatorsCommand())
-                        .addSubcommand(new CoordinatorsCommand.List(context))
-                        .addSubcommand(new CoordinatorsCommand.Add(context))
-                        .addSubcommand(new CoordinatorsCommand.Remove(context))
-                        .addSubcommand(new CoordinatorsCommand.StepDown(context));
+                group(new CoordinatorsCommand(), new CoordinatorsCommand.List(), new CoordinatorsCommand.Add(), new CoordinatorsCommand.Remove(), new CoordinatorsCommand.StepDown());
             case "tokens" ->
-                new CommandLine(new TokensCommand())
-                        .addSubcommand(new TokensCommand.Create(context))
-                        .addSubcommand(new TokensCommand.List(context))
-                        .addSubcommand(new TokensCommand.Delete(context));
-            case "console" -> new ConsoleCommand(context);
-            case "join" -> new JoinCommand(context);
+                group(new TokensCommand(), new TokensCommand.Create(), new TokensCommand.List(), new TokensCommand.Delete());
+            case "console" -> new ConsoleCommand();
+            case "join" -> new JoinCommand();
             case "identities" ->
-                new CommandLine(new IdentitiesCommand())
-                        .addSubcommand(new IdentitiesCommand.List(context))
-                        .addSubcommand(new IdentitiesCommand.Revoke(context));
-            case "completion" -> new CompletionCommand(context);
-            case "help" -> new HelpCommand(context);
+                group(new IdentitiesCommand(), new IdentitiesCommand.List(), new IdentitiesCommand.Revoke());
+            case "completion" -> new CompletionCommand();
+            case "help" -> new HelpCommand();
             default -> throw new IllegalArgumentException(name);
         };
+    }
+
+    private static CommandLine group(Object parent, Subcommand... children) {
+        CommandLine group = new CommandLine(parent);
+        Stream.of(children).forEach(group::addSubcommand);
+        return group;
     }
 
     /** Arguments and a command's own options come before the options that all commands share. */

@@ -44,7 +44,7 @@ public final class InProcess implements ClientFactory, AutoCloseable {
                         .directExecutor()
                         .build(),
                 pacer);
-        return new GrpcOperatorClient(endpoints, target.timeout(), () -> {});
+        return new OperatorClient(endpoints, target.timeout(), () -> {});
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rota.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import com.google.protobuf.Message;
 import dev.rota.cli.FakeOperator;
 import dev.rota.cli.Samples;
@@ -45,8 +46,8 @@ class RedirectTest {
     void theLeaderIsAskedAlsoWhenItIsNotInTheList() {
         one.sendsTo("c3:1");
         try (OperatorClient client = open("c1:1", "c2:1")) {
-            assertThat(client.apply(APPLY)).isEqualTo(Samples.started());
-            assertThat(client.apply(APPLY)).isEqualTo(Samples.started());
+            assertThat(client.call(OperatorGrpc.getApplyPlanMethod(), APPLY)).isEqualTo(Samples.started());
+            assertThat(client.call(OperatorGrpc.getApplyPlanMethod(), APPLY)).isEqualTo(Samples.started());
         }
         assertThat(one.requests()).containsExactly(APPLY);
         assertThat(two.requests()).isEmpty();
@@ -74,7 +75,7 @@ class RedirectTest {
         one.sendsTo("c2:1");
         two.sendsTo("c1:1");
         try (OperatorClient client = open("c1:1", "c2:1", "c3:1")) {
-            assertThat(client.apply(APPLY)).isEqualTo(Samples.started());
+            assertThat(client.call(OperatorGrpc.getApplyPlanMethod(), APPLY)).isEqualTo(Samples.started());
         }
         assertThat(one.requests().size() + two.requests().size()).isLessThanOrEqualTo(8);
     }
@@ -89,7 +90,7 @@ class RedirectTest {
             }
         });
         try (OperatorClient client = open("c1:1", "c2:1")) {
-            assertThat(client.apply(APPLY)).isEqualTo(Samples.started());
+            assertThat(client.call(OperatorGrpc.getApplyPlanMethod(), APPLY)).isEqualTo(Samples.started());
         }
     }
 
@@ -98,7 +99,7 @@ class RedirectTest {
         one.sendsTo("");
         try (OperatorClient client = open("c1:1")) {
             assertThatExceptionOfType(CommandFailure.class)
-                    .isThrownBy(() -> client.apply(APPLY))
+                    .isThrownBy(() -> client.call(OperatorGrpc.getApplyPlanMethod(), APPLY))
                     .satisfies(failure -> {
                         assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_COORDINATOR);
                         assertThat(failure.rotaCode()).isEqualTo("NOT_LEADER");
@@ -113,7 +114,7 @@ class RedirectTest {
         one.sendsTo("c9:1");
         two.leads();
         try (OperatorClient client = open("c1:1", "c2:1")) {
-            assertThat(client.apply(APPLY)).isEqualTo(Samples.started());
+            assertThat(client.call(OperatorGrpc.getApplyPlanMethod(), APPLY)).isEqualTo(Samples.started());
         }
     }
 
@@ -121,7 +122,7 @@ class RedirectTest {
     void whatIsNoAddressIsNotFollowed() {
         one.sendsTo("somewhere");
         try (OperatorClient client = open("c1:1", "c2:1")) {
-            assertThat(client.apply(APPLY)).isEqualTo(Samples.started());
+            assertThat(client.call(OperatorGrpc.getApplyPlanMethod(), APPLY)).isEqualTo(Samples.started());
         }
         assertThat(two.requests()).containsExactly(APPLY);
     }

@@ -1,11 +1,9 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.KnownCertificate;
-import dev.rota.coordinator.grpc.access.AccessEndpoint;
-import dev.rota.coordinator.grpc.access.EnrollmentEndpoint;
-import dev.rota.coordinator.grpc.access.RenewalEndpoint;
 import dev.rota.coordinator.grpc.peer.AuthoritySharing;
 import dev.rota.coordinator.grpc.peer.PeerClients;
 import dev.rota.coordinator.grpc.transport.RevocationGuard;
@@ -55,11 +53,11 @@ record AccessWiring(List<BindableService> services, RevocationGuard guard) {
         EnrollmentService enrollment = new EnrollmentService(gate, records, issuer, c.nodeChanges()::admit, clock);
         return new AccessWiring(
                 List.of(
-                        new AccessEndpoint(
+                        OperatorServices.access(
                                 new TokenService(gate, records, issuer, clock),
                                 new IdentityService(gate, records, clock)),
-                        new EnrollmentEndpoint(enrollment),
-                        new RenewalEndpoint(enrollment),
+                        OperatorServices.enrollment(enrollment),
+                        OperatorServices.renewal(enrollment),
                         sharing),
                 guard);
     }

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.grpc.operator.OperatorServices;
+import io.grpc.BindableService;
+import java.util.List;
 import dev.rota.coordinator.app.common.DataLayout;
-import dev.rota.coordinator.grpc.audit.ApprovalEndpoint;
-import dev.rota.coordinator.grpc.audit.AuditEndpoint;
-import dev.rota.coordinator.grpc.audit.AuditEndpoints;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;
 import dev.rota.coordinator.grpc.audit.PeerRecordsClient;
 import dev.rota.coordinator.grpc.audit.PeerRecordsEndpoint;
@@ -73,7 +73,7 @@ final class AuditWiring {
     }
 
     /** Starts the periodic work, and returns the services. */
-    AuditEndpoints start(
+    List<BindableService> start(
             PeerRecordsClient.Channels peerChannels,
             AuditService audit,
             ApprovalService approvals,
@@ -93,8 +93,8 @@ final class AuditWiring {
                 StepLogReplicator.TICK.toMillis(),
                 new StepLogReplicator(state, coordinator.members(), logs, peers)::replicate);
 
-        return new AuditEndpoints(
-                new AuditEndpoint(audit), new ApprovalEndpoint(approvals), new PeerRecordsEndpoint(recorder, logs));
+        return List.of(
+                OperatorServices.audit(audit), OperatorServices.approvals(approvals), new PeerRecordsEndpoint(recorder, logs));
     }
 
     private static void repeat(ScheduledExecutorService thread, long millis, Runnable task) {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
@@ -11,12 +12,6 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.agent.AgentLinkService;
 import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
-import dev.rota.coordinator.grpc.console.ConsoleEndpoint;
-import dev.rota.coordinator.grpc.operator.InventoryEndpoint;
-import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
-import dev.rota.coordinator.grpc.operator.RehearsalEndpoint;
-import dev.rota.coordinator.grpc.operator.ReleaseSourceEndpoint;
-import dev.rota.coordinator.grpc.operator.ReviewEndpoint;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
@@ -153,23 +148,22 @@ public final class CoordinatorApp implements AutoCloseable {
         coordinator.startScripts(operations);
         OperatorApi api = OperatorWiring.create(
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
-        OperatorEndpoint operators = new OperatorEndpoint(api);
+        BindableService operators = OperatorServices.operator(api);
         AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());
-        services.addAll(List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service()));
+        services.addAll(List.of(agentLink, operators, OperatorServices.inventory(api.inventory()), peers.service()));
         ConsoleServices shared = shared(coordinator, api, audit, peers, watchers);
-        services.add(new ReviewEndpoint(shared.reviews()));
-        services.add(new RehearsalEndpoint(shared.rehearsals()));
+        services.add(OperatorServices.reviews(shared.reviews()));
+        services.add(OperatorServices.rehearsals(shared.rehearsals()));
         ReleaseSources sources = new PublishedReleases(
                 artifacts, DataLayout.downloads(config.data()), ReleaseCheck::problem, System.getenv(), clock);
-        services.add(new ReleaseSourceEndpoint(OperatorWiring.sources(
+        services.add(OperatorServices.sources(OperatorWiring.sources(
                 coordinator, coordinator.startReleases(sources, catalogue, operations, watchers), watchers)));
-        services.addAll(audit.start(peers.clients()::channel, shared.audit(), shared.approvals(), resources)
-                .all());
+        services.addAll(audit.start(peers.clients()::channel, shared.audit(), shared.approvals(), resources));
         Optional<ConsoleServer> console = config.web().isEmpty()
                 ? Optional.empty()
                 : Optional.of(resources.add(new ConsoleServer(config.web().get(), shared)));
-        services.add(new ConsoleEndpoint(
+        services.add(OperatorServices.console(
                 shared.sessions(),
                 () -> console.map(ConsoleServer::fingerprint).orElse(""),
                 (caller, q) -> new ReportRenderer(shared).compressed(caller, q)));

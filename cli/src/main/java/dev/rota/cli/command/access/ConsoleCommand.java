@@ -1,7 +1,6 @@
 package dev.rota.cli.command.access;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.TimeFormat;
@@ -25,10 +24,6 @@ import picocli.CommandLine.Command;
 public final class ConsoleCommand extends RemoteCommand {
     private static final int TOKEN_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
-
-    public ConsoleCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     protected ExitCode run(OperatorClient client) {

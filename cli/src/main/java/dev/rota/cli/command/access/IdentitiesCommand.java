@@ -1,7 +1,6 @@
 package dev.rota.cli.command.access;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
@@ -30,10 +29,6 @@ public final class IdentitiesCommand extends CommandGroup {
             footer = {"  rota identities list"})
     public static final class List extends RemoteCommand {
 
-        public List(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context()
@@ -61,10 +56,6 @@ public final class IdentitiesCommand extends CommandGroup {
 
         @Option(names = "--kind", paramLabel = "KIND", description = "agent or operator, if both have this name.")
         String kind = "";
-
-        public Revoke(CommandContext context) {
-            super(context);
-        }
 
         @Override
         protected ExitCode run(OperatorClient client) {

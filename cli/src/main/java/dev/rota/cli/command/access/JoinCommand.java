@@ -1,7 +1,7 @@
 package dev.rota.cli.command.access;
 
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.client.Address;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RememberedCoordinators;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,9 +24,7 @@ import picocli.CommandLine.Option;
                 "Run the line that 'rota tokens create --operator' printed. It makes your key, stores your certificate in the identity directory and remembers the coordinators.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota join --coordinator c1:7443 --token TOKEN --ca-fingerprint SHA256"})
-public final class JoinCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class JoinCommand extends Subcommand {
     @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "The single-use join token.")
     String token = "";
 
@@ -41,13 +38,9 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(names = "--replace", description = "Replace the identity that the directory already holds.")
     boolean replace;
 
-    public JoinCommand(CommandContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Path directory = context.identity();
+        Path directory = context().identity();
         IdentityFiles files = IdentityFiles.in(directory);
         if (!replace && Files.exists(files.key())) {
             throw CommandFailure.of(
@@ -58,7 +51,7 @@ public final class JoinCommand implements Callable<Integer> {
         IssuedCertificate issued;
         try {
             issued = Enrollment.with(
-                            context.coordinators().stream()
+                            context().coordinators().stream()
                                     .map(Address::toString)
                                     .toList(),
                             fingerprint)
@@ -67,7 +60,7 @@ public final class JoinCommand implements Callable<Integer> {
             throw CommandFailure.refused(exitCode(e.reason()), String.valueOf(e.getMessage()), "", e);
         }
         RememberedCoordinators.write(directory, issued.getCoordinatorsList());
-        return context.show(
+        return context().show(
                         issued,
                         (answer, page) -> "joined as operator " + answer.getName() + " (" + answer.getRole()
                                 + "); the identity is in " + directory + "\n")

@@ -2,7 +2,6 @@ package dev.rota.cli.command.access;
 
 import dev.rota.cli.client.Address;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
@@ -72,10 +71,6 @@ public final class TokensCommand extends CommandGroup {
                 description = "How long the token is valid, at most 7 days (default: ${DEFAULT-VALUE}).")
         Duration lifetime = Duration.ofMinutes(15);
 
-        public Create(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             byte[] random = new byte[TOKEN_BYTES];
@@ -115,10 +110,6 @@ public final class TokensCommand extends CommandGroup {
             footer = {"  rota tokens list"})
     public static final class List extends RemoteCommand {
 
-        public List(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context()
@@ -138,10 +129,6 @@ public final class TokensCommand extends CommandGroup {
     public static final class Delete extends RemoteCommand {
         @Parameters(paramLabel = "ID", description = "The token's id, as in 'rota tokens list'.")
         String id = "";
-
-        public Delete(CommandContext context) {
-            super(context);
-        }
 
         @Override
         protected ExitCode run(OperatorClient client) {

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.admin;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.NodesView;
@@ -34,10 +33,6 @@ public final class AcceptCommand extends RemoteCommand {
             description = "The data was restored to the format of the running release, so the next upgrade must"
                     + " migrate it again.")
     boolean restored;
-
-    public AcceptCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     protected ExitCode run(OperatorClient client) {

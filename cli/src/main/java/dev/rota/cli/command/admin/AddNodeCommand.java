@@ -1,7 +1,7 @@
 package dev.rota.cli.command.admin;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
@@ -59,10 +59,6 @@ public final class AddNodeCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    public AddNodeCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         AddNodeRequest.Builder request = AddNodeRequest.newBuilder()
@@ -87,7 +83,7 @@ public final class AddNodeCommand extends RemoteCommand {
 
     /** The cluster, if it has the node with the given settings. */
     private Optional<InventoryChange> existing(OperatorClient client) {
-        List<Node> all = client.nodes(ListNodesRequest.getDefaultInstance()).getNodesList();
+        List<Node> all = client.call(OperatorGrpc.getListNodesMethod(), ListNodesRequest.getDefaultInstance()).getNodesList();
         List<Node> members =
                 all.stream().filter(n -> n.getCluster().equals(cluster)).toList();
         String hostName = all.stream()

@@ -2,7 +2,6 @@ package dev.rota.cli.command.admin;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.LengthConverter;
 import dev.rota.cli.command.option.TimeArgument;
@@ -93,10 +92,6 @@ public final class AuditCommand extends RemoteCommand {
                 throw wrong;
             }
         }
-    }
-
-    public AuditCommand(CommandContext context) {
-        super(context);
     }
 
     @Override

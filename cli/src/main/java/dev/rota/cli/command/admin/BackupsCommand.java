@@ -1,7 +1,7 @@
 package dev.rota.cli.command.admin;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.BackupsView;
@@ -26,13 +26,9 @@ public final class BackupsCommand extends RemoteCommand {
             description = "Only this cluster or node. Default: all.")
     String subject = "";
 
-    public BackupsCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
-        BackupList found = client.backups(
+        BackupList found = client.call(OperatorGrpc.getListBackupsMethod(), 
                 ListBackupsRequest.newBuilder().setSubject(subject).build());
         context().show(found, BackupsView::text);
         return found.getProblemsCount() == 0 ? ExitCode.DONE : ExitCode.HELD;

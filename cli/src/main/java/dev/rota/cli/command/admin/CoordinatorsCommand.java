@@ -1,7 +1,7 @@
 package dev.rota.cli.command.admin;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -37,10 +37,6 @@ public final class CoordinatorsCommand extends CommandGroup {
             footerHeading = "%nExamples:%n",
             footer = {"  rota coordinators list", "  rota coordinators list --output json"})
     public static final class List extends RemoteCommand {
-        public List(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context().show(client.coordinators(), CoordinatorsView::text);
@@ -57,13 +53,9 @@ public final class CoordinatorsCommand extends CommandGroup {
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators add rota-4")
     public static final class Add extends OneCoordinator {
-        public Add(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
-            ExitCode done = context().show(client.addCoordinator(request()), CoordinatorsView::text);
+            ExitCode done = context().show(client.call(OperatorGrpc.getAddCoordinatorMethod(), request()), CoordinatorsView::text);
             context().console().note(FILES + "add " + name + " to 'coordinators' in each");
             return done;
         }
@@ -78,13 +70,9 @@ public final class CoordinatorsCommand extends CommandGroup {
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators remove rota-2")
     public static final class Remove extends OneCoordinator {
-        public Remove(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
-            ExitCode done = context().show(client.removeCoordinator(request()), CoordinatorsView::text);
+            ExitCode done = context().show(client.call(OperatorGrpc.getRemoveCoordinatorMethod(), request()), CoordinatorsView::text);
             context().console().note(FILES + "stop " + name + " permanently and remove it from 'coordinators' in each");
             return done;
         }
@@ -98,14 +86,10 @@ public final class CoordinatorsCommand extends CommandGroup {
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators step-down")
     public static final class StepDown extends RemoteCommand {
-        public StepDown(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) throws InterruptedException {
             long term = client.coordinators().getTerm();
-            client.stepDown(StepDownRequest.newBuilder()
+            client.call(OperatorGrpc.getStepDownMethod(), StepDownRequest.newBuilder()
                     .setRequestId(context().requestId())
                     .setTerm(term)
                     .build());
@@ -133,10 +117,6 @@ public final class CoordinatorsCommand extends CommandGroup {
     abstract static class OneCoordinator extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The coordinator's name, as in its configuration.")
         String name = "";
-
-        OneCoordinator(CommandContext context) {
-            super(context);
-        }
 
         final ChangeCoordinatorRequest request() {
             return ChangeCoordinatorRequest.newBuilder()

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.admin;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -62,10 +61,6 @@ public final class DoctorCommand extends RemoteCommand {
 
     @Option(names = "--wait", description = "With --fix: follow the rollout until it ends or needs an operator.")
     boolean wait;
-
-    public DoctorCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() {

@@ -1,7 +1,7 @@
 package dev.rota.cli.command.admin;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.plan.ModulesView;
@@ -33,13 +33,9 @@ public final class ModulesCommand extends RemoteCommand {
             description = "Only modules whose loaded version differs from the installed one, or between nodes.")
     boolean changed;
 
-    public ModulesCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
-        NodeModuleList found = client.modules(ListModulesRequest.newBuilder()
+        NodeModuleList found = client.call(OperatorGrpc.getListModulesMethod(), ListModulesRequest.newBuilder()
                 .setSubject(subject)
                 .setChanged(changed)
                 .build());

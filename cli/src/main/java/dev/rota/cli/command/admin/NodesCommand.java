@@ -1,7 +1,7 @@
 package dev.rota.cli.command.admin;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.NodesView;
@@ -33,15 +33,11 @@ public final class NodesCommand extends RemoteCommand {
             description = "Only this cluster. Default: all.")
     String cluster = "";
 
-    public NodesCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         return context()
                 .show(
-                        client.nodes(ListNodesRequest.newBuilder()
+                        client.call(OperatorGrpc.getListNodesMethod(), ListNodesRequest.newBuilder()
                                 .setCluster(cluster)
                                 .build()),
                         NodesView::text);

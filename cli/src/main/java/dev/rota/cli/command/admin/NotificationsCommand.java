@@ -1,5 +1,6 @@
 package dev.rota.cli.command.admin;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -63,12 +64,8 @@ public final class NotificationsCommand extends RemoteCommand {
                     .setTarget(to)
                     .setCount(count)
                     .build();
-            return context.show(client.notifications(request), NotificationsView::text);
+            return context.show(client.call(OperatorGrpc.getListNotificationsMethod(), request), NotificationsView::text);
         }
-    }
-
-    public NotificationsCommand(CommandContext context) {
-        super(context);
     }
 
     @Override
@@ -91,10 +88,6 @@ public final class NotificationsCommand extends RemoteCommand {
     public static final class List extends RemoteCommand {
         @Mixin
         final Which which = new Which();
-
-        public List(CommandContext context) {
-            super(context);
-        }
 
         @Override
         public void validate() {
@@ -119,13 +112,9 @@ public final class NotificationsCommand extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The target, as listed by 'rota notifications'.")
         String name = "";
 
-        public Test(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
-            Notification sent = client.testNotification(
+            Notification sent = client.call(OperatorGrpc.getTestNotificationMethod(), 
                     TestNotificationRequest.newBuilder().setTarget(name).build());
             context().show(sent, NotificationsView::tested);
             return sent.getResult().equals("delivered") ? ExitCode.DONE : ExitCode.HELD;

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.admin;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
@@ -28,10 +27,6 @@ public final class RemoveNodeCommand extends RemoteCommand {
 
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
-
-    public RemoveNodeCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     protected ExitCode run(OperatorClient client) {

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.admin;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.InventoryChangeView;
@@ -38,10 +37,6 @@ public final class ReplaceNodeCommand extends RemoteCommand {
             paramLabel = "ZONE",
             description = "The new machine's zone; \"\" for none. Default: the old one's.")
     @Nullable String zone;
-
-    public ReplaceNodeCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     protected ExitCode run(OperatorClient client) {

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.admin;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.base.WindowZones;
 import dev.rota.cli.exit.ExitCode;
@@ -19,10 +18,6 @@ import picocli.CommandLine.Command;
         footerHeading = "%nExamples:%n",
         footer = {"  rota status", "  rota status --output json"})
 public final class StatusCommand extends RemoteCommand {
-    public StatusCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         Status status = client.status();

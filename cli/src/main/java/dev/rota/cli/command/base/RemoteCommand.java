@@ -3,20 +3,9 @@ package dev.rota.cli.command.base;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.exit.ExitCode;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 
 /** Base class for commands that call a coordinator. */
-public abstract class RemoteCommand implements Callable<Integer> {
-    private final CommandContext context;
-
-    public RemoteCommand(CommandContext context) {
-        this.context = context;
-    }
-
-    public final CommandContext context() {
-        return context;
-    }
-
+public abstract class RemoteCommand extends Subcommand {
     /** Validates the arguments before connecting. */
     public void validate() throws IOException {}
 
@@ -25,10 +14,10 @@ public abstract class RemoteCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws IOException, InterruptedException {
         validate();
-        try (OperatorClient client = context.connect()) {
+        try (OperatorClient client = context().connect()) {
             ExitCode result = run(client);
             if (result != ExitCode.INTERRUPTED) {
-                IdentityRenewal.renewIfDue(context, client);
+                IdentityRenewal.renewIfDue(context(), client);
             }
             return result.code();
         }

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.base;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.wire.operator.v1.Binding;
@@ -39,7 +40,7 @@ public final class WindowZones {
         GetCalendarRequest request =
                 GetCalendarRequest.newBuilder().setOpenings(1).build();
         try {
-            List<String> zones = client.calendar(request).getWindowsList().stream()
+            List<String> zones = client.call(OperatorGrpc.getGetCalendarMethod(), request).getWindowsList().stream()
                     .filter(window ->
                             binding.getWindow().isEmpty() || window.getName().equals(binding.getWindow()))
                     .map(Window::getZone)

@@ -1,8 +1,8 @@
 package dev.rota.cli.command.calendar;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import com.google.protobuf.util.Timestamps;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.LengthConverter;
@@ -108,10 +108,6 @@ public final class AddFreezeCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    public AddFreezeCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         ZoneId clocks = zone == null ? context().session().clock().getZone() : zone;
@@ -149,7 +145,7 @@ public final class AddFreezeCommand extends RemoteCommand {
 
     /** The same freeze. Starts that have both passed count as equal. */
     private Optional<Freeze> existing(OperatorClient client, Freeze wanted) {
-        Calendar calendar = client.calendar(GetCalendarRequest.getDefaultInstance());
+        Calendar calendar = client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance());
         Predicate<Freeze> begun = f -> Timestamps.compare(f.getFrom(), calendar.getNow()) <= 0;
         return calendar.getFreezesList().stream()
                 .filter(f -> (name.isEmpty() || f.getName().equals(name))
@@ -163,7 +159,7 @@ public final class AddFreezeCommand extends RemoteCommand {
     private ExitCode add(OperatorClient client, Freeze freeze, ZoneId clocks) {
         return context()
                 .show(
-                        client.addFreeze(AddFreezeRequest.newBuilder()
+                        client.call(OperatorGrpc.getAddFreezeMethod(), AddFreezeRequest.newBuilder()
                                 .setRequestId(context().requestId())
                                 .setFreeze(freeze)
                                 .setReplace(replace)
@@ -177,7 +173,7 @@ public final class AddFreezeCommand extends RemoteCommand {
         if (!from.relative() && (end.to == null || !end.to.relative())) {
             return here;
         }
-        Calendar calendar = client.calendar(GetCalendarRequest.getDefaultInstance());
+        Calendar calendar = client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance());
         return calendar.hasNow() ? Instant.ofEpochMilli(Timestamps.toMillis(calendar.getNow())) : here;
     }
 }

@@ -1,7 +1,7 @@
 package dev.rota.cli.command.calendar;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.LengthConverter;
@@ -121,10 +121,6 @@ public final class AddWindowCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    public AddWindowCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     public void validate() {
         require(recurrence.problem().isEmpty(), recurrence.problem());
@@ -153,7 +149,7 @@ public final class AddWindowCommand extends RemoteCommand {
         try {
             return ifNeeded.unlessFound(
                     context(),
-                    () -> client.calendar(GetCalendarRequest.getDefaultInstance()).getWindowsList().stream()
+                    () -> client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()).getWindowsList().stream()
                             .filter(stored -> same(stored, window))
                             .findFirst(),
                     "window " + name + " exists",
@@ -173,11 +169,11 @@ public final class AddWindowCommand extends RemoteCommand {
                     .setCount(SHOWN)
                     .build();
             return context()
-                    .show(client.previewWindows(request), (preview, page) -> WindowsView.draft(window, preview, page));
+                    .show(client.call(OperatorGrpc.getPreviewWindowsMethod(), request), (preview, page) -> WindowsView.draft(window, preview, page));
         }
         return context()
                 .show(
-                        client.addWindow(AddWindowRequest.newBuilder()
+                        client.call(OperatorGrpc.getAddWindowMethod(), AddWindowRequest.newBuilder()
                                 .setRequestId(context().requestId())
                                 .setWindow(window)
                                 .setReplace(replace)

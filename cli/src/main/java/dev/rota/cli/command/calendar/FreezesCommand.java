@@ -1,5 +1,6 @@
 package dev.rota.cli.command.calendar;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
@@ -33,17 +34,13 @@ import picocli.CommandLine.Parameters;
             "  rota freezes remove freeze-1"
         })
 public final class FreezesCommand extends RemoteCommand {
-    public FreezesCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         return list(context(), client);
     }
 
     private static ExitCode list(CommandContext context, OperatorClient client) {
-        return context.show(client.calendar(GetCalendarRequest.getDefaultInstance()), FreezesView::text);
+        return context.show(client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()), FreezesView::text);
     }
 
     @Command(
@@ -53,10 +50,6 @@ public final class FreezesCommand extends RemoteCommand {
             footerHeading = "%nExamples:%n",
             footer = {"  rota freezes list", "  rota freezes list --output json"})
     public static final class List extends RemoteCommand {
-        public List(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return list(context(), client);
@@ -76,10 +69,6 @@ public final class FreezesCommand extends RemoteCommand {
         @Mixin
         IfNeeded ifNeeded = new IfNeeded();
 
-        public Remove(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             RemoveFromCalendarRequest request = RemoveFromCalendarRequest.newBuilder()
@@ -89,7 +78,7 @@ public final class FreezesCommand extends RemoteCommand {
             return ifNeeded.unlessAbsent(
                     context(),
                     RefusalCode.NO_FREEZE,
-                    () -> context().show(client.removeFreeze(request), FreezesView::removed));
+                    () -> context().show(client.call(OperatorGrpc.getRemoveFreezeMethod(), request), FreezesView::removed));
         }
     }
 }

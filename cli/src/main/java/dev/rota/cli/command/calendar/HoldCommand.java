@@ -1,7 +1,7 @@
 package dev.rota.cli.command.calendar;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -51,15 +51,11 @@ public final class HoldCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    public HoldCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         return ifNeeded.unlessFound(
                 context(),
-                () -> Optional.of(client.calendar(GetCalendarRequest.getDefaultInstance()))
+                () -> Optional.of(client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()))
                         .filter(this::holds),
                 change != null && change.release ? "there is no global pause" : "all rollouts are paused",
                 () -> show(client));
@@ -76,7 +72,7 @@ public final class HoldCommand extends RemoteCommand {
 
     private ExitCode show(OperatorClient client) {
         Calendar calendar = change == null
-                ? client.calendar(GetCalendarRequest.getDefaultInstance())
+                ? client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance())
                 : change.reason == null ? release(client) : hold(client, change.reason);
         if (change != null && change.release && !context().json()) {
             context().console().note("Released the global pause.");
@@ -85,14 +81,14 @@ public final class HoldCommand extends RemoteCommand {
     }
 
     private Calendar hold(OperatorClient client, String reason) {
-        return client.holdAll(HoldAllRequest.newBuilder()
+        return client.call(OperatorGrpc.getHoldAllMethod(), HoldAllRequest.newBuilder()
                 .setRequestId(context().requestId())
                 .setReason(reason)
                 .build());
     }
 
     private Calendar release(OperatorClient client) {
-        return client.releaseAll(ReleaseAllRequest.newBuilder()
+        return client.call(OperatorGrpc.getReleaseAllMethod(), ReleaseAllRequest.newBuilder()
                 .setRequestId(context().requestId())
                 .build());
     }
@@ -100,7 +96,7 @@ public final class HoldCommand extends RemoteCommand {
     /** The active rollouts. A failure is only reported, because the requested change has already taken effect. */
     private List<Rollout> underWay(OperatorClient client) {
         try {
-            return client.rollouts(
+            return client.call(OperatorGrpc.getListRolloutsMethod(), 
                             ListRolloutsRequest.newBuilder().setActiveOnly(true).build())
                     .getRolloutsList();
         } catch (CommandFailure failure) {

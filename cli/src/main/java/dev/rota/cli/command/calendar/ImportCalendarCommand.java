@@ -1,8 +1,8 @@
 package dev.rota.cli.command.calendar;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import com.google.protobuf.ByteString;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -60,8 +60,7 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    ImportCalendarCommand(CommandContext context, boolean freezes) {
-        super(context);
+    ImportCalendarCommand(boolean freezes) {
         this.freezes = freezes;
     }
 
@@ -80,7 +79,7 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        CalendarImport done = client.importCalendar(ImportCalendarRequest.newBuilder()
+        CalendarImport done = client.call(OperatorGrpc.getImportCalendarMethod(), ImportCalendarRequest.newBuilder()
                 .setRequestId(context().requestId())
                 .setFile(content)
                 .setFreezes(freezes)
@@ -133,8 +132,8 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                 "      | rota windows import /dev/stdin --prune"
             })
     public static final class Windows extends ImportCalendarCommand {
-        public Windows(CommandContext context) {
-            super(context, false);
+        public Windows() {
+            super(false);
         }
     }
 
@@ -153,8 +152,8 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                 "  rota freezes import sales.ics --prefix shop --cluster shop --prune"
             })
     public static final class Freezes extends ImportCalendarCommand {
-        public Freezes(CommandContext context) {
-            super(context, true);
+        public Freezes() {
+            super(true);
         }
     }
 }

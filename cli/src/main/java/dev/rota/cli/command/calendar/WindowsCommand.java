@@ -1,5 +1,6 @@
 package dev.rota.cli.command.calendar;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
@@ -43,17 +44,13 @@ import picocli.CommandLine.Parameters;
             "  rota plan chat --to 24.02 --in-window sunday"
         })
 public final class WindowsCommand extends RemoteCommand {
-    public WindowsCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         return list(context(), client);
     }
 
     private static ExitCode list(CommandContext context, OperatorClient client) {
-        return context.show(client.calendar(GetCalendarRequest.getDefaultInstance()), WindowsView::text);
+        return context.show(client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()), WindowsView::text);
     }
 
     @Command(
@@ -63,10 +60,6 @@ public final class WindowsCommand extends RemoteCommand {
             footerHeading = "%nExamples:%n",
             footer = {"  rota windows list", "  rota windows list --output json"})
     public static final class List extends RemoteCommand {
-        public List(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return list(context(), client);
@@ -82,13 +75,9 @@ public final class WindowsCommand extends RemoteCommand {
     public static final class Show extends OneWindow {
         private static final int OPENINGS = 10;
 
-        public Show(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
-            Calendar calendar = client.calendar(
+            Calendar calendar = client.call(OperatorGrpc.getGetCalendarMethod(), 
                     GetCalendarRequest.newBuilder().setOpenings(OPENINGS).build());
             Window window = calendar.getWindowsList().stream()
                     .filter(w -> w.getName().equals(name))
@@ -140,10 +129,6 @@ public final class WindowsCommand extends RemoteCommand {
                 description = "Only windows that apply to this cluster.")
         String cluster = "";
 
-        public Preview(CommandContext context) {
-            super(context);
-        }
-
         @Override
         public void validate() {
             if (count < 1 || count > MOST) {
@@ -158,7 +143,7 @@ public final class WindowsCommand extends RemoteCommand {
                     .setCluster(cluster)
                     .setCount(count)
                     .build();
-            return context().show(client.previewWindows(request), PreviewView::text);
+            return context().show(client.call(OperatorGrpc.getPreviewWindowsMethod(), request), PreviewView::text);
         }
     }
 
@@ -178,10 +163,6 @@ public final class WindowsCommand extends RemoteCommand {
         @Mixin
         IfNeeded ifNeeded = new IfNeeded();
 
-        public Remove(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             RemoveFromCalendarRequest request = RemoveFromCalendarRequest.newBuilder()
@@ -192,16 +173,12 @@ public final class WindowsCommand extends RemoteCommand {
             return ifNeeded.unlessAbsent(
                     context(),
                     RefusalCode.NO_WINDOW,
-                    () -> context().show(client.removeWindow(request), WindowsView::removed));
+                    () -> context().show(client.call(OperatorGrpc.getRemoveWindowMethod(), request), WindowsView::removed));
         }
     }
 
     abstract static class OneWindow extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The window's name.")
         String name = "";
-
-        OneWindow(CommandContext context) {
-            super(context);
-        }
     }
 }

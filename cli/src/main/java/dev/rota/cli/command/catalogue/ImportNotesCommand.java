@@ -1,7 +1,6 @@
 package dev.rota.cli.command.catalogue;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -48,10 +47,6 @@ public final class ImportNotesCommand extends RemoteCommand {
 
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
-
-    public ImportNotesCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() throws IOException {

@@ -1,6 +1,6 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,21 +64,15 @@ public final class RecipesCommand extends CommandGroup {
                     + " default and must be set on every agent.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes list", "  rota recipes list --recipes /etc/rota/recipes"})
-    public static final class List implements Callable<Integer> {
-        private final CommandContext context;
-
+    public static final class List extends Subcommand {
         @Mixin
         final Directory directory = new Directory();
-
-        public List(CommandContext context) {
-            this.context = context;
-        }
 
         @Override
         public Integer call() {
             RecipeList.Builder list = RecipeList.newBuilder();
             directory.load().all().forEach(recipe -> list.addRecipes(summary(recipe)));
-            return context.show(list.build(), RecipesView::list).code();
+            return context().show(list.build(), RecipesView::list).code();
         }
     }
 
@@ -90,18 +83,12 @@ public final class RecipesCommand extends CommandGroup {
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes show mattermost", "  rota recipes show ejabberd > /etc/rota/recipes/ejabberd.yaml"
             })
-    public static final class Show implements Callable<Integer> {
-        private final CommandContext context;
-
+    public static final class Show extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The recipe.")
         String name = "";
 
         @Mixin
         final Directory directory = new Directory();
-
-        public Show(CommandContext context) {
-            this.context = context;
-        }
 
         @Override
         public Integer call() {
@@ -112,7 +99,7 @@ public final class RecipesCommand extends CommandGroup {
                             ExitCode.NOT_FOUND,
                             "there is no recipe '" + name + "'",
                             "list them with: rota recipes list"));
-            return context.show(
+            return context().show(
                             RecipeText.newBuilder()
                                     .setRecipe(summary(recipe))
                                     .setText(Recipes.text(recipe))
@@ -130,9 +117,7 @@ public final class RecipesCommand extends CommandGroup {
                     + " the manual.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes new shop", "  rota recipes new shop --to /etc/rota/recipes"})
-    public static final class New implements Callable<Integer> {
-        private final CommandContext context;
-
+    public static final class New extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "Name of the product: lower-case letters, digits and -.")
         String name = "";
 
@@ -142,10 +127,6 @@ public final class RecipesCommand extends CommandGroup {
                 defaultValue = "",
                 description = "Directory for the file. Default: the current directory.")
         Path directory = Path.of("");
-
-        public New(CommandContext context) {
-            this.context = context;
-        }
 
         @Override
         public Integer call() throws IOException {
@@ -163,8 +144,8 @@ public final class RecipesCommand extends CommandGroup {
                         ExitCode.REFUSED, file + " already exists", "remove it, or choose another name");
             }
             Files.writeString(file, Recipes.begun(name), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            context.console().print("wrote " + file + "\n");
-            context.console().note("hint: edit it, then run: rota recipes lint " + file);
+            context().console().print("wrote " + file + "\n");
+            context().console().note("hint: edit it, then run: rota recipes lint " + file);
             return ExitCode.DONE.code();
         }
     }
@@ -177,18 +158,12 @@ public final class RecipesCommand extends CommandGroup {
                     + " errors, and with --strict also on warnings.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes lint shop.yaml", "  rota recipes lint --strict /etc/rota/recipes/*.yaml"})
-    public static final class Lint implements Callable<Integer> {
-        private final CommandContext context;
-
+    public static final class Lint extends Subcommand {
         @Parameters(arity = "1..*", paramLabel = "FILE", description = "The recipes.")
         java.util.List<Path> files = java.util.List.of();
 
         @Option(names = "--strict", description = "Treat warnings as errors.")
         boolean strict;
-
-        public Lint(CommandContext context) {
-            this.context = context;
-        }
 
         @Override
         public Integer call() {
@@ -197,7 +172,7 @@ public final class RecipesCommand extends CommandGroup {
                 check.addFiles(file.toString());
                 RecipeLint.check(file).forEach(found -> check.addFindings(finding(found)));
             }
-            context.show(check.build(), RecipesView::check);
+            context().show(check.build(), RecipesView::check);
             boolean bad = check.getFindingsList().stream().anyMatch(f -> strict || f.getError());
             return (bad ? ExitCode.USAGE : ExitCode.DONE).code();
         }

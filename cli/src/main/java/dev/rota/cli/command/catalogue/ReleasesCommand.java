@@ -1,7 +1,7 @@
 package dev.rota.cli.command.catalogue;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
@@ -36,15 +36,11 @@ public final class ReleasesCommand extends CommandGroup {
                 description = "Only this product; default: all.")
         String product = "";
 
-        public List(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context()
                     .show(
-                            client.releases(ListReleasesRequest.newBuilder()
+                            client.call(OperatorGrpc.getListReleasesMethod(), ListReleasesRequest.newBuilder()
                                     .setProduct(product)
                                     .build()),
                             ReleasesView::list);
@@ -65,17 +61,13 @@ public final class ReleasesCommand extends CommandGroup {
         @Parameters(index = "1", paramLabel = "VERSION", description = "The release's version.")
         String version = "";
 
-        public Show(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             GetReleaseRequest request = GetReleaseRequest.newBuilder()
                     .setProduct(product)
                     .setVersion(version)
                     .build();
-            return context().show(client.release(request), ReleasesView::text);
+            return context().show(client.call(OperatorGrpc.getGetReleaseMethod(), request), ReleasesView::text);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.catalogue;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -73,10 +72,6 @@ public final class ReviewCommand extends RemoteCommand {
             paramLabel = "HEX",
             description = "Record the verdict only if the notes still have the digest that was shown.")
     String digest = "";
-
-    public ReviewCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() {

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.catalogue;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
@@ -64,7 +65,7 @@ public final class RunningVersion {
 
     private static List<Node> selected(OperatorClient client, CreatePlanRequest.Builder request) {
         return client
-                .nodes(ListNodesRequest.newBuilder()
+                .call(OperatorGrpc.getListNodesMethod(), ListNodesRequest.newBuilder()
                         .setCluster(request.getCluster())
                         .build())
                 .getNodesList()

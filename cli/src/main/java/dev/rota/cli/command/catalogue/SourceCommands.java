@@ -45,10 +45,6 @@ public final class SourceCommands {
                 description = "Only this cluster; default: all.")
         String cluster = "";
 
-        public Check(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             ReleaseChecks checks = client.call(
@@ -78,10 +74,6 @@ public final class SourceCommands {
 
         @Parameters(index = "1", paramLabel = "VERSION", description = "The release's version, or latest.")
         String version = "";
-
-        public Fetch(CommandContext context) {
-            super(context);
-        }
 
         @Override
         protected ExitCode run(OperatorClient client) {

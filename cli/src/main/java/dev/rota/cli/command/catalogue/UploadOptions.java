@@ -1,5 +1,6 @@
 package dev.rota.cli.command.catalogue;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.LocalNote;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
@@ -147,7 +148,7 @@ public final class UploadOptions {
     }
 
     static Release release(OperatorClient client, String product, String version) {
-        return client.release(GetReleaseRequest.newBuilder()
+        return client.call(OperatorGrpc.getGetReleaseMethod(), GetReleaseRequest.newBuilder()
                 .setProduct(product)
                 .setVersion(version)
                 .build());

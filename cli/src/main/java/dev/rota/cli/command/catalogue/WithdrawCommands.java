@@ -1,7 +1,7 @@
 package dev.rota.cli.command.catalogue;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
@@ -33,10 +33,6 @@ public final class WithdrawCommands {
                 description = "The reason. Shown when a plan for this release is refused.")
         String reason = "";
 
-        public Withdraw(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             WithdrawReleaseRequest request = WithdrawReleaseRequest.newBuilder()
@@ -51,7 +47,7 @@ public final class WithdrawCommands {
                             .filter(r -> r.hasWithdrawn()
                                     && r.getWithdrawn().getReason().equals(reason)),
                     product + " " + version + " is withdrawn",
-                    () -> context().show(client.withdraw(request), ReleasesView::text));
+                    () -> context().show(client.call(OperatorGrpc.getWithdrawReleaseMethod(), request), ReleasesView::text));
         }
     }
 
@@ -64,10 +60,6 @@ public final class WithdrawCommands {
             footerHeading = "%nExamples:%n",
             footer = "  rota releases remove ejabberd 22.10")
     public static final class Remove extends OneRelease {
-        public Remove(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             RemoveReleaseRequest request = RemoveReleaseRequest.newBuilder()
@@ -78,7 +70,7 @@ public final class WithdrawCommands {
             return ifNeeded.unlessAbsent(
                     context(),
                     RefusalCode.NO_RELEASE,
-                    () -> context().show(client.remove(request), ReleasesView::removed));
+                    () -> context().show(client.call(OperatorGrpc.getRemoveReleaseMethod(), request), ReleasesView::removed));
         }
     }
 
@@ -91,9 +83,5 @@ public final class WithdrawCommands {
 
         @Mixin
         IfNeeded ifNeeded = new IfNeeded();
-
-        OneRelease(CommandContext context) {
-            super(context);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
@@ -62,10 +63,6 @@ public final class ApplyCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    public ApplyCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     public void validate() {
         if (binding != null) {
@@ -95,8 +92,8 @@ public final class ApplyCommand extends RemoteCommand {
 
     /** The plan's rollout, if it is the cluster's newest, and is on its way or has left the nodes serving its version. */
     private Optional<Rollout> applied(OperatorClient client) {
-        Plan saved = client.plan(GetPlanRequest.newBuilder().setPlanId(plan).build());
-        Rollout newest = client.rollout(
+        Plan saved = client.call(OperatorGrpc.getGetPlanMethod(), GetPlanRequest.newBuilder().setPlanId(plan).build());
+        Rollout newest = client.call(OperatorGrpc.getGetRolloutMethod(), 
                 GetRolloutRequest.newBuilder().setRollout(saved.getCluster()).build());
         String state = newest.getState();
         if (!newest.getPlanId().equals(saved.getId()) || saved.getHostsCount() > 0) {
@@ -123,7 +120,7 @@ public final class ApplyCommand extends RemoteCommand {
      */
     static Rollout start(CommandContext context, OperatorClient client, String plan, boolean noWait) {
         try {
-            Rollout started = client.apply(ApplyPlanRequest.newBuilder()
+            Rollout started = client.call(OperatorGrpc.getApplyPlanMethod(), ApplyPlanRequest.newBuilder()
                     .setRequestId(context.requestId())
                     .setPlanId(plan)
                     .setNoWait(noWait)

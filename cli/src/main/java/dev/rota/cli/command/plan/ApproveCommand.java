@@ -1,7 +1,6 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
@@ -25,10 +24,6 @@ public final class ApproveCommand extends RemoteCommand {
 
     @Mixin
     ExplainOption explain = new ExplainOption();
-
-    public ApproveCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     protected ExitCode run(OperatorClient client) {

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -40,10 +39,6 @@ public final class PatchCommand extends SameVersionCommand {
 
     @Option(names = "--security-only", description = "Install only security updates.")
     boolean securityOnly;
-
-    public PatchCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     String verb() {

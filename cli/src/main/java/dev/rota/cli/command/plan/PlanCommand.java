@@ -1,7 +1,7 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.RunningVersion;
@@ -77,10 +77,6 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
 
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
-
-    public PlanCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() {
@@ -167,16 +163,12 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         @Mixin
         ExplainOption explain = new ExplainOption();
 
-        public Show(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context()
                     .show(
                             client,
-                            client.plan(
+                            client.call(OperatorGrpc.getGetPlanMethod(), 
                                     GetPlanRequest.newBuilder().setPlanId(plan).build()),
                             explain::text);
         }

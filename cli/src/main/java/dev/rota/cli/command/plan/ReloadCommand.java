@@ -1,7 +1,6 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.exit.CommandFailure;
@@ -89,10 +88,6 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
     ApplyOptions carryOut = new ApplyOptions();
 
     private ModuleSource source = ModuleSource.NONE;
-
-    public ReloadCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() throws IOException {

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import picocli.CommandLine.Command;
 
@@ -22,10 +21,6 @@ import picocli.CommandLine.Command;
             "  rota restart wiki --mode full-stop --dry-run"
         })
 public final class RestartCommand extends SameVersionCommand {
-    public RestartCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     String verb() {
         return "restart";

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -53,10 +52,6 @@ public final class RestoreCommand extends RemoteCommand {
 
     @Option(names = "--dry-run", description = "Show the plan without saving it. The viewer role may do this.")
     boolean dryRun;
-
-    public RestoreCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() {

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
@@ -46,10 +45,6 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
 
     @Mixin
     ApplyOptions carryOut = new ApplyOptions();
-
-    SameVersionCommand(CommandContext context) {
-        super(context);
-    }
 
     /** The command's name. */
     abstract String verb();

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.SelfUpgradePackages;
 import dev.rota.cli.exit.CommandFailure;
@@ -62,10 +61,6 @@ public final class SelfUpgradeCommand extends RemoteCommand {
     ApplyOptions carryOut = new ApplyOptions();
 
     private @Nullable SelfUpgradePackages packages;
-
-    public SelfUpgradeCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() throws IOException {

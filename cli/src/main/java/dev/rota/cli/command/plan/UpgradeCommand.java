@@ -1,7 +1,7 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.ArtifactOptions;
@@ -93,10 +93,6 @@ public final class UpgradeCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    public UpgradeCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     public void validate() throws IOException {
         String problem = upgrade.problem();
@@ -156,7 +152,7 @@ public final class UpgradeCommand extends RemoteCommand {
     private Optional<ReleaseList> catalogue(OperatorClient client, String product) {
         return Optional.of(ListReleasesRequest.newBuilder().setProduct(product).build())
                 .filter(request -> ifNeeded.begin(context()))
-                .map(client::releases);
+                .map(q -> client.call(OperatorGrpc.getListReleasesMethod(), q));
     }
 
     /** Empty after Ctrl-C. */
@@ -208,7 +204,7 @@ public final class UpgradeCommand extends RemoteCommand {
     private ExitCode follow(OperatorClient client, Rollout started) {
         ExitCode result = context().follow(client, started);
         while (result == ExitCode.HELD && !yes) {
-            Rollout rollout = client.rollout(
+            Rollout rollout = client.call(OperatorGrpc.getGetRolloutMethod(), 
                     GetRolloutRequest.newBuilder().setRollout(started.getId()).build());
             List<String> due = rollout.getHold().getStepsList();
             if (due.isEmpty()) {
@@ -226,7 +222,7 @@ public final class UpgradeCommand extends RemoteCommand {
                                     + started.getId() + " " + step);
                     return answer == ExitCode.INTERRUPTED ? answer : result;
                 }
-                rollout = client.control(ControlRolloutRequest.newBuilder()
+                rollout = client.call(OperatorGrpc.getControlRolloutMethod(), ControlRolloutRequest.newBuilder()
                         .setRequestId(context().requestId())
                         .setRollout(started.getId())
                         .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)

@@ -1,8 +1,8 @@
 package dev.rota.cli.command.rehearsal;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.client.RehearsalClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -57,10 +57,6 @@ public final class RehearseCommand extends RemoteCommand {
             description = "The node to copy. Default: a healthy node that runs the old version.")
     String node = "";
 
-    public RehearseCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     public void validate() {
         if (plan.isEmpty()) {
@@ -80,7 +76,7 @@ public final class RehearseCommand extends RemoteCommand {
         if (RehearsalWatch.exitCode(ended.get()) != ExitCode.DONE) {
             throw failure(ended.get(), plan);
         }
-        Plan now = client.plan(GetPlanRequest.newBuilder().setPlanId(plan).build());
+        Plan now = client.call(OperatorGrpc.getGetPlanMethod(), GetPlanRequest.newBuilder().setPlanId(plan).build());
         if (!now.getRehearsal().getObstacle().isEmpty()) {
             throw CommandFailure.of(
                     ExitCode.REFUSED, TextWidth.printable(now.getRehearsal().getObstacle()));
@@ -125,10 +121,6 @@ public final class RehearseCommand extends RemoteCommand {
                         + " interrupted.")
         boolean wait;
 
-        public Show(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             RehearsalClient rehearsals = new RehearsalClient(client);
@@ -152,10 +144,6 @@ public final class RehearseCommand extends RemoteCommand {
     public static final class Cancel extends RemoteCommand {
         @Parameters(paramLabel = "REHEARSAL", description = SUBJECT)
         String subject = "";
-
-        public Cancel(CommandContext context) {
-            super(context);
-        }
 
         @Override
         protected ExitCode run(OperatorClient client) {
@@ -184,10 +172,6 @@ public final class RehearseCommand extends RemoteCommand {
                 paramLabel = "TEXT",
                 description = "Why the failure does not concern production. It is shown with the plan.")
         String reason = "";
-
-        public OverrideFailure(CommandContext context) {
-            super(context);
-        }
 
         @Override
         protected ExitCode run(OperatorClient client) {

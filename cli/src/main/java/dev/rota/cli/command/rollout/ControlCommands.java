@@ -1,7 +1,7 @@
 package dev.rota.cli.command.rollout;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -31,8 +31,8 @@ public final class ControlCommands {
         @Mixin
         IfNeeded ifNeeded = new IfNeeded();
 
-        public Pause(CommandContext context) {
-            super(context, RolloutControl.ROLLOUT_CONTROL_PAUSE);
+        public Pause() {
+            super(RolloutControl.ROLLOUT_CONTROL_PAUSE);
         }
 
         @Override
@@ -55,8 +55,8 @@ public final class ControlCommands {
         @Mixin
         IfNeeded ifNeeded = new IfNeeded();
 
-        public Resume(CommandContext context) {
-            super(context, RolloutControl.ROLLOUT_CONTROL_RESUME);
+        public Resume() {
+            super(RolloutControl.ROLLOUT_CONTROL_RESUME);
         }
 
         @Override
@@ -93,10 +93,6 @@ public final class ControlCommands {
         @Mixin
         IfNeeded ifNeeded = new IfNeeded();
 
-        public Abort(CommandContext context) {
-            super(context);
-        }
-
         @Override
         public void validate() {
             if (force == reason.isBlank()) {
@@ -122,7 +118,7 @@ public final class ControlCommands {
                     .setReason(reason)
                     .build();
             try {
-                return context().show(client, client.control(request), RolloutView::acknowledged);
+                return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
             } catch (CommandFailure e) {
                 // The answer of released coordinators to a control that they do not know.
                 throw force && e.sentence().contains("a control must be given")
@@ -143,8 +139,8 @@ public final class ControlCommands {
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts retry chat")
     public static final class Retry extends Control {
-        public Retry(CommandContext context) {
-            super(context, RolloutControl.ROLLOUT_CONTROL_RETRY);
+        public Retry() {
+            super(RolloutControl.ROLLOUT_CONTROL_RETRY);
         }
     }
 
@@ -163,8 +159,8 @@ public final class ControlCommands {
                 description = "Also roll back the nodes upgraded earlier, one at a time, in reverse order.")
         boolean all;
 
-        public Rollback(CommandContext context) {
-            super(context, RolloutControl.ROLLOUT_CONTROL_ROLLBACK);
+        public Rollback() {
+            super(RolloutControl.ROLLOUT_CONTROL_ROLLBACK);
         }
 
         @Override
@@ -181,8 +177,8 @@ public final class ControlCommands {
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts skip chat")
     public static final class Skip extends Control {
-        public Skip(CommandContext context) {
-            super(context, RolloutControl.ROLLOUT_CONTROL_SKIP);
+        public Skip() {
+            super(RolloutControl.ROLLOUT_CONTROL_SKIP);
         }
     }
 
@@ -202,10 +198,6 @@ public final class ControlCommands {
         @Option(names = "--all", description = "Confirm all pending manual steps.")
         boolean all;
 
-        public Confirm(CommandContext context) {
-            super(context);
-        }
-
         @Override
         public void validate() {
             if (all != steps.isEmpty()) {
@@ -224,7 +216,7 @@ public final class ControlCommands {
                     .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
                     .addAllSteps(steps)
                     .build();
-            return context().show(client, client.control(request), RolloutView::acknowledged);
+            return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
         }
     }
 
@@ -240,10 +232,6 @@ public final class ControlCommands {
         @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "What you repaired.")
         String reason;
 
-        public AcceptMigration(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
@@ -252,7 +240,7 @@ public final class ControlCommands {
                     .setControl(RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION)
                     .setReason(reason)
                     .build();
-            return context().show(client, client.control(request), RolloutView::acknowledged);
+            return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
         }
     }
 
@@ -273,10 +261,6 @@ public final class ControlCommands {
                 description = "What changed in the recipe, and why.")
         String reason = "";
 
-        public AdoptRecipe(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             AdoptRecipeRequest request = AdoptRecipeRequest.newBuilder()
@@ -284,15 +268,14 @@ public final class ControlCommands {
                     .setRollout(name())
                     .setReason(reason)
                     .build();
-            return context().show(client, client.adoptRecipe(request), RolloutView::adopted);
+            return context().show(client, client.call(OperatorGrpc.getAdoptRecipeMethod(), request), RolloutView::adopted);
         }
     }
 
     private abstract static class Control extends RolloutsCommand.OneRollout {
         private final RolloutControl control;
 
-        Control(CommandContext context, RolloutControl control) {
-            super(context);
+        Control(RolloutControl control) {
             this.control = control;
         }
 
@@ -307,7 +290,7 @@ public final class ControlCommands {
                     .setRollout(name())
                     .setControl(control())
                     .build();
-            return context().show(client, client.control(request), RolloutView::acknowledged);
+            return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
         }
     }
 }

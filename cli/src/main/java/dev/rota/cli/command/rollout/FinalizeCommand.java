@@ -1,7 +1,7 @@
 package dev.rota.cli.command.rollout;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.console.Console;
@@ -44,10 +44,6 @@ public final class FinalizeCommand extends RemoteCommand {
 
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
-
-    public FinalizeCommand(CommandContext context) {
-        super(context);
-    }
 
     @Override
     public void validate() {
@@ -92,7 +88,7 @@ public final class FinalizeCommand extends RemoteCommand {
                 .filter(id -> !id.isEmpty())
                 .findFirst()
                 .orElse(name);
-        return client.rollout(
+        return client.call(OperatorGrpc.getGetRolloutMethod(), 
                 GetRolloutRequest.newBuilder().setRollout(reference).build());
     }
 

@@ -1,11 +1,11 @@
 package dev.rota.cli.command.rollout;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.client.Subscription;
 import dev.rota.cli.client.Subscription.Completed;
 import dev.rota.cli.client.Subscription.Message;
 import dev.rota.cli.client.Subscription.Received;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.Json;
@@ -44,14 +44,10 @@ public final class LogsCommand extends RemoteCommand {
     @Option(names = "--follow", description = "Print new lines until the rollout ends.")
     boolean follow;
 
-    public LogsCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         Rollout rollout =
-                client.rollout(GetRolloutRequest.newBuilder().setRollout(name).build());
+                client.call(OperatorGrpc.getGetRolloutMethod(), GetRolloutRequest.newBuilder().setRollout(name).build());
         ReadLogsRequest request = ReadLogsRequest.newBuilder()
                 .setRollout(rollout.getId())
                 .setNode(node)

@@ -1,7 +1,7 @@
 package dev.rota.cli.command.rollout;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.base.WindowZones;
@@ -51,17 +51,13 @@ public final class RolloutsCommand extends CommandGroup {
         @Option(names = "--active", description = "Only rollouts that have not ended.")
         boolean active;
 
-        public List(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             ListRolloutsRequest request = ListRolloutsRequest.newBuilder()
                     .setCluster(cluster)
                     .setActiveOnly(active)
                     .build();
-            RolloutList rollouts = client.rollouts(request);
+            RolloutList rollouts = client.call(OperatorGrpc.getListRolloutsMethod(), request);
             boolean waits = rollouts.getRolloutsList().stream().anyMatch(Rollout::hasBarred);
             return context()
                     .show(
@@ -79,10 +75,6 @@ public final class RolloutsCommand extends CommandGroup {
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts show chat", "  rota rollouts show 7c1d90 --output json"})
     public static final class Show extends OneRollout {
-        public Show(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context().show(client, rollout(client), RolloutView::text);
@@ -107,10 +99,6 @@ public final class RolloutsCommand extends CommandGroup {
                 paramLabel = "FILE",
                 description = "Write a self-contained page with the timeline to this file, replacing it.")
         @Nullable Path html;
-
-        public Report(CommandContext context) {
-            super(context);
-        }
 
         @Override
         public void validate() {
@@ -154,10 +142,6 @@ public final class RolloutsCommand extends CommandGroup {
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts watch chat", "  rota rollouts watch 7c1d90 --output json"})
     public static final class Watch extends OneRollout {
-        public Watch(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context().follow(client, rollout(client));
@@ -170,13 +154,9 @@ public final class RolloutsCommand extends CommandGroup {
                 description = "A rollout id or id prefix, or a cluster (its active rollout, otherwise its newest).")
         String name = "";
 
-        OneRollout(CommandContext context) {
-            super(context);
-        }
-
         /** The rollout, if it is in one of these states. */
         final Optional<Rollout> inState(OperatorClient client, String... states) {
-            return Optional.of(client.rollout(
+            return Optional.of(client.call(OperatorGrpc.getGetRolloutMethod(), 
                             GetRolloutRequest.newBuilder().setRollout(name).build()))
                     .filter(rollout -> Set.of(states).contains(rollout.getState()));
         }
@@ -186,7 +166,7 @@ public final class RolloutsCommand extends CommandGroup {
         }
 
         final Rollout rollout(OperatorClient client) {
-            return client.rollout(
+            return client.call(OperatorGrpc.getGetRolloutMethod(), 
                     GetRolloutRequest.newBuilder().setRollout(name).build());
         }
     }

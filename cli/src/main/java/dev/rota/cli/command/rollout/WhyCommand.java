@@ -1,7 +1,7 @@
 package dev.rota.cli.command.rollout;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -30,14 +30,10 @@ public final class WhyCommand extends RemoteCommand {
     @Option(names = "--all", description = "Show all evidence, however long. Default: what fits on one screen.")
     boolean all;
 
-    public WhyCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     protected ExitCode run(OperatorClient client) {
         Explanation explanation =
-                client.explain(ExplainRequest.newBuilder().setSubject(subject).build());
+                client.call(OperatorGrpc.getExplainMethod(), ExplainRequest.newBuilder().setSubject(subject).build());
         return context().show(explanation, (e, page) -> {
             Rollout rollout = awaitingCalendar(client, e);
             return ExplanationView.text(e, rollout, page.in(context().clocks(client, rollout.getBinding())), all);
@@ -50,7 +46,7 @@ public final class WhyCommand extends RemoteCommand {
             return Rollout.getDefaultInstance();
         }
         try {
-            return client.rollout(GetRolloutRequest.newBuilder()
+            return client.call(OperatorGrpc.getGetRolloutMethod(), GetRolloutRequest.newBuilder()
                     .setRollout(explanation.getSubject())
                     .build());
         } catch (CommandFailure notOne) {

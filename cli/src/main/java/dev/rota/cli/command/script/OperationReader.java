@@ -1,5 +1,6 @@
 package dev.rota.cli.command.script;
 
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Converters;
@@ -125,15 +126,15 @@ final class OperationReader {
     private CommandLine command(OperationKind operation) {
         CommandLine command = new CommandLine(
                 switch (operation) {
-                    case UPGRADE -> new PlanCommand(context);
-                    case RESTART -> new RestartCommand(context);
-                    case PATCH -> new PatchCommand(context);
-                    case RELOAD -> new ReloadCommand(context);
+                    case UPGRADE -> new PlanCommand();
+                    case RESTART -> new RestartCommand();
+                    case PATCH -> new PatchCommand();
+                    case RELOAD -> new ReloadCommand();
                     case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE ->
                         throw new IllegalArgumentException("a script cannot run a " + operation.label());
                 });
         command.getCommandSpec().parser().collectErrors(true).expandAtFiles(false);
-        return Converters.register(command);
+        return Converters.register(Subcommand.attach(command, context));
     }
 
     private static List<String> arguments(OptionSpec option, YamlNode value) {

@@ -1,7 +1,7 @@
 package dev.rota.cli.command.script;
 
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -78,10 +78,6 @@ public final class RunCommand extends RemoteCommand {
 
     private @Nullable ScriptFile script;
 
-    public RunCommand(CommandContext context) {
-        super(context);
-    }
-
     @Override
     public void validate() throws IOException {
         if (file == null && (check || wait || noWait)) {
@@ -96,7 +92,7 @@ public final class RunCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) {
         if (script == null) {
-            return context().show(client.runs(ListRunsRequest.getDefaultInstance()), RunView::list);
+            return context().show(client.call(OperatorGrpc.getListRunsMethod(), ListRunsRequest.getDefaultInstance()), RunView::list);
         }
         ScriptAnswer answer = ask(client, script);
         if (answer.getProblemsCount() > 0) {
@@ -155,14 +151,10 @@ public final class RunCommand extends RemoteCommand {
                 description = "Only runs of this script. Default: all.")
         String name = "";
 
-        public Runs(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context()
-                    .show(client.runs(ListRunsRequest.newBuilder().setName(name).build()), RunView::list);
+                    .show(client.call(OperatorGrpc.getListRunsMethod(), ListRunsRequest.newBuilder().setName(name).build()), RunView::list);
         }
     }
 
@@ -173,10 +165,6 @@ public final class RunCommand extends RemoteCommand {
             footerHeading = "%nExamples:%n",
             footer = {"  rota run show sunday", "  rota run show sunday-3 --output json"})
     public static final class Show extends OneRun {
-        public Show(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context().show(client, now(client), RunView::text);
@@ -193,10 +181,6 @@ public final class RunCommand extends RemoteCommand {
             footerHeading = "%nExamples:%n",
             footer = {"  rota run watch sunday", "  rota run watch sunday-3 --output json"})
     public static final class Watch extends OneRun {
-        public Watch(CommandContext context) {
-            super(context);
-        }
-
         @Override
         protected ExitCode run(OperatorClient client) {
             return context().follow(client, now(client));
@@ -212,8 +196,8 @@ public final class RunCommand extends RemoteCommand {
             footerHeading = "%nExamples:%n",
             footer = "  rota run confirm sunday")
     public static final class Confirm extends Control {
-        public Confirm(CommandContext context) {
-            super(context, RunControl.RUN_CONTROL_CONFIRM);
+        public Confirm() {
+            super(RunControl.RUN_CONTROL_CONFIRM);
         }
     }
 
@@ -225,16 +209,15 @@ public final class RunCommand extends RemoteCommand {
             footerHeading = "%nExamples:%n",
             footer = "  rota run abort sunday")
     public static final class Abort extends Control {
-        public Abort(CommandContext context) {
-            super(context, RunControl.RUN_CONTROL_ABORT);
+        public Abort() {
+            super(RunControl.RUN_CONTROL_ABORT);
         }
     }
 
     abstract static class Control extends OneRun {
         private final RunControl control;
 
-        Control(CommandContext context, RunControl control) {
-            super(context);
+        Control(RunControl control) {
             this.control = control;
         }
 
@@ -245,7 +228,7 @@ public final class RunCommand extends RemoteCommand {
                     .setRun(name)
                     .setControl(control)
                     .build();
-            return context().show(client, client.control(request), RunView::acknowledged);
+            return context().show(client, client.call(OperatorGrpc.getControlRunMethod(), request), RunView::acknowledged);
         }
     }
 
@@ -255,12 +238,8 @@ public final class RunCommand extends RemoteCommand {
                 description = "A run id, or a script name (its active run, otherwise its newest).")
         String name = "";
 
-        OneRun(CommandContext context) {
-            super(context);
-        }
-
         final Run now(OperatorClient client) {
-            return client.run(GetRunRequest.newBuilder().setRun(name).build());
+            return client.call(OperatorGrpc.getGetRunMethod(), GetRunRequest.newBuilder().setRun(name).build());
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rota.coordinator.grpc.operator;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.grpc.BindableService;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipes;
@@ -104,7 +105,7 @@ public final class OperatorHarness implements AutoCloseable {
         first.accept(coordinator);
         coordinator.start();
         catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
-        OperatorEndpoint service = new OperatorEndpoint(OperatorWiring.create(
+        BindableService service = OperatorServices.operator(OperatorWiring.create(
                 coordinator,
                 coordinator.newOperations(store, product -> NoteSource.NONE, Runnable::run),
                 catalogue,

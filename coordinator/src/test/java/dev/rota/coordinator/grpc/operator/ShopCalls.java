@@ -2,6 +2,7 @@ package dev.rota.coordinator.grpc.operator;
 
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.grpc.BindableService;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.grpc.transport.GrpcCalls;
 import dev.rota.coordinator.runtime.Shop;
@@ -44,7 +45,7 @@ public final class ShopCalls implements AutoCloseable {
 
     public ShopCalls(Path directory) throws Exception {
         shop = new Shop(directory);
-        OperatorEndpoint service = new OperatorEndpoint(api(shop));
+        BindableService service = OperatorServices.operator(api(shop));
         String name = InProcessServerBuilder.generateName();
         server = InProcessServerBuilder.forName(name)
                 .addService(service)

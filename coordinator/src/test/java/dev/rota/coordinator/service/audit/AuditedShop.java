@@ -2,11 +2,8 @@ package dev.rota.coordinator.service.audit;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.coordinator.grpc.audit.ApprovalEndpoint;
-import dev.rota.coordinator.grpc.audit.AuditEndpoint;
+import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;
-import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
-import dev.rota.coordinator.grpc.operator.ReviewEndpoint;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -83,11 +80,11 @@ final class AuditedShop implements AutoCloseable {
                 c.stateReader(), c.config(), c.revisions(), c.agents(), shop.catalogue()::notes, c.proposer());
         String name = InProcessServerBuilder.generateName();
         server = InProcessServerBuilder.forName(name)
-                .addService(new OperatorEndpoint(api))
-                .addService(new AuditEndpoint(new AuditService(gate, c.stateReader(), c.members(), recorder)))
-                .addService(new ApprovalEndpoint(new ApprovalService(gate, approvals, api.plans())))
+                .addService(OperatorServices.operator(api))
+                .addService(OperatorServices.audit(new AuditService(gate, c.stateReader(), c.members(), recorder)))
+                .addService(OperatorServices.approvals(new ApprovalService(gate, approvals, api.plans())))
                 .addService(
-                        new ReviewEndpoint(new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
+                        OperatorServices.reviews(new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
                 .intercept(new AuditInterceptor(trail))
                 .intercept(new AsCaller())
                 .build()
