@@ -5,7 +5,7 @@
 @param Plan plan
 <dl class="facts">
   @template.part.facts(all = PlanFacts.summary(plan))
-  @template.part.fact(name = "Approval", value = plan.getApproval().getRequired() && !plan.getApproval().getApproved() ? "required from an operator other than " + plan.getCreatedBy() : "")
+  @template.part.fact(name = "Approval", value = PlanSummary.rejection(plan).orElse(PlanSummary.needsApproval(plan) ? "required from an operator other than " + plan.getCreatedBy() : ""))
   @for(var approver : plan.getApproval().getApproversList())
     @template.part.fact(name = "Approved by", value = approver.getName() + " at " + time(approver.getAt()) + (approver.getRevoked() ? " (revoked since)" : ""))
   @endfor

@@ -148,7 +148,7 @@ class ConsoleIT {
         // The alert keeps the first node in service until the page has been seen without its turn.
         Files.writeString(scene.product().alert(), "");
         admin.follow("#do-apply");
-        assertThat(admin.text("h1")).isEqualTo("Apply this plan to shop?");
+        assertThat(admin.text("h1")).isEqualTo("Apply this plan for shop?");
         assertThat(scene.rota().rota("rollouts", "show", "shop").exit()).isEqualTo(Scene.NOT_FOUND);
         assertSound(admin);
         admin.follow("#confirm");

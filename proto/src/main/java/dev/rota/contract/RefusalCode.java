@@ -93,6 +93,7 @@ public enum RefusalCode {
     OWN_PLAN,
     PATH_FORBIDDEN,
     PLAN_APPLIED,
+    PLAN_REJECTED,
     POLICY_BLOCKED,
     POLICY_WAITS,
     PLAN_BROKEN,

@@ -255,4 +255,16 @@ public final class PlanSummary {
                 ? "the canaries"
                 : "the first turn, because the plan has no canaries";
     }
+
+    /** Whether the plan can be applied only after another operator has approved it. */
+    public static boolean needsApproval(Plan plan) {
+        return plan.getApproval().getRequired() && !plan.getApproval().getApproved() && rejection(plan).isEmpty();
+    }
+
+    /** Who has rejected the plan, and why. */
+    public static Optional<String> rejection(Plan plan) {
+        return Optional.of(plan.getApproval())
+                .filter(state -> !state.getRejectedBy().isEmpty())
+                .map(state -> "rejected by " + state.getRejectedBy() + ": " + state.getRejectionReason());
+    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.plan.RejectCommand;
 import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.access.ConsoleCommand;
 import dev.rota.cli.command.access.IdentitiesCommand;
@@ -148,7 +149,7 @@ public final class Rota {
                 group(new ReleasesCommand(), new SourceCommands.Check(), new SourceCommands.Fetch(), new AddReleaseCommand(), new ReleasesCommand.List(), new ReleasesCommand.Show(), new ImportNotesCommand(), new ReviewCommand(), new WithdrawCommands.Withdraw(), new WithdrawCommands.Remove());
             case "upgrade" -> new UpgradeCommand();
             case "plan" ->
-                group(new PlanCommand(), new PlanCommand.Show(), new ApproveCommand());
+                group(new PlanCommand(), new PlanCommand.Show(), new ApproveCommand(), new RejectCommand());
             case "rehearse" ->
                 group(new RehearseCommand(), new RehearseCommand.Show(), new RehearseCommand.Cancel(), new RehearseCommand.OverrideFailure());
             case "self-upgrade" -> new SelfUpgradeCommand();

@@ -26,6 +26,9 @@ public final class FeatureLevel {
     /** The first level that stores roles, shards and shared hosts. */
     public static final int GROUPS = 8;
 
+    /** The first level that stores the rejection of a plan. */
+    public static final int REJECTIONS = 8;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = DATA_RECORD;
 

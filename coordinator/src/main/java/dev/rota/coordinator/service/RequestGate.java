@@ -45,12 +45,18 @@ public final class RequestGate {
         }
     }
 
+    /** Refuses a feature that the committed feature level cannot store. Only the leader's level counts. */
+    public void requireLevel(int level, String feature) throws Refusal {
+        if (members.featureLevel() < level) {
+            requireLeader();
+            members.requireLevel(level, feature);
+        }
+    }
+
     /** Refuses options that the journal formats before {@link FeatureLevel#OUTCOMES} would drop. */
     void requireFeatureLevel(RolloutOptions options) throws Refusal {
-        boolean needed = !options.selection().equals(NodeSelection.ALL) || options.deferFinalize();
-        if (needed && members.featureLevel() < FeatureLevel.OUTCOMES) {
-            requireLeader();
-            members.requireCurrentLevel("each of --nodes, --exclude and --defer-finalize");
+        if (!options.selection().equals(NodeSelection.ALL) || options.deferFinalize()) {
+            requireLevel(FeatureLevel.OUTCOMES, "each of --nodes, --exclude and --defer-finalize");
         }
     }
 

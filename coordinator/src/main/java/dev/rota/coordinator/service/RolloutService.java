@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.rollout.state.Event;
@@ -34,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 /** Starts, shows and controls rollouts. See {@link OperatorApi} for the contract. */
 public final class RolloutService {
     private static final int MAX_STEPS = 100;
-    private static final int MAX_REASON = 500;
     private final RequestGate gate;
     private final StateReader state;
     private final ClusterConfig config;
@@ -102,12 +102,12 @@ public final class RolloutService {
                 return gate.respond(rollouts.confirm(q.getRequestId(), q.getRollout(), steps, by), this::view);
             }
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION) {
-                String reason = reason(q.getReason(), "accepting a migration");
+                String reason = Requests.reason(q.getReason(), "accepting a migration");
                 return gate.respond(rollouts.acceptMigration(q.getRequestId(), q.getRollout(), reason, by), this::view);
             }
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT) {
                 RequestGate.authorize(caller, Role.ADMIN);
-                String reason = reason(q.getReason(), "a forced abort");
+                String reason = Requests.reason(q.getReason(), "a forced abort");
                 return gate.respond(
                         rollouts.control(q.getRequestId(), q.getRollout(), Event.Control.ABORT, reason, by),
                         this::view);
@@ -139,7 +139,7 @@ public final class RolloutService {
     public CompletableFuture<Rollout> adoptRecipe(Identity caller, AdoptRecipeRequest q) {
         return gate.call(caller, Role.ADMIN, by -> {
             requestId(q.getRequestId());
-            String reason = reason(q.getReason(), "adopting a recipe");
+            String reason = Requests.reason(q.getReason(), "adopting a recipe");
             return gate.respond(adoption.adopt(q.getRequestId(), q.getRollout(), reason, by), this::view);
         });
     }
@@ -157,14 +157,6 @@ public final class RolloutService {
         if (adminOnly) {
             RequestGate.authorize(caller, Role.ADMIN);
         }
-    }
-
-    private static String reason(String given, String action) throws Refusal {
-        String reason = given.strip();
-        if (reason.isEmpty() || reason.length() > MAX_REASON) {
-            throw usage(action + " needs a reason of 1 to " + MAX_REASON + " characters");
-        }
-        return reason;
     }
 
     private Rollout view(RolloutState s) {

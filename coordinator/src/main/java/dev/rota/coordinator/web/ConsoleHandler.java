@@ -65,6 +65,8 @@ public final class ConsoleHandler extends Handler.Abstract {
         routes.put("GET /plans/*/apply", plans::confirmApply);
         routes.put("POST /plans/*/apply", plans::apply);
         routes.put("POST /plans/*/approve", plans::approve);
+        routes.put("GET /plans/*/reject", plans::confirmReject);
+        routes.put("POST /plans/*/reject", plans::reject);
         routes.put("POST /plans/*/rehearse", plans::rehearse);
         routes.put("GET /notes/*", notes::note);
         routes.put("GET /reviews/*", notes::review);

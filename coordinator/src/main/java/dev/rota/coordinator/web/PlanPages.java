@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web;
 
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.request.Requests;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Creates, shows, approves, rehearses and applies plans. */
+/** Creates, shows, approves, rejects, rehearses and applies plans. */
 final class PlanPages {
     private final ConsoleServices services;
     private final OperatorApi api;
@@ -96,7 +97,7 @@ final class PlanPages {
 
     Reply confirmApply(Visit visit) throws Refusal {
         Plan plan = plan(visit);
-        return visit.page("confirmApply", Map.of("plan", plan, "action", PlanActions.apply(plan)));
+        return visit.page("confirmPlan", Map.of("plan", plan, "action", PlanActions.apply(plan)));
     }
 
     Reply apply(Visit visit) throws Refusal {
@@ -115,6 +116,16 @@ final class PlanPages {
                 .build();
         return Reply.redirect(Links.plan(
                 visit.change("ApprovePlan", services.approvals()::approve, q).getId()));
+    }
+
+    Reply confirmReject(Visit visit) throws Refusal {
+        Plan plan = plan(visit);
+        return visit.page("confirmPlan", Map.of("plan", plan, "action", PlanActions.reject(plan), "needsReason", true));
+    }
+
+    Reply reject(Visit visit) throws Refusal {
+        RejectPlanRequest q = RejectPlanRequest.newBuilder().setRequestId(Visit.requestId()).setPlanId(visit.segment(1)).setReason(visit.field("reason")).build();
+        return Reply.redirect(Links.plan(visit.change("RejectPlan", services.approvals()::reject, q).getId()));
     }
 
     Reply rehearse(Visit visit) throws Refusal {

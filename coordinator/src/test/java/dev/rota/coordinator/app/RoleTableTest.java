@@ -107,6 +107,7 @@ final class RoleTableTest {
             PeerRecords/FetchStepLogs        - - - - x -
             PeerRecords/ForwardAuditEvents   - - - - x -
             PlanApprovals/ApprovePlan        - x x - - -  audited
+            PlanApprovals/RejectPlan         - x x - - -  audited
             Rehearsals/CancelRehearsal       - x x - - -  audited
             Rehearsals/GetRehearsal          x x x - - -
             Rehearsals/OverrideRehearsal     - - x - - -  audited

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
             "       rota plan [OPTIONS] CLUSTER --rollback-of ROLLOUT",
             "       rota plan show PLAN",
             "       rota plan approve PLAN",
+"       rota plan reject PLAN --reason TEXT",
         },
         description = "Plan how a cluster reaches a version, without changing any node. The output is a summary;"
                 + " --explain shows all rules, batches, digests, rollback details and time-outs. 'rota apply'"

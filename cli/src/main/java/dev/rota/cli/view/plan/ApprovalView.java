@@ -1,5 +1,6 @@
 package dev.rota.cli.view.plan;
 
+import dev.rota.summary.PlanSummary;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Text;
@@ -13,11 +14,6 @@ import java.util.List;
 public final class ApprovalView {
     private ApprovalView() {}
 
-    /** Whether the plan cannot be applied until another operator approves it. */
-    public static boolean pending(Plan plan) {
-        return plan.getApproval().getRequired() && !plan.getApproval().getApproved();
-    }
-
     /** The command that approves the plan, and who may run it. */
     public static String command(Plan plan) {
         return "rota plan approve " + IdFormat.shown(plan.getId()) + "   (as an operator other than "
@@ -29,13 +25,14 @@ public final class ApprovalView {
             return;
         }
         List<String> parts = new ArrayList<>();
-        if (pending(plan)) {
+        PlanSummary.rejection(plan).ifPresent(parts::add);
+ if (PlanSummary.needsApproval(plan)) {
             parts.add(plan.getDryRun() ? "required" : "required from an operator other than " + plan.getCreatedBy());
         }
         for (Approver approver : plan.getApproval().getApproversList()) {
             parts.add("approved by " + approver.getName() + " at " + TimeFormat.full(approver.getAt())
                     + (approver.getRevoked() ? ", who has since been revoked" : ""));
         }
-        text.field("approval", String.join("; ", parts), pending(plan) ? Tone.WARN : Tone.GOOD);
+        text.field("approval", String.join("; ", parts), plan.getApproval().getApproved() ? Tone.GOOD : Tone.WARN);
     }
 }

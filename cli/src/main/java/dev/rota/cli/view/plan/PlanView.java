@@ -29,13 +29,16 @@ public final class PlanView {
             return text.heading("Dry run: omit --dry-run to get a plan that can be applied")
                     .toString();
         }
+        if (PlanSummary.rejection(plan).isPresent()) {
+            return text.toString();
+        }
         String id = IdFormat.shown(plan.getId());
         text.line("");
         if (!explain) {
             text.line("Details:  rota plan show " + id + " --explain");
         }
         ReviewView.pending(plan).forEach(command -> text.line("Review:   " + command));
-        if (ApprovalView.pending(plan)) {
+        if (PlanSummary.needsApproval(plan)) {
             text.line("Approve:  " + ApprovalView.command(plan));
         }
         return text.line("Apply:    " + page.paint(Tone.STRONG, "rota apply " + id + " --wait"))

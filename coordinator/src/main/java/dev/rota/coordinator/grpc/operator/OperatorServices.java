@@ -119,7 +119,8 @@ public final class OperatorServices {
 
     public static BindableService approvals(ApprovalService service) {
         return new ServiceTable(PlanApprovalsGrpc.getServiceDescriptor())
-                .unary(PlanApprovalsGrpc.getApprovePlanMethod(), service::approve);
+                .unary(PlanApprovalsGrpc.getApprovePlanMethod(), service::approve)
+.unary(PlanApprovalsGrpc.getRejectPlanMethod(), service::reject);
     }
 
     public static BindableService access(TokenService tokens, IdentityService identities) {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.approval;
 
+import java.util.function.Predicate;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Records approvals. Thread-safe. */
+/** Records approvals and rejections. Thread-safe. */
 public final class ApprovalCommands {
     private final StateReader state;
     private final ApprovalPolicy policy;
@@ -40,7 +41,8 @@ public final class ApprovalCommands {
         return proposer.submit(() -> {
             Plan plan = state.plan(planRef);
             String id = ApprovalPolicy.shortId(plan);
-            if (plan.createdBy().equalsIgnoreCase(by)) {
+            policy.requireNotRejected(plan);
+ if (plan.createdBy().equalsIgnoreCase(by)) {
                 throw new Refusal(
                         Refusal.Kind.DENIED,
                         RefusalCode.OWN_PLAN,
@@ -51,21 +53,33 @@ public final class ApprovalCommands {
                 throw new Refusal(Refusal.Kind.DENIED, "operator " + by + " was revoked during the request");
             }
             if (policy.approvals(plan).stream().noneMatch(a -> a.by().equals(by) && policy.counts(a))) {
-                requireNotStarted(plan);
-                store(plan, "", by);
+                // A rollout that has changed nothing yet may need a new approval.
+ requireNotApplied(plan, r -> !FirstChange.ahead(r), "");
+ store(plan, "", by, "");
             }
             return plan;
         });
     }
 
-    /** A rollout that has changed nothing yet may need a new approval. */
-    private void requireNotStarted(Plan plan) throws Refusal {
+    /** Rejects a plan, which may be the operator's own. Repeating it changes nothing. */
+    public CompletableFuture<Plan> reject(String planRef, String by, String reason) {
+        return proposer.submit(() -> {
+            Plan plan = state.plan(planRef);
+            if (policy.rejection(plan).isEmpty()) {
+                requireNotApplied(plan, r -> true, "; to stop a rollout, use 'rota rollouts abort'");
+                store(plan, "", by, reason);
+            }
+            return plan;
+        });
+    }
+
+    private void requireNotApplied(Plan plan, Predicate<RolloutState> counts, String advice) throws Refusal {
         for (RolloutState r : state.get().rollouts().values()) {
-            if (r.plan().id().equals(plan.id()) && !FirstChange.ahead(r)) {
+            if (r.plan().id().equals(plan.id()) && counts.test(r)) {
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
                         RefusalCode.PLAN_APPLIED,
-                        "plan " + ApprovalPolicy.shortId(plan) + " was already applied as rollout " + r.id());
+                        "plan " + ApprovalPolicy.shortId(plan) + " was already applied as rollout " + r.id() + advice);
             }
         }
     }
@@ -91,7 +105,7 @@ public final class ApprovalCommands {
                 .filter(other -> !other.equalsIgnoreCase(by))
                 .findFirst();
         if (first.isEmpty()) {
-            store(rollout.plan(), recipeDigest, by);
+            store(rollout.plan(), recipeDigest, by, "");
             throw ApprovalPolicy.refusal("cluster " + rollout.plan().cluster()
                     + " requires approval: the request is recorded, and an admin other than " + by
                     + " must also run 'rota rollouts adopt-recipe " + rollout.id() + " --reason TEXT'");
@@ -99,12 +113,12 @@ public final class ApprovalCommands {
         return first;
     }
 
-    private void store(Plan plan, String recipeDigest, String by) throws Refusal {
+    private void store(Plan plan, String recipeDigest, String by, String rejection) throws Refusal {
         CoordinatorState now = state.get();
         Set<String> known = new HashSet<>(now.plans().keySet());
         now.rollouts().values().forEach(r -> known.add(r.plan().id()));
         Approval approval =
-                new Approval(plan.id(), recipeDigest, by, clock.now().truncatedTo(ChronoUnit.MICROS));
+                new Approval(plan.id(), recipeDigest, by, clock.now().truncatedTo(ChronoUnit.MICROS), rejection);
         Registry registry = now.registry();
         proposer.propose(new Entry.RegistryChanged(
                 "", plan.id(), registry.with(registry.approvals().with(approval, known))));

@@ -51,8 +51,21 @@ public final class ApprovalPolicy {
         return state.get().registry().access().revocationOf(new Principal(Principal.Kind.OPERATOR, operator));
     }
 
-    /** Refuses a plan that needs an approval and has none that counts. */
+    /** A rejection is final, even if its operator is revoked. */
+    public Optional<Approval> rejection(Plan plan) {
+        return state.get().registry().approvals().rejectionOf(plan.id());
+    }
+
+    void requireNotRejected(Plan plan) throws Refusal {
+        Optional<Approval> rejection = rejection(plan);
+        if (rejection.isPresent()) {
+            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.PLAN_REJECTED, "plan " + shortId(plan) + " was rejected by " + rejection.get().by() + ": " + rejection.get().rejection());
+        }
+    }
+
+    /** Refuses a plan that was rejected, or that needs an approval and has none that counts. */
     public void check(Plan plan, boolean applied) throws Refusal {
+        requireNotRejected(plan);
         if (!required(plan) || approvals(plan).stream().anyMatch(this::counts)) {
             return;
         }

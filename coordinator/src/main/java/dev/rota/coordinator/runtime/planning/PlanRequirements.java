@@ -104,6 +104,10 @@ public final class PlanRequirements {
         }
 
         List<PlanRequirement> all(CalendarAdmission calendar) {
+            if (approvals.rejection(plan).isPresent()) {
+                // Nothing else is worth resolving.
+                return List.of(evaluate(Kind.APPROVAL, () -> approvals.check(plan, false)));
+            }
             List<PlanRequirement> all = new ArrayList<>();
             if (rollout.isEmpty()) {
                 all.add(evaluate(Kind.CLUSTER, this::cluster));
@@ -127,7 +131,7 @@ public final class PlanRequirements {
                 all.add(evaluate(Kind.REVIEW, this::review));
             }
             if (approvals.required(plan)) {
-                all.add(evaluate(Kind.APPROVAL, () -> approvals.check(plan, rollout.isPresent() || automatic)));
+ all.add(evaluate(Kind.APPROVAL, () -> approvals.check(plan, rollout.isPresent() || automatic)));
             }
             State open = calendar.code().isEmpty() ? State.MET : State.UNMET;
             all.add(new PlanRequirement(
@@ -317,7 +321,7 @@ public final class PlanRequirements {
                     state.get().active(plan.cluster()).filter(r -> rollout.isEmpty()).stream()
                             .map(r -> new Answer("why", "show why the cluster is busy", "rota why " + r.id()))
                             .toList();
-                case STALE_PLAN, POLICY_BLOCKED -> replan("");
+                case STALE_PLAN, POLICY_BLOCKED, PLAN_REJECTED -> replan("");
                 case SOFT_FORBIDDEN -> replan(" --mode full-stop");
                 case REVIEW_REQUIRED ->
                     reviews.unreviewed(plan).stream()

@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 
 /** Lists and revokes identities. */
 public final class IdentityService {
-    private static final int MAX_REASON = 500;
-
     private final RequestGate gate;
     private final AccessRecords records;
     private final Clock clock;
@@ -75,9 +73,7 @@ public final class IdentityService {
         return gate.call(caller, Role.ADMIN, by -> {
             Requests.requestId(q.getRequestId());
             EnrollmentService.requireName(q.getName());
-            if (q.getReason().isBlank() || q.getReason().length() > MAX_REASON) {
-                throw Requests.usage("a revocation needs a reason of 1 to " + MAX_REASON + " characters");
-            }
+            Requests.reason(q.getReason(), "a revocation");
             return records.transaction(() -> {
                 Access access = records.withObserved();
                 List<Principal> principals = principals(access, q);

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.audit;
 
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
@@ -10,7 +12,7 @@ import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
 import java.util.concurrent.CompletableFuture;
 
-/** Approves plans. See {@code OperatorApi} for the contract. */
+/** Approves and rejects plans. See {@code OperatorApi} for the contract. */
 public final class ApprovalService {
     private final RequestGate gate;
     private final ApprovalCommands approvals;
@@ -27,6 +29,16 @@ public final class ApprovalService {
         return gate.call(caller, Role.OPERATOR, by -> {
             Requests.requestId(q.getRequestId());
             return gate.respond(approvals.approve(q.getPlanId(), by), plan -> plans.view(plan, false));
+        });
+    }
+
+    /** Records that a plan must never be applied, and shows the plan. */
+    public CompletableFuture<Plan> reject(Identity caller, RejectPlanRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            Requests.requestId(q.getRequestId());
+            String reason = Requests.reason(q.getReason(), "a rejection");
+            gate.requireLevel(FeatureLevel.REJECTIONS, "rejecting a plan");
+            return gate.respond(approvals.reject(q.getPlanId(), by, reason), plan -> plans.view(plan, false));
         });
     }
 }

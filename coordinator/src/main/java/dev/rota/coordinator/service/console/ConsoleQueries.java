@@ -85,13 +85,14 @@ public final class ConsoleQueries {
                         .toList());
     }
 
-    /** The plans that are newer than their cluster's last rollout, newest first. */
+    /** The plans that are newer than their cluster's last rollout and were not rejected, newest first. */
     public CompletableFuture<List<Summary>> openPlans(Identity caller) {
         return gate.read(caller, () -> {
             CoordinatorState now = state.get();
             ApprovalPolicy policy = new ApprovalPolicy(state, config);
             return now.plans().values().stream()
                     .filter(p -> now.rollouts().values().stream().noneMatch(r -> supersedes(r, p)))
+.filter(p -> policy.rejection(p).isEmpty())
                     .sorted(Comparator.comparing(Plan::createdAt).reversed())
                     .map(p -> summary(p.id(), p, state(p, policy), p.createdBy(), p.createdAt(), Optional.empty()))
                     .toList();

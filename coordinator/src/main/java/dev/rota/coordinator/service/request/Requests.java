@@ -14,7 +14,9 @@ public final class Requests {
     private static final int MAX_REQUEST_ID = 100;
     private static final int MAX_VERSION = 128;
 
-    private Requests() {}
+    private static final int MAX_REASON = 500;
+
+ private Requests() {}
 
     public static Version version(String text) throws Refusal {
         text("a version", text, MAX_VERSION);
@@ -54,5 +56,14 @@ public final class Requests {
 
     public static Refusal usage(String sentence) {
         return new Refusal(Refusal.Kind.USAGE, RefusalCode.USAGE, sentence);
+    }
+
+    /** The stripped reason that an operator gives for an action. */
+    public static String reason(String given, String action) throws Refusal {
+        String reason = given.strip();
+        if (reason.isEmpty() || reason.length() > MAX_REASON) {
+            throw usage(action + " needs a reason of 1 to " + MAX_REASON + " characters");
+        }
+        return reason;
     }
 }

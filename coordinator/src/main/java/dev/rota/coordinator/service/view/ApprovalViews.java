@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class ApprovalViews {
     private ApprovalViews() {}
 
-    /** Empty if the plan neither needs nor has an approval. */
+    /** Empty if the plan needs no approval, and nobody has approved or rejected it. */
     public static Optional<PlanApproval> of(Plan plan, ApprovalPolicy policy) {
         PlanApproval.Builder b = PlanApproval.newBuilder().setRequired(policy.required(plan));
         for (Approval approval : policy.approvals(plan)) {
@@ -22,6 +22,7 @@ public final class ApprovalViews {
                     .setAt(TimeCodec.timestamp(approval.at()))
                     .setRevoked(!counts);
         }
-        return b.getRequired() || b.getApproversCount() > 0 ? Optional.of(b.build()) : Optional.empty();
+        policy.rejection(plan).ifPresent(no -> b.setApproved(false).setRejectedBy(no.by()).setRejectionReason(no.rejection()));
+        return Optional.of(b.build()).filter(state -> !state.equals(PlanApproval.getDefaultInstance()));
     }
 }

@@ -95,6 +95,35 @@ final class ApprovalTest {
     }
 
     @Test
+    void aRejectionOverridesApprovalsAndIsFinal() {
+        String id = plan(ADA, site.upgrade()).getId().substring(0, 12);
+        site.approve(BOB, id);
+        assertThat(refusal(() -> site.reject(VIC, id, "no"))).startsWith("PERMISSION_DENIED");
+        assertThat(refusal(() -> site.reject(CAT, id, " "))).contains("needs a reason");
+
+        site.reject(CAT, id, "not before the audit");
+
+        assertThat(site.reject(BOB, id, "again").getApproval())
+                .extracting(PlanApproval::getApproved, PlanApproval::getRejectedBy, PlanApproval::getRejectionReason)
+                .containsExactly(false, "cat", "not before the audit");
+        String rejected = "PLAN_REJECTED: plan " + id + " was rejected by cat: not before the audit";
+        assertThat(refusal(() -> site.apply(ADA, id))).isEqualTo(rejected);
+        assertThat(refusal(() -> site.approve(CAT, id))).isEqualTo(rejected);
+        assertThat(site.list(ListAuditEventsRequest.newBuilder()).getEventsList())
+                .extracting(AuditEvent::getAction, AuditEvent::getActor, AuditEvent::getOutcome)
+                .contains(tuple("reject-plan", "cat", "done"));
+    }
+
+    @Test
+    void anAppliedPlanCannotBeRejected() {
+        String id = plan(ADA, site.upgrade()).getId();
+        site.approve(BOB, id);
+        site.reached(site.apply(ADA, id), "succeeded");
+
+        assertThat(refusal(() -> site.reject(BOB, id, "too late"))).startsWith("PLAN_APPLIED");
+    }
+
+    @Test
     void nobodyApprovesTheirOwnPlanUnderAnyRoleAndAViewerApprovesNone() {
         String id = plan(ADA, site.upgrade()).getId();
 

@@ -2,6 +2,7 @@ package dev.rota.coordinator.service.audit;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
@@ -135,6 +136,10 @@ final class AuditedShop implements AutoCloseable {
                         .setRequestId(id())
                         .setPlanId(plan)
                         .build());
+    }
+
+    Plan reject(Identity identity, String plan, String reason) {
+        return PlanApprovalsGrpc.newBlockingStub(channel(identity)).rejectPlan(RejectPlanRequest.newBuilder().setRequestId(id()).setPlanId(plan).setReason(reason).build());
     }
 
     Rollout get(String rollout) {

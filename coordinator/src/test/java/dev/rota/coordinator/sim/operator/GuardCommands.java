@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -203,6 +204,12 @@ final class GuardCommands {
                         .approve(
                                 new Identity.Operator(name, Role.OPERATOR),
                                 q.setRequestId(id).build()));
+    }
+
+    void reject(String planRef) throws Refusal {
+        var q = RejectPlanRequest.newBuilder().setPlanId(planRef).setReason("not this one");
+        var plan = client.call("RejectPlan", (s, id) -> s.approvals().reject(new Identity.Operator("bob" + approver, Role.OPERATOR), q.setRequestId(id).build()));
+        requirements.impose(Requirements.rejected(plan.getId()));
     }
 
     private void addRelease(String version) throws Refusal {

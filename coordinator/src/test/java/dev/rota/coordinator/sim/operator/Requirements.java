@@ -55,6 +55,10 @@ final class Requirements {
         return "rehearsal " + question + " " + from + " " + to;
     }
 
+    static String rejected(String planId) {
+        return "rejected " + planId;
+    }
+
     static String revoked(String operator) {
         return "revoked " + operator;
     }
@@ -103,7 +107,8 @@ final class Requirements {
                 !plan.createdBy().equals(ReleasePolicy.AUTHOR)
                         || (!inForce(NO_POLICY) && plan.options().binding().isPresent()),
                 "for a policy that was removed, or without its window");
-        require(!inForce(HOLD), "during hold --all");
+        require(!since.containsKey(rejected(plan.id())), "after its rejection");
+ require(!inForce(HOLD), "during hold --all");
         require(!inForce(FREEZE) || kind == OperationKind.ROLLBACK || kind == OperationKind.RESTORE, "during a freeze");
         require(plan.options().binding().isEmpty() || schedule.nowMs() >= windowOpensMs, "outside its window");
         require(

@@ -6,11 +6,12 @@
 @param Frame frame
 @param Plan plan
 @param Action action
-@template.part.layout(frame = frame, title = "Apply the plan?", content = @`
-  <h1>Apply this plan to ${plan.getCluster()}?</h1>
+@param boolean needsReason = false
+@template.part.layout(frame = frame, title = action.label() + " the plan?", content = @`
+  <h1>${action.label()} this plan for ${plan.getCluster()}?</h1>
   <section class="card edge ${plan.getMode().equals("soft") ? "warn" : "bad"}">
     <h2>${plan.getProduct()}, ${PlanSummary.change(plan).replace("->", "→")} @template.part.badge(state = plan.getMode())</h2>
     @template.part.planFacts(plan = plan)
-    @template.part.confirm(frame = frame, action = action, cancel = Links.plan(plan.getId()))
+    @template.part.confirm(frame = frame, action = action, cancel = Links.plan(plan.getId()), needsReason = needsReason)
   </section>
 `)
