@@ -15,6 +15,8 @@
   </licenses>
   <modules>
     <module>proto</module>
+    <module>coordinator/legacy</module>
+    <module>coordinator/notes</module>
     <module>agent</module>
     <module>coordinator</module>
     <module>cli</module>
@@ -80,6 +82,16 @@
       <dependency>
         <groupId>dev.rota</groupId>
         <artifactId>rota-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rota</groupId>
+        <artifactId>rota-legacy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rota</groupId>
+        <artifactId>rota-notes</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

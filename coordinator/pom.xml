@@ -19,6 +19,14 @@
       <artifactId>rota-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.rota</groupId>
+      <artifactId>rota-legacy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rota</groupId>
+      <artifactId>rota-notes</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -53,18 +61,6 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpg-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark-ext-gfm-tables</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jsoup</groupId>
-      <artifactId>jsoup</artifactId>
     </dependency>
     <dependency>
       <groupId>org.dmfs</groupId>

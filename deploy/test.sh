@@ -86,7 +86,7 @@ tools() {
 
 # Prints one line for each test in the JUnit reports of this run: PASS, FAIL or SKIP, then its seconds, its name and any reason.
 reported() {
-  find "$repo"/*/target/*-reports -name 'TEST-*.xml' -newer "$work/started" -exec awk '
+  find "$repo"/*/target/*-reports "$repo"/coordinator/*/target/*-reports -name 'TEST-*.xml' -newer "$work/started" -exec awk '
     function attribute(key) {
       return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
     }

@@ -51,7 +51,7 @@ build_tests() { build_if_stale built-tests src -DskipTests; }
 # build_if_stale STAMP SOURCES MAVEN-OPTION. Maven writes the stamp.
 build_if_stale() {
   stamp=$repo/deploy/target/$1 sources=$2 skip=$3
-  if [ -f "$stamp" ] && [ -z "$(find "$repo/pom.xml" "$repo"/*/pom.xml "$repo"/*/$sources -newer "$stamp" -print 2>/dev/null | head -n 1)" ]; then
+  if [ -f "$stamp" ] && [ -z "$(find "$repo/pom.xml" "$repo"/*/pom.xml "$repo"/*/$sources "$repo"/coordinator/*/pom.xml "$repo"/coordinator/*/$sources -newer "$stamp" -print 2>/dev/null | head -n 1)" ]; then
     return 0
   fi
   echo "$0: building (a first build fetches libraries from Maven Central)" >&2

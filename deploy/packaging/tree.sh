@@ -28,7 +28,7 @@ link_runtime() {
     chmod -R u+w,go+rX "$1"
 }
 
-# jars PART: the program's own jar, the shared one, and the libraries. target/lib can hold Rota jars of earlier versions.
+# jars PART: the program's own jar, those of the modules that it uses, and the libraries. target/lib can hold Rota jars of earlier versions.
 jars() {
     local jar
     for jar in "$repo/$1/target/rota-$1-$source_version.jar" "$repo/proto/target/rota-proto-$source_version.jar"; do
@@ -37,6 +37,9 @@ jars() {
     done
     for jar in "$repo/$1"/target/lib/*.jar; do
         [[ ${jar##*/} == rota-* ]] || echo "$jar"
+    done
+    for jar in "$repo/$1"/*/target/rota-*-"$source_version".jar; do
+        [ ! -f "$jar" ] || echo "$jar"
     done
 }
 

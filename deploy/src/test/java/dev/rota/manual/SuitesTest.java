@@ -34,7 +34,8 @@ class SuitesTest {
                 .toList();
         Set<String> used = new TreeSet<>();
         List<String> wrong = new ArrayList<>();
-        for (String module : List.of("proto", "agent", "coordinator", "cli", "deploy")) {
+        for (String module :
+                List.of("proto", "agent", "coordinator", "coordinator/legacy", "coordinator/notes", "cli", "deploy")) {
             for (JavaClass type : new ClassFileImporter().importPath(Path.of("..", module, "target/test-classes"))) {
                 if (type.isInterface() || type.getModifiers().contains(JavaModifier.ABSTRACT)) {
                     continue;

@@ -51,11 +51,11 @@ class VocabularyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"proto", "agent", "coordinator", "cli", "deploy"})
+    @ValueSource(strings = {"proto", "agent", "coordinator", "coordinator/notes", "cli", "deploy"})
     void commentsHaveNoRetiredPhrase(String module) throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
-            List<Path> sources = files.filter(f -> f.toString().matches("(?!.*/legacy/).*\\.(java|proto)"))
-                    .toList();
+            List<Path> sources =
+                    files.filter(f -> f.toString().matches(".*\\.(java|proto)")).toList();
             assertThat(retired(
                             sources,
                             text -> COMMENT.matcher(text)

@@ -258,7 +258,9 @@ public final class PlanSummary {
 
     /** Whether the plan can be applied only after another operator has approved it. */
     public static boolean needsApproval(Plan plan) {
-        return plan.getApproval().getRequired() && !plan.getApproval().getApproved() && rejection(plan).isEmpty();
+        return plan.getApproval().getRequired()
+                && !plan.getApproval().getApproved()
+                && rejection(plan).isEmpty();
     }
 
     /** Who has rejected the plan, and why. */

@@ -1,7 +1,5 @@
 package dev.rota.cli.command;
 
-import dev.rota.cli.command.plan.RejectCommand;
-import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.access.ConsoleCommand;
 import dev.rota.cli.command.access.IdentitiesCommand;
 import dev.rota.cli.command.access.JoinCommand;
@@ -21,6 +19,7 @@ import dev.rota.cli.command.admin.StatusCommand;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.GlobalOptions;
 import dev.rota.cli.command.base.Session;
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.calendar.AddFreezeCommand;
 import dev.rota.cli.command.calendar.AddWindowCommand;
 import dev.rota.cli.command.calendar.FreezesCommand;
@@ -40,6 +39,7 @@ import dev.rota.cli.command.plan.ApplyCommand;
 import dev.rota.cli.command.plan.ApproveCommand;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;
+import dev.rota.cli.command.plan.RejectCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
@@ -144,40 +144,108 @@ public final class Rota {
         return switch (name) {
             case "status" -> new StatusCommand();
             case "nodes" ->
-                group(new NodesCommand(), new AddNodeCommand(), new ReplaceNodeCommand(), new RemoveNodeCommand(), new BackupsCommand(), new RestoreCommand(), new ModulesCommand(), new AcceptCommand());
+                group(
+                        new NodesCommand(),
+                        new AddNodeCommand(),
+                        new ReplaceNodeCommand(),
+                        new RemoveNodeCommand(),
+                        new BackupsCommand(),
+                        new RestoreCommand(),
+                        new ModulesCommand(),
+                        new AcceptCommand());
             case "releases" ->
-                group(new ReleasesCommand(), new SourceCommands.Check(), new SourceCommands.Fetch(), new AddReleaseCommand(), new ReleasesCommand.List(), new ReleasesCommand.Show(), new ImportNotesCommand(), new ReviewCommand(), new WithdrawCommands.Withdraw(), new WithdrawCommands.Remove());
+                group(
+                        new ReleasesCommand(),
+                        new SourceCommands.Check(),
+                        new SourceCommands.Fetch(),
+                        new AddReleaseCommand(),
+                        new ReleasesCommand.List(),
+                        new ReleasesCommand.Show(),
+                        new ImportNotesCommand(),
+                        new ReviewCommand(),
+                        new WithdrawCommands.Withdraw(),
+                        new WithdrawCommands.Remove());
             case "upgrade" -> new UpgradeCommand();
-            case "plan" ->
-                group(new PlanCommand(), new PlanCommand.Show(), new ApproveCommand(), new RejectCommand());
+            case "plan" -> group(new PlanCommand(), new PlanCommand.Show(), new ApproveCommand(), new RejectCommand());
             case "rehearse" ->
-                group(new RehearseCommand(), new RehearseCommand.Show(), new RehearseCommand.Cancel(), new RehearseCommand.OverrideFailure());
+                group(
+                        new RehearseCommand(),
+                        new RehearseCommand.Show(),
+                        new RehearseCommand.Cancel(),
+                        new RehearseCommand.OverrideFailure());
             case "self-upgrade" -> new SelfUpgradeCommand();
             case "patch" -> new PatchCommand();
             case "reload" -> new ReloadCommand();
             case "restart" -> new RestartCommand();
             case "apply" -> new ApplyCommand();
             case "rollouts" ->
-                group(new RolloutsCommand(), new RolloutsCommand.List(), new RolloutsCommand.Show(), new RolloutsCommand.Report(), new RolloutsCommand.Watch(), new ControlCommands.Pause(), new ControlCommands.Resume(), new ControlCommands.Abort(), new ControlCommands.Retry(), new ControlCommands.Rollback(), new ControlCommands.Skip(), new ControlCommands.AcceptMigration(), new ControlCommands.AdoptRecipe(), new FinalizeCommand(), new ControlCommands.Confirm());
+                group(
+                        new RolloutsCommand(),
+                        new RolloutsCommand.List(),
+                        new RolloutsCommand.Show(),
+                        new RolloutsCommand.Report(),
+                        new RolloutsCommand.Watch(),
+                        new ControlCommands.Pause(),
+                        new ControlCommands.Resume(),
+                        new ControlCommands.Abort(),
+                        new ControlCommands.Retry(),
+                        new ControlCommands.Rollback(),
+                        new ControlCommands.Skip(),
+                        new ControlCommands.AcceptMigration(),
+                        new ControlCommands.AdoptRecipe(),
+                        new FinalizeCommand(),
+                        new ControlCommands.Confirm());
             case "windows" ->
-                group(new WindowsCommand(), new WindowsCommand.List(), new WindowsCommand.Show(), new AddWindowCommand(), new ImportCalendarCommand.Windows(), new WindowsCommand.Preview(), new WindowsCommand.Remove());
+                group(
+                        new WindowsCommand(),
+                        new WindowsCommand.List(),
+                        new WindowsCommand.Show(),
+                        new AddWindowCommand(),
+                        new ImportCalendarCommand.Windows(),
+                        new WindowsCommand.Preview(),
+                        new WindowsCommand.Remove());
             case "freezes" ->
-                group(new FreezesCommand(), new FreezesCommand.List(), new AddFreezeCommand(), new ImportCalendarCommand.Freezes(), new FreezesCommand.Remove());
+                group(
+                        new FreezesCommand(),
+                        new FreezesCommand.List(),
+                        new AddFreezeCommand(),
+                        new ImportCalendarCommand.Freezes(),
+                        new FreezesCommand.Remove());
             case "audit" -> new AuditCommand();
             case "hold" -> new HoldCommand();
             case "run" ->
-                group(new RunCommand(), new RunCommand.Runs(), new RunCommand.Show(), new RunCommand.Watch(), new RunCommand.Confirm(), new RunCommand.Abort());
+                group(
+                        new RunCommand(),
+                        new RunCommand.Runs(),
+                        new RunCommand.Show(),
+                        new RunCommand.Watch(),
+                        new RunCommand.Confirm(),
+                        new RunCommand.Abort());
             case "why" -> new WhyCommand();
             case "doctor" -> new DoctorCommand();
             case "notifications" ->
                 group(new NotificationsCommand(), new NotificationsCommand.List(), new NotificationsCommand.Test());
             case "logs" -> new LogsCommand();
             case "recipes" ->
-                group(new RecipesCommand(), new RecipesCommand.List(), new RecipesCommand.Show(), new RecipesCommand.New(), new RecipesCommand.Lint());
+                group(
+                        new RecipesCommand(),
+                        new RecipesCommand.List(),
+                        new RecipesCommand.Show(),
+                        new RecipesCommand.New(),
+                        new RecipesCommand.Lint());
             case "coordinators" ->
-                group(new CoordinatorsCommand(), new CoordinatorsCommand.List(), new CoordinatorsCommand.Add(), new CoordinatorsCommand.Remove(), new CoordinatorsCommand.StepDown());
+                group(
+                        new CoordinatorsCommand(),
+                        new CoordinatorsCommand.List(),
+                        new CoordinatorsCommand.Add(),
+                        new CoordinatorsCommand.Remove(),
+                        new CoordinatorsCommand.StepDown());
             case "tokens" ->
-                group(new TokensCommand(), new TokensCommand.Create(), new TokensCommand.List(), new TokensCommand.Delete());
+                group(
+                        new TokensCommand(),
+                        new TokensCommand.Create(),
+                        new TokensCommand.List(),
+                        new TokensCommand.Delete());
             case "console" -> new ConsoleCommand();
             case "join" -> new JoinCommand();
             case "identities" ->

@@ -3,7 +3,6 @@ package dev.rota.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import com.google.protobuf.Message;
 import dev.rota.cli.FakeOperator;
 import dev.rota.cli.Samples;
@@ -11,6 +10,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.NotesHeader;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import java.io.IOException;
 import java.nio.file.Files;

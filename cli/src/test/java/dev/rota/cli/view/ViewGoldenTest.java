@@ -273,7 +273,8 @@ class ViewGoldenTest {
                 new View<>(
                         "why-without-window",
                         CalendarSamples.explanation().toBuilder()
-                                .setWaitingFor("an operator: window sunday no longer exists").setCause("window sunday no longer exists")
+                                .setWaitingFor("an operator: window sunday no longer exists")
+                                .setCause("window sunday no longer exists")
                                 .setCode("NO_WINDOW")
                                 .clearEvidence()
                                 .build(),

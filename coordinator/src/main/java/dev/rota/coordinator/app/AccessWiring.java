@@ -1,9 +1,9 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.KnownCertificate;
+import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.peer.AuthoritySharing;
 import dev.rota.coordinator.grpc.peer.PeerClients;
 import dev.rota.coordinator.grpc.transport.RevocationGuard;

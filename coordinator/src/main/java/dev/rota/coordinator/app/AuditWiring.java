@@ -1,12 +1,10 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.grpc.operator.OperatorServices;
-import io.grpc.BindableService;
-import java.util.List;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;
 import dev.rota.coordinator.grpc.audit.PeerRecordsClient;
 import dev.rota.coordinator.grpc.audit.PeerRecordsEndpoint;
+import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.logs.ReplicatedStepLogs;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.approval.ApprovalCommands;
@@ -21,8 +19,10 @@ import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.audit.ApprovalService;
 import dev.rota.coordinator.service.audit.AuditService;
 import dev.rota.coordinator.service.audit.AuditTrail;
+import io.grpc.BindableService;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -94,7 +94,9 @@ final class AuditWiring {
                 new StepLogReplicator(state, coordinator.members(), logs, peers)::replicate);
 
         return List.of(
-                OperatorServices.audit(audit), OperatorServices.approvals(approvals), new PeerRecordsEndpoint(recorder, logs));
+                OperatorServices.audit(audit),
+                OperatorServices.approvals(approvals),
+                new PeerRecordsEndpoint(recorder, logs));
     }
 
     private static void repeat(ScheduledExecutorService thread, long millis, Runnable task) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
@@ -12,6 +11,7 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.agent.AgentLinkService;
 import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
+import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;

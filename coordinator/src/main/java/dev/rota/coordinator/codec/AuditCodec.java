@@ -34,7 +34,8 @@ public final class AuditCodec {
             b.addApprovalsBuilder()
                     .setPlanId(a.planId())
                     .setRecipeDigest(a.recipeDigest())
-                    .setBy(a.by()).setRejection(a.rejection())
+                    .setBy(a.by())
+                    .setRejection(a.rejection())
                     .setAtUs(TimeCodec.micros(a.at()));
         }
         return b.build();
@@ -43,7 +44,8 @@ public final class AuditCodec {
     static Approvals apply(Approvals before, ApprovalChangeRecord change) {
         Map<String, Approval> put = new TreeMap<>();
         for (ApprovalRecord r : change.getApprovalsList()) {
-            Approval a = new Approval(r.getPlanId(), r.getRecipeDigest(), r.getBy(), TimeCodec.instant(r.getAtUs()), r.getRejection());
+            Approval a = new Approval(
+                    r.getPlanId(), r.getRecipeDigest(), r.getBy(), TimeCodec.instant(r.getAtUs()), r.getRejection());
             put.put(a.key(), a);
         }
         return new Approvals(Deltas.apply(before.all(), put, change.getRemovedList()));

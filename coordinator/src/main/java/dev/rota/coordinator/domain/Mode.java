@@ -24,4 +24,8 @@ public enum Mode {
     public static Optional<Mode> of(String label) {
         return Arrays.stream(values()).filter(m -> m.label.equals(label)).findFirst();
     }
+
+    public static Mode softIf(boolean soft) {
+        return soft ? SOFT : FULL_STOP;
+    }
 }

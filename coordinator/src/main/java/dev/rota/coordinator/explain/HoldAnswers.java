@@ -134,7 +134,7 @@ public final class HoldAnswers {
 
     /** The nodes that are upgraded, in service and not stuck. */
     private static List<String> othersToGoBack(RolloutState s) {
-        return s.facts().upgraded().stream()
+        return NodeRollbackSteps.latestFirst(s).stream()
                 .filter(n -> !s.facts().outOfService().contains(n)
                         && !WindowCloseRules.stuck(s).containsKey(n))
                 .toList();

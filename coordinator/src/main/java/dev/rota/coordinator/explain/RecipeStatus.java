@@ -55,7 +55,8 @@ public record RecipeStatus(boolean available, String differsOn, boolean supersed
                         : "adopt it, or restore the old file and retry"));
         return new WaitExplanation(
                 why.code(),
-                why.state(), why.awaited(),
+                why.state(),
+                why.awaited(),
                 why.since(),
                 why.node(),
                 why.phase(),

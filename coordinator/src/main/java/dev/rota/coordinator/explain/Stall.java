@@ -1,15 +1,12 @@
 package dev.rota.coordinator.explain;
 
-import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
-import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

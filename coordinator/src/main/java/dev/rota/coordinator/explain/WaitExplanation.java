@@ -1,6 +1,5 @@
 package dev.rota.coordinator.explain;
 
-import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
@@ -10,12 +9,12 @@ import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.rollout.engine.BudgetRules;
 import dev.rota.coordinator.rollout.engine.CanaryPause;
 import dev.rota.coordinator.rollout.engine.Compensations;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.ParallelTurnRules;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
-import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeState;
@@ -23,7 +22,6 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
-import dev.rota.coordinator.rollout.turn.MetricCheck;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +40,10 @@ import java.util.stream.Stream;
  */
 public record WaitExplanation(
         String code,
-        String state, Awaited awaited, Optional<Instant> since, Optional<String> node,
+        String state,
+        Awaited awaited,
+        Optional<Instant> since,
+        Optional<String> node,
         Optional<Phase> phase,
         List<String> evidence,
         List<Answer> answers) {
@@ -89,7 +90,9 @@ public record WaitExplanation(
         return new WaitExplanation(
                 alarm ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code(),
                 why.state(),
-                new Awaited(why.awaited().kind(), why.awaited().text() + (alarm ? "; the cluster has run two versions for too long" : "")),
+                new Awaited(
+                        why.awaited().kind(),
+                        why.awaited().text() + (alarm ? "; the cluster has run two versions for too long" : "")),
                 why.since(),
                 why.node(),
                 why.phase(),
@@ -126,7 +129,8 @@ public record WaitExplanation(
             h.asked().ifPresent(st -> evidence.add(HoldAnswers.asked(st)));
             return new WaitExplanation(
                     h.code(),
-                    h.label(), Awaited.event(h.sentence()),
+                    h.label(),
+                    Awaited.event(h.sentence()),
                     Optional.of(h.since()),
                     Optional.of(h.node()),
                     Optional.of(h.phase()),
@@ -135,7 +139,8 @@ public record WaitExplanation(
         } else if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             return new WaitExplanation(
                     DiagnosticCode.MANUAL_STEP.name(),
-                    u.label(), Awaited.event(manual(s, u)),
+                    u.label(),
+                    Awaited.event(manual(s, u)),
                     Optional.of(u.since()),
                     Optional.empty(),
                     Optional.empty(),
@@ -146,7 +151,8 @@ public record WaitExplanation(
             return CanaryPause.of(s)
                     .map(pause -> new WaitExplanation(
                             DiagnosticCode.PAUSED_AFTER_CANARY.name(),
-                            p.label(), Awaited.event(pause.sentence()),
+                            p.label(),
+                            Awaited.event(pause.sentence()),
                             Optional.of(p.at()),
                             Optional.empty(),
                             Optional.empty(),
@@ -157,8 +163,9 @@ public record WaitExplanation(
                 && !s.facts().outOfService().isEmpty()) {
             return simple(
                     s,
-                    Awaited.operator("the rollout was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
-                            + s.plan().cluster() + "' lists the leftovers, and --fix undoes those it can"),
+                    Awaited.operator(
+                            "the rollout was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
+                                    + s.plan().cluster() + "' lists the leftovers, and --fix undoes those it can"),
                     Optional.empty());
         } else if (s.status() instanceof RolloutStatus.RolledBack r) {
             return simple(s, Awaited.nothing(rolledBack(s, r)), Optional.empty());
@@ -291,7 +298,9 @@ public record WaitExplanation(
     private static WaitExplanation simple(RolloutState s, Awaited awaited, Optional<Instant> since) {
         return new WaitExplanation(
                 "",
-                s.status().label(), awaited, since,
+                s.status().label(),
+                awaited,
+                since,
                 Optional.empty(),
                 Optional.empty(),
                 outOfService(s),
@@ -349,10 +358,11 @@ public record WaitExplanation(
             return Optional.of(new WaitExplanation(
                     here ? "" : AGENT_SILENT,
                     s.status().label(),
-                    Awaited.event(here
-                            ? "the agent of " + w.executor() + " to finish " + attempt(s, node, w) + ", until "
-                                    + w.deadline()
-                            : silent(s, node, w)),
+                    Awaited.event(
+                            here
+                                    ? "the agent of " + w.executor() + " to finish " + attempt(s, node, w) + ", until "
+                                            + w.deadline()
+                                    : silent(s, node, w)),
                     Optional.of(w.since()),
                     Optional.of(node),
                     Optional.of(w.phase()),
@@ -363,12 +373,14 @@ public record WaitExplanation(
                                     .distinct()
                                     .toList()));
         } else if (e.getValue() instanceof NodeState.Gating g) {
-            Optional<GateStrategy.Progress> progress = GateStrategy.of(g.purpose()).progress(s, g);
+            Optional<GateStrategy.Progress> progress =
+                    GateStrategy.of(g.purpose()).progress(s, g);
             if (progress.isPresent() && g.evidence().isEmpty()) {
                 return Optional.of(new WaitExplanation(
                         "",
                         s.status().label(),
-                        Awaited.event("the " + g.purpose().label() + " gate of " + NameLists.text(TurnGates.judged(s)) + ": " + progress.get().text()),
+                        Awaited.event("the " + g.purpose().label() + " gate of " + NameLists.text(TurnGates.judged(s))
+                                + ": " + progress.get().text()),
                         Optional.of(g.since()),
                         Optional.of(node),
                         Optional.of(g.phase()),

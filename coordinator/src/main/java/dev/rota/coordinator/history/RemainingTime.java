@@ -1,11 +1,11 @@
 package dev.rota.coordinator.history;
 
-import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -81,7 +81,9 @@ public final class RemainingTime {
     /** Of the current batch's metric gates. */
     private Duration observationLeft() {
         Optional<NodeState> holder = TurnGates.pending(rollout).map(rollout::node);
-        if (holder.isPresent() && holder.get() instanceof NodeState.Gating g && GateStrategy.of(g.purpose()).progress(rollout, g).isPresent()) {
+        if (holder.isPresent()
+                && holder.get() instanceof NodeState.Gating g
+                && GateStrategy.of(g.purpose()).progress(rollout, g).isPresent()) {
             Duration left = Duration.between(now, GateStrategy.of(g.purpose()).notBefore(rollout, g));
             return left.isNegative() ? Duration.ZERO : left;
         }

@@ -397,8 +397,13 @@ public final class RolloutHistory {
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
             Reversibility reversibility = fromHere(state, missed);
-            boolean reloaded = state.plan().reload().isPresent() && state.plan().rollbackOf().isEmpty() && !loaded(state).isEmpty();
-            return new Outlook(reversibility, sentence(state, missed), state.status().ended() && reloaded && reversibility == Reversibility.REVERSIBLE);
+            boolean reloaded = state.plan().reload().isPresent()
+                    && state.plan().rollbackOf().isEmpty()
+                    && !loaded(state).isEmpty();
+            return new Outlook(
+                    reversibility,
+                    sentence(state, missed),
+                    state.status().ended() && reloaded && reversibility == Reversibility.REVERSIBLE);
         }
         Optional<String> rolledBackBy = new RollbackChain(all, state).rolledBackBy();
         if (rolledBackBy.isPresent()) {
@@ -484,7 +489,7 @@ public final class RolloutHistory {
                         .map(r -> "unproven: " + from + " failed to start in rollout " + r.id()
                                 + ", perhaps because of the current data")
                         .findFirst();
- return new Outlook(verdict.reversibility(), failed.orElse(statement) + conditions, failed.isEmpty());
+        return new Outlook(verdict.reversibility(), failed.orElse(statement) + conditions, failed.isEmpty());
     }
 
     /** The sentence of the {@link #outlook}. */

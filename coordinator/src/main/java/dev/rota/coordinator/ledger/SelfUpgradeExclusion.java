@@ -11,7 +11,8 @@ public final class SelfUpgradeExclusion {
 
     /** The unfinished self-upgrade, if there is one. */
     public static Optional<RolloutState> active(CoordinatorState s) {
-        return s.active(Operation.SelfUpgrade.CLUSTER).filter(r -> r.plan().operation().spansAllClusters());
+        return s.active(Operation.SelfUpgrade.CLUSTER)
+                .filter(r -> r.plan().operation().spansAllClusters());
     }
 
     /** Why a plan cannot start now, if it or an unfinished rollout is a self-upgrade. */

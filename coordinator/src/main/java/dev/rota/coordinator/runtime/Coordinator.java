@@ -439,7 +439,7 @@ public final class Coordinator implements AutoCloseable {
     /** Runs scripts whenever this member leads, until it is closed. Call once. */
     public void startScripts(PlanCreation operations) {
         ScriptRunner runner = new ScriptRunner(
-                state, config, proposer, post, rollouts, operations, questions, announcements, clock, clocks);
+                state, config, proposer, post, rollouts, operations, observer, questions, announcements, clock, clocks);
         ticks.subscribe(runner::look);
         var unused = watchers.watch(id -> runner.changed());
     }

@@ -3,7 +3,6 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
-import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.rollout.state.Event;
@@ -18,6 +17,7 @@ import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.service.view.LiveRolloutViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
 import dev.rota.wire.operator.v1.AdoptRecipeRequest;
@@ -162,7 +162,8 @@ public final class RolloutService {
     private Rollout view(RolloutState s) {
         RolloutHistory.Outlook outlook = views.outlook(s);
         Rollout r = views.rollout(s).toBuilder()
-                .setGoingBack(outlook.sentence()).setRollbackPlannable(outlook.plannable())
+                .setGoingBack(outlook.sentence())
+                .setRollbackPlannable(outlook.plannable())
                 .setReversibility(outlook.reversibility().label())
                 .build();
         return r.hasBinding() && !s.status().ended()

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.web;
 
-import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.request.Requests;
@@ -16,6 +15,7 @@ import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
 import java.time.Duration;
 import java.util.Map;
@@ -124,8 +124,13 @@ final class PlanPages {
     }
 
     Reply reject(Visit visit) throws Refusal {
-        RejectPlanRequest q = RejectPlanRequest.newBuilder().setRequestId(Visit.requestId()).setPlanId(visit.segment(1)).setReason(visit.field("reason")).build();
-        return Reply.redirect(Links.plan(visit.change("RejectPlan", services.approvals()::reject, q).getId()));
+        RejectPlanRequest q = RejectPlanRequest.newBuilder()
+                .setRequestId(Visit.requestId())
+                .setPlanId(visit.segment(1))
+                .setReason(visit.field("reason"))
+                .build();
+        return Reply.redirect(Links.plan(
+                visit.change("RejectPlan", services.approvals()::reject, q).getId()));
     }
 
     Reply rehearse(Visit visit) throws Refusal {

@@ -5,7 +5,6 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.CalendarService;
 import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
 import dev.rota.coordinator.web.view.CalendarDays;
-import dev.rota.coordinator.web.view.RolloutAction;
 import dev.rota.coordinator.web.view.Slice;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.GetCalendarRequest;

@@ -30,6 +30,7 @@ public final class FakeAgents implements AgentLinks {
     private final Map<String, String> versions = new TreeMap<>();
     private final Set<String> members = new TreeSet<>();
     private final Set<String> stopped = new TreeSet<>();
+    private final Set<String> unhealthy = new TreeSet<>();
     private final List<String> ran = new ArrayList<>();
     private final List<String> prefetched = new ArrayList<>();
     private final List<String> acknowledged = new ArrayList<>();
@@ -117,6 +118,10 @@ public final class FakeAgents implements AgentLinks {
         versions.put(node, v);
     }
 
+    public synchronized void unhealthy(String node) {
+        unhealthy.add(node);
+    }
+
     @Override
     public boolean connected(String node) {
         return connected.contains(node);
@@ -191,7 +196,7 @@ public final class FakeAgents implements AgentLinks {
                 .setMember(node)
                 .setRunningVersion(versions.getOrDefault(node, ""))
                 .setArtifactSha256(artifactVersions.contains(version(node)) ? artifact : "")
-                .setHealthy(true)
+                .setHealthy(!unhealthy.contains(node))
                 .setMembersKnown(true)
                 .setReplicasKnown(true)
                 .addAllMembers(

@@ -67,7 +67,8 @@ class PlanPageTest {
         Plan plan = filled().setCreatedBy("ann").build();
 
         assertThat(page(plan, "Ann", false).select("#next button")).isEmpty();
-        assertThat(page(plan, "bob", true).select("#next button").eachText()).containsExactly("Approve", "Rehearse", "Reject…");
+        assertThat(page(plan, "bob", true).select("#next button").eachText())
+                .containsExactly("Approve", "Rehearse", "Reject…");
     }
 
     /** Some facts apply only to certain plans. */

@@ -1,8 +1,8 @@
 package dev.rota.cli.command.access;
 
-import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.client.Address;
 import dev.rota.cli.command.base.RememberedCoordinators;
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.enrollment.Enrollment;
@@ -60,7 +60,8 @@ public final class JoinCommand extends Subcommand {
             throw CommandFailure.refused(exitCode(e.reason()), String.valueOf(e.getMessage()), "", e);
         }
         RememberedCoordinators.write(directory, issued.getCoordinatorsList());
-        return context().show(
+        return context()
+                .show(
                         issued,
                         (answer, page) -> "joined as operator " + answer.getName() + " (" + answer.getRole()
                                 + "); the identity is in " + directory + "\n")

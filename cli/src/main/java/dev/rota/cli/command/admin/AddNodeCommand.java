@@ -1,6 +1,5 @@
 package dev.rota.cli.command.admin;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -11,6 +10,7 @@ import dev.rota.wire.inventory.v1.InventoryChange;
 import dev.rota.wire.inventory.v1.NodeInventoryGrpc;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +83,8 @@ public final class AddNodeCommand extends RemoteCommand {
 
     /** The cluster, if it has the node with the given settings. */
     private Optional<InventoryChange> existing(OperatorClient client) {
-        List<Node> all = client.call(OperatorGrpc.getListNodesMethod(), ListNodesRequest.getDefaultInstance()).getNodesList();
+        List<Node> all = client.call(OperatorGrpc.getListNodesMethod(), ListNodesRequest.getDefaultInstance())
+                .getNodesList();
         List<Node> members =
                 all.stream().filter(n -> n.getCluster().equals(cluster)).toList();
         String hostName = all.stream()

@@ -1,12 +1,12 @@
 package dev.rota.cli.command.admin;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.BackupsView;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.ListBackupsRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +28,8 @@ public final class BackupsCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        BackupList found = client.call(OperatorGrpc.getListBackupsMethod(), 
+        BackupList found = client.call(
+                OperatorGrpc.getListBackupsMethod(),
                 ListBackupsRequest.newBuilder().setSubject(subject).build());
         context().show(found, BackupsView::text);
         return found.getProblemsCount() == 0 ? ExitCode.DONE : ExitCode.HELD;

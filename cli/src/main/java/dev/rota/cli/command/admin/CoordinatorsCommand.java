@@ -1,6 +1,5 @@
 package dev.rota.cli.command.admin;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -9,6 +8,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.CoordinatorsView;
 import dev.rota.wire.operator.v1.ChangeCoordinatorRequest;
 import dev.rota.wire.operator.v1.CoordinatorList;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.StepDownRequest;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -55,7 +55,8 @@ public final class CoordinatorsCommand extends CommandGroup {
     public static final class Add extends OneCoordinator {
         @Override
         protected ExitCode run(OperatorClient client) {
-            ExitCode done = context().show(client.call(OperatorGrpc.getAddCoordinatorMethod(), request()), CoordinatorsView::text);
+            ExitCode done = context()
+                    .show(client.call(OperatorGrpc.getAddCoordinatorMethod(), request()), CoordinatorsView::text);
             context().console().note(FILES + "add " + name + " to 'coordinators' in each");
             return done;
         }
@@ -72,7 +73,8 @@ public final class CoordinatorsCommand extends CommandGroup {
     public static final class Remove extends OneCoordinator {
         @Override
         protected ExitCode run(OperatorClient client) {
-            ExitCode done = context().show(client.call(OperatorGrpc.getRemoveCoordinatorMethod(), request()), CoordinatorsView::text);
+            ExitCode done = context()
+                    .show(client.call(OperatorGrpc.getRemoveCoordinatorMethod(), request()), CoordinatorsView::text);
             context().console().note(FILES + "stop " + name + " permanently and remove it from 'coordinators' in each");
             return done;
         }
@@ -89,10 +91,12 @@ public final class CoordinatorsCommand extends CommandGroup {
         @Override
         protected ExitCode run(OperatorClient client) throws InterruptedException {
             long term = client.coordinators().getTerm();
-            client.call(OperatorGrpc.getStepDownMethod(), StepDownRequest.newBuilder()
-                    .setRequestId(context().requestId())
-                    .setTerm(term)
-                    .build());
+            client.call(
+                    OperatorGrpc.getStepDownMethod(),
+                    StepDownRequest.newBuilder()
+                            .setRequestId(context().requestId())
+                            .setTerm(term)
+                            .build());
             CoordinatorList list = client.coordinators();
             for (int i = 0; i < LOOKS && !takenOver(list, term); i++) {
                 context().session().pacer().sleep(PAUSE);

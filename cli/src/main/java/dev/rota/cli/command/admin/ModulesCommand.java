@@ -1,12 +1,12 @@
 package dev.rota.cli.command.admin;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.plan.ModulesView;
 import dev.rota.wire.operator.v1.ListModulesRequest;
 import dev.rota.wire.operator.v1.NodeModuleList;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,10 +35,12 @@ public final class ModulesCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        NodeModuleList found = client.call(OperatorGrpc.getListModulesMethod(), ListModulesRequest.newBuilder()
-                .setSubject(subject)
-                .setChanged(changed)
-                .build());
+        NodeModuleList found = client.call(
+                OperatorGrpc.getListModulesMethod(),
+                ListModulesRequest.newBuilder()
+                        .setSubject(subject)
+                        .setChanged(changed)
+                        .build());
         context().show(found, ModulesView::text);
         return found.getProblemsCount() == 0 ? ExitCode.DONE : ExitCode.HELD;
     }

@@ -1,11 +1,11 @@
 package dev.rota.cli.command.admin;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.NodesView;
 import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -37,9 +37,11 @@ public final class NodesCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) {
         return context()
                 .show(
-                        client.call(OperatorGrpc.getListNodesMethod(), ListNodesRequest.newBuilder()
-                                .setCluster(cluster)
-                                .build()),
+                        client.call(
+                                OperatorGrpc.getListNodesMethod(),
+                                ListNodesRequest.newBuilder()
+                                        .setCluster(cluster)
+                                        .build()),
                         NodesView::text);
     }
 }

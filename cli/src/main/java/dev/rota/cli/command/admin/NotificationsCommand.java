@@ -1,6 +1,5 @@
 package dev.rota.cli.command.admin;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -9,6 +8,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.NotificationsView;
 import dev.rota.wire.operator.v1.ListNotificationsRequest;
 import dev.rota.wire.operator.v1.Notification;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.TestNotificationRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,7 +64,8 @@ public final class NotificationsCommand extends RemoteCommand {
                     .setTarget(to)
                     .setCount(count)
                     .build();
-            return context.show(client.call(OperatorGrpc.getListNotificationsMethod(), request), NotificationsView::text);
+            return context.show(
+                    client.call(OperatorGrpc.getListNotificationsMethod(), request), NotificationsView::text);
         }
     }
 
@@ -114,7 +115,8 @@ public final class NotificationsCommand extends RemoteCommand {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            Notification sent = client.call(OperatorGrpc.getTestNotificationMethod(), 
+            Notification sent = client.call(
+                    OperatorGrpc.getTestNotificationMethod(),
                     TestNotificationRequest.newBuilder().setTarget(name).build());
             context().show(sent, NotificationsView::tested);
             return sent.getResult().equals("delivered") ? ExitCode.DONE : ExitCode.HELD;

@@ -1,10 +1,10 @@
 package dev.rota.cli.command.base;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.wire.operator.v1.Binding;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.Window;
 import java.time.DateTimeException;

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.calendar;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import com.google.protobuf.util.Timestamps;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
@@ -14,6 +13,7 @@ import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -159,11 +159,13 @@ public final class AddFreezeCommand extends RemoteCommand {
     private ExitCode add(OperatorClient client, Freeze freeze, ZoneId clocks) {
         return context()
                 .show(
-                        client.call(OperatorGrpc.getAddFreezeMethod(), AddFreezeRequest.newBuilder()
-                                .setRequestId(context().requestId())
-                                .setFreeze(freeze)
-                                .setReplace(replace)
-                                .build()),
+                        client.call(
+                                OperatorGrpc.getAddFreezeMethod(),
+                                AddFreezeRequest.newBuilder()
+                                        .setRequestId(context().requestId())
+                                        .setFreeze(freeze)
+                                        .setReplace(replace)
+                                        .build()),
                         (added, page) -> FreezesView.added(added, page.in(clocks)));
     }
 

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.calendar;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -13,6 +12,7 @@ import dev.rota.cli.view.calendar.WindowsView;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.Window;
 import java.time.Duration;
@@ -149,7 +149,10 @@ public final class AddWindowCommand extends RemoteCommand {
         try {
             return ifNeeded.unlessFound(
                     context(),
-                    () -> client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()).getWindowsList().stream()
+                    () -> client
+                            .call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance())
+                            .getWindowsList()
+                            .stream()
                             .filter(stored -> same(stored, window))
                             .findFirst(),
                     "window " + name + " exists",
@@ -169,15 +172,19 @@ public final class AddWindowCommand extends RemoteCommand {
                     .setCount(SHOWN)
                     .build();
             return context()
-                    .show(client.call(OperatorGrpc.getPreviewWindowsMethod(), request), (preview, page) -> WindowsView.draft(window, preview, page));
+                    .show(
+                            client.call(OperatorGrpc.getPreviewWindowsMethod(), request),
+                            (preview, page) -> WindowsView.draft(window, preview, page));
         }
         return context()
                 .show(
-                        client.call(OperatorGrpc.getAddWindowMethod(), AddWindowRequest.newBuilder()
-                                .setRequestId(context().requestId())
-                                .setWindow(window)
-                                .setReplace(replace)
-                                .build()),
+                        client.call(
+                                OperatorGrpc.getAddWindowMethod(),
+                                AddWindowRequest.newBuilder()
+                                        .setRequestId(context().requestId())
+                                        .setWindow(window)
+                                        .setReplace(replace)
+                                        .build()),
                         WindowsView::one);
     }
 

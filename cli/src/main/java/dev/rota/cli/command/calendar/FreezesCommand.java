@@ -1,6 +1,5 @@
 package dev.rota.cli.command.calendar;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
@@ -9,6 +8,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.FreezesView;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,9 @@ public final class FreezesCommand extends RemoteCommand {
     }
 
     private static ExitCode list(CommandContext context, OperatorClient client) {
-        return context.show(client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()), FreezesView::text);
+        return context.show(
+                client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()),
+                FreezesView::text);
     }
 
     @Command(
@@ -78,7 +80,8 @@ public final class FreezesCommand extends RemoteCommand {
             return ifNeeded.unlessAbsent(
                     context(),
                     RefusalCode.NO_FREEZE,
-                    () -> context().show(client.call(OperatorGrpc.getRemoveFreezeMethod(), request), FreezesView::removed));
+                    () -> context()
+                            .show(client.call(OperatorGrpc.getRemoveFreezeMethod(), request), FreezesView::removed));
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.calendar;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -11,6 +10,7 @@ import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.HoldAllRequest;
 import dev.rota.wire.operator.v1.ListRolloutsRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.ReleaseAllRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
@@ -55,7 +55,8 @@ public final class HoldCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) {
         return ifNeeded.unlessFound(
                 context(),
-                () -> Optional.of(client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()))
+                () -> Optional.of(client.call(
+                                OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()))
                         .filter(this::holds),
                 change != null && change.release ? "there is no global pause" : "all rollouts are paused",
                 () -> show(client));
@@ -81,22 +82,27 @@ public final class HoldCommand extends RemoteCommand {
     }
 
     private Calendar hold(OperatorClient client, String reason) {
-        return client.call(OperatorGrpc.getHoldAllMethod(), HoldAllRequest.newBuilder()
-                .setRequestId(context().requestId())
-                .setReason(reason)
-                .build());
+        return client.call(
+                OperatorGrpc.getHoldAllMethod(),
+                HoldAllRequest.newBuilder()
+                        .setRequestId(context().requestId())
+                        .setReason(reason)
+                        .build());
     }
 
     private Calendar release(OperatorClient client) {
-        return client.call(OperatorGrpc.getReleaseAllMethod(), ReleaseAllRequest.newBuilder()
-                .setRequestId(context().requestId())
-                .build());
+        return client.call(
+                OperatorGrpc.getReleaseAllMethod(),
+                ReleaseAllRequest.newBuilder()
+                        .setRequestId(context().requestId())
+                        .build());
     }
 
     /** The active rollouts. A failure is only reported, because the requested change has already taken effect. */
     private List<Rollout> underWay(OperatorClient client) {
         try {
-            return client.call(OperatorGrpc.getListRolloutsMethod(), 
+            return client.call(
+                            OperatorGrpc.getListRolloutsMethod(),
                             ListRolloutsRequest.newBuilder().setActiveOnly(true).build())
                     .getRolloutsList();
         } catch (CommandFailure failure) {

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.calendar;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import com.google.protobuf.ByteString;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
@@ -12,6 +11,7 @@ import dev.rota.input.InputFiles;
 import dev.rota.wire.operator.v1.CalendarImport;
 import dev.rota.wire.operator.v1.CalendarProblem;
 import dev.rota.wire.operator.v1.ImportCalendarRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,16 +79,18 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        CalendarImport done = client.call(OperatorGrpc.getImportCalendarMethod(), ImportCalendarRequest.newBuilder()
-                .setRequestId(context().requestId())
-                .setFile(content)
-                .setFreezes(freezes)
-                .setPrefix(prefix)
-                .setZone(zone)
-                .setScope(scope.scope())
-                .setPrune(prune)
-                .setDryRun(dryRun)
-                .build());
+        CalendarImport done = client.call(
+                OperatorGrpc.getImportCalendarMethod(),
+                ImportCalendarRequest.newBuilder()
+                        .setRequestId(context().requestId())
+                        .setFile(content)
+                        .setFreezes(freezes)
+                        .setPrefix(prefix)
+                        .setZone(zone)
+                        .setScope(scope.scope())
+                        .setPrune(prune)
+                        .setDryRun(dryRun)
+                        .build());
         if (done.getProblemsCount() == 0) {
             ifNeeded.begin(context());
             context()

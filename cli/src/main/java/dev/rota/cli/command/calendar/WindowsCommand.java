@@ -1,6 +1,5 @@
 package dev.rota.cli.command.calendar;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
@@ -12,6 +11,7 @@ import dev.rota.cli.view.calendar.WindowsView;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import dev.rota.wire.operator.v1.Window;
@@ -50,7 +50,9 @@ public final class WindowsCommand extends RemoteCommand {
     }
 
     private static ExitCode list(CommandContext context, OperatorClient client) {
-        return context.show(client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()), WindowsView::text);
+        return context.show(
+                client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()),
+                WindowsView::text);
     }
 
     @Command(
@@ -77,7 +79,8 @@ public final class WindowsCommand extends RemoteCommand {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            Calendar calendar = client.call(OperatorGrpc.getGetCalendarMethod(), 
+            Calendar calendar = client.call(
+                    OperatorGrpc.getGetCalendarMethod(),
                     GetCalendarRequest.newBuilder().setOpenings(OPENINGS).build());
             Window window = calendar.getWindowsList().stream()
                     .filter(w -> w.getName().equals(name))
@@ -173,7 +176,8 @@ public final class WindowsCommand extends RemoteCommand {
             return ifNeeded.unlessAbsent(
                     context(),
                     RefusalCode.NO_WINDOW,
-                    () -> context().show(client.call(OperatorGrpc.getRemoveWindowMethod(), request), WindowsView::removed));
+                    () -> context()
+                            .show(client.call(OperatorGrpc.getRemoveWindowMethod(), request), WindowsView::removed));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.base.CommandGroup;
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.RecipesView;
@@ -99,7 +99,8 @@ public final class RecipesCommand extends CommandGroup {
                             ExitCode.NOT_FOUND,
                             "there is no recipe '" + name + "'",
                             "list them with: rota recipes list"));
-            return context().show(
+            return context()
+                    .show(
                             RecipeText.newBuilder()
                                     .setRecipe(summary(recipe))
                                     .setText(Recipes.text(recipe))

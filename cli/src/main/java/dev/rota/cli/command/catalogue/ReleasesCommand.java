@@ -1,6 +1,5 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -8,6 +7,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.ReleasesView;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.ListReleasesRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -40,9 +40,11 @@ public final class ReleasesCommand extends CommandGroup {
         protected ExitCode run(OperatorClient client) {
             return context()
                     .show(
-                            client.call(OperatorGrpc.getListReleasesMethod(), ListReleasesRequest.newBuilder()
-                                    .setProduct(product)
-                                    .build()),
+                            client.call(
+                                    OperatorGrpc.getListReleasesMethod(),
+                                    ListReleasesRequest.newBuilder()
+                                            .setProduct(product)
+                                            .build()),
                             ReleasesView::list);
         }
     }

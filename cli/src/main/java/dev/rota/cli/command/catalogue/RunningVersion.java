@@ -1,6 +1,5 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
@@ -10,6 +9,7 @@ import dev.rota.contract.Version;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,9 +65,11 @@ public final class RunningVersion {
 
     private static List<Node> selected(OperatorClient client, CreatePlanRequest.Builder request) {
         return client
-                .call(OperatorGrpc.getListNodesMethod(), ListNodesRequest.newBuilder()
-                        .setCluster(request.getCluster())
-                        .build())
+                .call(
+                        OperatorGrpc.getListNodesMethod(),
+                        ListNodesRequest.newBuilder()
+                                .setCluster(request.getCluster())
+                                .build())
                 .getNodesList()
                 .stream()
                 .filter(node ->

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.LocalNote;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
@@ -16,6 +15,7 @@ import dev.rota.internal.release.Checksums;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.NotesImport;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import java.io.IOException;
@@ -148,10 +148,12 @@ public final class UploadOptions {
     }
 
     static Release release(OperatorClient client, String product, String version) {
-        return client.call(OperatorGrpc.getGetReleaseMethod(), GetReleaseRequest.newBuilder()
-                .setProduct(product)
-                .setVersion(version)
-                .build());
+        return client.call(
+                OperatorGrpc.getGetReleaseMethod(),
+                GetReleaseRequest.newBuilder()
+                        .setProduct(product)
+                        .setVersion(version)
+                        .build());
     }
 
     static Optional<Release> find(OperatorClient client, String product, String version) {

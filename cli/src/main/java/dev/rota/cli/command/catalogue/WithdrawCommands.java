@@ -1,12 +1,12 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.ReleasesView;
 import dev.rota.contract.RefusalCode;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RemoveReleaseRequest;
 import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
 import picocli.CommandLine.Command;
@@ -47,7 +47,8 @@ public final class WithdrawCommands {
                             .filter(r -> r.hasWithdrawn()
                                     && r.getWithdrawn().getReason().equals(reason)),
                     product + " " + version + " is withdrawn",
-                    () -> context().show(client.call(OperatorGrpc.getWithdrawReleaseMethod(), request), ReleasesView::text));
+                    () -> context()
+                            .show(client.call(OperatorGrpc.getWithdrawReleaseMethod(), request), ReleasesView::text));
         }
     }
 
@@ -70,7 +71,8 @@ public final class WithdrawCommands {
             return ifNeeded.unlessAbsent(
                     context(),
                     RefusalCode.NO_RELEASE,
-                    () -> context().show(client.call(OperatorGrpc.getRemoveReleaseMethod(), request), ReleasesView::removed));
+                    () -> context()
+                            .show(client.call(OperatorGrpc.getRemoveReleaseMethod(), request), ReleasesView::removed));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
@@ -15,6 +14,7 @@ import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.Optional;
@@ -92,8 +92,11 @@ public final class ApplyCommand extends RemoteCommand {
 
     /** The plan's rollout, if it is the cluster's newest, and is on its way or has left the nodes serving its version. */
     private Optional<Rollout> applied(OperatorClient client) {
-        Plan saved = client.call(OperatorGrpc.getGetPlanMethod(), GetPlanRequest.newBuilder().setPlanId(plan).build());
-        Rollout newest = client.call(OperatorGrpc.getGetRolloutMethod(), 
+        Plan saved = client.call(
+                OperatorGrpc.getGetPlanMethod(),
+                GetPlanRequest.newBuilder().setPlanId(plan).build());
+        Rollout newest = client.call(
+                OperatorGrpc.getGetRolloutMethod(),
                 GetRolloutRequest.newBuilder().setRollout(saved.getCluster()).build());
         String state = newest.getState();
         if (!newest.getPlanId().equals(saved.getId()) || saved.getHostsCount() > 0) {
@@ -120,11 +123,13 @@ public final class ApplyCommand extends RemoteCommand {
      */
     static Rollout start(CommandContext context, OperatorClient client, String plan, boolean noWait) {
         try {
-            Rollout started = client.call(OperatorGrpc.getApplyPlanMethod(), ApplyPlanRequest.newBuilder()
-                    .setRequestId(context.requestId())
-                    .setPlanId(plan)
-                    .setNoWait(noWait)
-                    .build());
+            Rollout started = client.call(
+                    OperatorGrpc.getApplyPlanMethod(),
+                    ApplyPlanRequest.newBuilder()
+                            .setRequestId(context.requestId())
+                            .setPlanId(plan)
+                            .setNoWait(noWait)
+                            .build());
             context.console().changed(true);
             return started;
         } catch (CommandFailure refused) {

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -11,6 +10,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "       rota plan [OPTIONS] CLUSTER --rollback-of ROLLOUT",
             "       rota plan show PLAN",
             "       rota plan approve PLAN",
-"       rota plan reject PLAN --reason TEXT",
+            "       rota plan reject PLAN --reason TEXT",
         },
         description = "Plan how a cluster reaches a version, without changing any node. The output is a summary;"
                 + " --explain shows all rules, batches, digests, rollback details and time-outs. 'rota apply'"
@@ -169,7 +169,8 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
             return context()
                     .show(
                             client,
-                            client.call(OperatorGrpc.getGetPlanMethod(), 
+                            client.call(
+                                    OperatorGrpc.getGetPlanMethod(),
                                     GetPlanRequest.newBuilder().setPlanId(plan).build()),
                             explain::text);
         }

@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reject",
         header = "Reject a plan.",
-        description = "Reject a plan, so that nobody can approve or apply it. This cannot be undone; make a new plan instead.",
+        description =
+                "Reject a plan, so that nobody can approve or apply it. This cannot be undone; make a new plan instead.",
         footerHeading = "%nExamples:%n",
         footer = "  rota plan reject 3f9a2c41d07e --reason 'the health gate is too short'")
 public final class RejectCommand extends RemoteCommand {
@@ -25,7 +26,12 @@ public final class RejectCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        RejectPlanRequest request = RejectPlanRequest.newBuilder().setRequestId(context().requestId()).setPlanId(plan).setReason(reason).build();
-        return context().show(client, client.call(PlanApprovalsGrpc.getRejectPlanMethod(), request), new ExplainOption()::text);
+        RejectPlanRequest request = RejectPlanRequest.newBuilder()
+                .setRequestId(context().requestId())
+                .setPlanId(plan)
+                .setReason(reason)
+                .build();
+        return context()
+                .show(client, client.call(PlanApprovalsGrpc.getRejectPlanMethod(), request), new ExplainOption()::text);
     }
 }

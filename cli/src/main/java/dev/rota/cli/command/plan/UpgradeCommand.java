@@ -1,6 +1,5 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -20,6 +19,7 @@ import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.ListReleasesRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.ReleaseList;
 import dev.rota.wire.operator.v1.Requirement;
@@ -204,7 +204,8 @@ public final class UpgradeCommand extends RemoteCommand {
     private ExitCode follow(OperatorClient client, Rollout started) {
         ExitCode result = context().follow(client, started);
         while (result == ExitCode.HELD && !yes) {
-            Rollout rollout = client.call(OperatorGrpc.getGetRolloutMethod(), 
+            Rollout rollout = client.call(
+                    OperatorGrpc.getGetRolloutMethod(),
                     GetRolloutRequest.newBuilder().setRollout(started.getId()).build());
             List<String> due = rollout.getHold().getStepsList();
             if (due.isEmpty()) {
@@ -222,12 +223,14 @@ public final class UpgradeCommand extends RemoteCommand {
                                     + started.getId() + " " + step);
                     return answer == ExitCode.INTERRUPTED ? answer : result;
                 }
-                rollout = client.call(OperatorGrpc.getControlRolloutMethod(), ControlRolloutRequest.newBuilder()
-                        .setRequestId(context().requestId())
-                        .setRollout(started.getId())
-                        .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
-                        .addSteps(step)
-                        .build());
+                rollout = client.call(
+                        OperatorGrpc.getControlRolloutMethod(),
+                        ControlRolloutRequest.newBuilder()
+                                .setRequestId(context().requestId())
+                                .setRollout(started.getId())
+                                .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
+                                .addSteps(step)
+                                .build());
             }
             result = context().follow(client, rollout);
         }

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.rehearsal;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.client.RehearsalClient;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -10,6 +9,7 @@ import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.rehearsal.RehearsalView;
 import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rehearsal;
 import java.util.Optional;
@@ -76,7 +76,9 @@ public final class RehearseCommand extends RemoteCommand {
         if (RehearsalWatch.exitCode(ended.get()) != ExitCode.DONE) {
             throw failure(ended.get(), plan);
         }
-        Plan now = client.call(OperatorGrpc.getGetPlanMethod(), GetPlanRequest.newBuilder().setPlanId(plan).build());
+        Plan now = client.call(
+                OperatorGrpc.getGetPlanMethod(),
+                GetPlanRequest.newBuilder().setPlanId(plan).build());
         if (!now.getRehearsal().getObstacle().isEmpty()) {
             throw CommandFailure.of(
                     ExitCode.REFUSED, TextWidth.printable(now.getRehearsal().getObstacle()));

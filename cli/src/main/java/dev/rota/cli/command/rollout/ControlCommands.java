@@ -1,6 +1,5 @@
 package dev.rota.cli.command.rollout;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.exit.CommandFailure;
@@ -9,6 +8,7 @@ import dev.rota.cli.view.rollout.RolloutView;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RolloutControl;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +118,11 @@ public final class ControlCommands {
                     .setReason(reason)
                     .build();
             try {
-                return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
+                return context()
+                        .show(
+                                client,
+                                client.call(OperatorGrpc.getControlRolloutMethod(), request),
+                                RolloutView::acknowledged);
             } catch (CommandFailure e) {
                 // The answer of released coordinators to a control that they do not know.
                 throw force && e.sentence().contains("a control must be given")
@@ -216,7 +220,11 @@ public final class ControlCommands {
                     .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
                     .addAllSteps(steps)
                     .build();
-            return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
+            return context()
+                    .show(
+                            client,
+                            client.call(OperatorGrpc.getControlRolloutMethod(), request),
+                            RolloutView::acknowledged);
         }
     }
 
@@ -240,7 +248,11 @@ public final class ControlCommands {
                     .setControl(RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION)
                     .setReason(reason)
                     .build();
-            return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
+            return context()
+                    .show(
+                            client,
+                            client.call(OperatorGrpc.getControlRolloutMethod(), request),
+                            RolloutView::acknowledged);
         }
     }
 
@@ -268,7 +280,8 @@ public final class ControlCommands {
                     .setRollout(name())
                     .setReason(reason)
                     .build();
-            return context().show(client, client.call(OperatorGrpc.getAdoptRecipeMethod(), request), RolloutView::adopted);
+            return context()
+                    .show(client, client.call(OperatorGrpc.getAdoptRecipeMethod(), request), RolloutView::adopted);
         }
     }
 
@@ -290,7 +303,11 @@ public final class ControlCommands {
                     .setRollout(name())
                     .setControl(control())
                     .build();
-            return context().show(client, client.call(OperatorGrpc.getControlRolloutMethod(), request), RolloutView::acknowledged);
+            return context()
+                    .show(
+                            client,
+                            client.call(OperatorGrpc.getControlRolloutMethod(), request),
+                            RolloutView::acknowledged);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.rollout;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -12,6 +11,7 @@ import dev.rota.cli.view.rollout.OutcomeView;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -88,7 +88,8 @@ public final class FinalizeCommand extends RemoteCommand {
                 .filter(id -> !id.isEmpty())
                 .findFirst()
                 .orElse(name);
-        return client.call(OperatorGrpc.getGetRolloutMethod(), 
+        return client.call(
+                OperatorGrpc.getGetRolloutMethod(),
                 GetRolloutRequest.newBuilder().setRollout(reference).build());
     }
 

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.rollout;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.client.Subscription;
 import dev.rota.cli.client.Subscription.Completed;
@@ -12,6 +11,7 @@ import dev.rota.cli.view.Json;
 import dev.rota.cli.view.rollout.LogView;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.LogChunk;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.ReadLogsRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import java.time.Duration;
@@ -46,8 +46,9 @@ public final class LogsCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        Rollout rollout =
-                client.call(OperatorGrpc.getGetRolloutMethod(), GetRolloutRequest.newBuilder().setRollout(name).build());
+        Rollout rollout = client.call(
+                OperatorGrpc.getGetRolloutMethod(),
+                GetRolloutRequest.newBuilder().setRollout(name).build());
         ReadLogsRequest request = ReadLogsRequest.newBuilder()
                 .setRollout(rollout.getId())
                 .setNode(node)

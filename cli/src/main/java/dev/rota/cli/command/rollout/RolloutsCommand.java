@@ -1,6 +1,5 @@
 package dev.rota.cli.command.rollout;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -12,6 +11,7 @@ import dev.rota.cli.view.rollout.RolloutsView;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.HtmlReport;
 import dev.rota.wire.operator.v1.ListRolloutsRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutList;
 import dev.rota.wire.operator.v1.WebConsoleGrpc;
@@ -156,7 +156,8 @@ public final class RolloutsCommand extends CommandGroup {
 
         /** The rollout, if it is in one of these states. */
         final Optional<Rollout> inState(OperatorClient client, String... states) {
-            return Optional.of(client.call(OperatorGrpc.getGetRolloutMethod(), 
+            return Optional.of(client.call(
+                            OperatorGrpc.getGetRolloutMethod(),
                             GetRolloutRequest.newBuilder().setRollout(name).build()))
                     .filter(rollout -> Set.of(states).contains(rollout.getState()));
         }
@@ -166,7 +167,8 @@ public final class RolloutsCommand extends CommandGroup {
         }
 
         final Rollout rollout(OperatorClient client) {
-            return client.call(OperatorGrpc.getGetRolloutMethod(), 
+            return client.call(
+                    OperatorGrpc.getGetRolloutMethod(),
                     GetRolloutRequest.newBuilder().setRollout(name).build());
         }
     }

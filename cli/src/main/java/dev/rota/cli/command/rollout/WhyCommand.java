@@ -1,6 +1,5 @@
 package dev.rota.cli.command.rollout;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -9,6 +8,7 @@ import dev.rota.cli.view.rollout.ExplanationView;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,8 +32,9 @@ public final class WhyCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        Explanation explanation =
-                client.call(OperatorGrpc.getExplainMethod(), ExplainRequest.newBuilder().setSubject(subject).build());
+        Explanation explanation = client.call(
+                OperatorGrpc.getExplainMethod(),
+                ExplainRequest.newBuilder().setSubject(subject).build());
         return context().show(explanation, (e, page) -> {
             Rollout rollout = awaitingCalendar(client, e);
             return ExplanationView.text(e, rollout, page.in(context().clocks(client, rollout.getBinding())), all);
@@ -46,9 +47,11 @@ public final class WhyCommand extends RemoteCommand {
             return Rollout.getDefaultInstance();
         }
         try {
-            return client.call(OperatorGrpc.getGetRolloutMethod(), GetRolloutRequest.newBuilder()
-                    .setRollout(explanation.getSubject())
-                    .build());
+            return client.call(
+                    OperatorGrpc.getGetRolloutMethod(),
+                    GetRolloutRequest.newBuilder()
+                            .setRollout(explanation.getSubject())
+                            .build());
         } catch (CommandFailure notOne) {
             return Rollout.getDefaultInstance();
         }

@@ -1,8 +1,8 @@
 package dev.rota.cli.command.script;
 
-import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.option.Converters;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;

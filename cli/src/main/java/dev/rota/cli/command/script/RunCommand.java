@@ -1,6 +1,5 @@
 package dev.rota.cli.command.script;
 
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -11,6 +10,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.ListRunsRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.RunControl;
 import dev.rota.wire.operator.v1.RunScriptRequest;
@@ -92,7 +92,10 @@ public final class RunCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) {
         if (script == null) {
-            return context().show(client.call(OperatorGrpc.getListRunsMethod(), ListRunsRequest.getDefaultInstance()), RunView::list);
+            return context()
+                    .show(
+                            client.call(OperatorGrpc.getListRunsMethod(), ListRunsRequest.getDefaultInstance()),
+                            RunView::list);
         }
         ScriptAnswer answer = ask(client, script);
         if (answer.getProblemsCount() > 0) {
@@ -154,7 +157,11 @@ public final class RunCommand extends RemoteCommand {
         @Override
         protected ExitCode run(OperatorClient client) {
             return context()
-                    .show(client.call(OperatorGrpc.getListRunsMethod(), ListRunsRequest.newBuilder().setName(name).build()), RunView::list);
+                    .show(
+                            client.call(
+                                    OperatorGrpc.getListRunsMethod(),
+                                    ListRunsRequest.newBuilder().setName(name).build()),
+                            RunView::list);
         }
     }
 
@@ -228,7 +235,8 @@ public final class RunCommand extends RemoteCommand {
                     .setRun(name)
                     .setControl(control)
                     .build();
-            return context().show(client, client.call(OperatorGrpc.getControlRunMethod(), request), RunView::acknowledged);
+            return context()
+                    .show(client, client.call(OperatorGrpc.getControlRunMethod(), request), RunView::acknowledged);
         }
     }
 
@@ -239,7 +247,9 @@ public final class RunCommand extends RemoteCommand {
         String name = "";
 
         final Run now(OperatorClient client) {
-            return client.call(OperatorGrpc.getGetRunMethod(), GetRunRequest.newBuilder().setRun(name).build());
+            return client.call(
+                    OperatorGrpc.getGetRunMethod(),
+                    GetRunRequest.newBuilder().setRun(name).build());
         }
     }
 }

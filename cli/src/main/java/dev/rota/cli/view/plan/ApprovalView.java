@@ -1,10 +1,10 @@
 package dev.rota.cli.view.plan;
 
-import dev.rota.summary.PlanSummary;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Approver;
 import dev.rota.wire.operator.v1.Plan;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class ApprovalView {
         }
         List<String> parts = new ArrayList<>();
         PlanSummary.rejection(plan).ifPresent(parts::add);
- if (PlanSummary.needsApproval(plan)) {
+        if (PlanSummary.needsApproval(plan)) {
             parts.add(plan.getDryRun() ? "required" : "required from an operator other than " + plan.getCreatedBy());
         }
         for (Approver approver : plan.getApproval().getApproversList()) {

@@ -1,6 +1,5 @@
 package dev.rota.cli.view.plan;
 
-import java.util.TreeMap;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.summary.PlanSummary;
@@ -10,8 +9,7 @@ import dev.rota.wire.operator.v1.ManualStep;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.SqlStep;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Renders a plan's SQL steps and manual steps. */

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Renders the cause, duration and evidence of a wait, and the commands that resolve it. */
 public final class ExplanationView {
@@ -57,7 +56,8 @@ public final class ExplanationView {
                 new HoldView.Lead(
                         isCause(explanation) ? "cause" : "waits for",
                         waitsFor(explanation, ahead, page),
-                        explanation.getTaskList(), evidence(explanation),
+                        explanation.getTaskList(),
+                        evidence(explanation),
                         next),
                 head);
         head.field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")

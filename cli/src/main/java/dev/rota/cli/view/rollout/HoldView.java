@@ -10,7 +10,6 @@ import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Hold;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Renders a hold with its cause, evidence and allowed answers. */
@@ -42,7 +41,8 @@ public final class HoldView {
                 new Lead(
                         "cause",
                         TimeFormat.readable(hold.getSentence()),
-                        hold.getTaskList(), hold.getEvidenceList(),
+                        hold.getTaskList(),
+                        hold.getEvidenceList(),
                         hold.getAnswersList().stream().findFirst()),
                 text);
         text.field("since", hold.hasSince() ? TimeFormat.withAge(hold.getSince(), page) : "")

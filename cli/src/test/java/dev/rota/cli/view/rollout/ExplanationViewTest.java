@@ -79,7 +79,11 @@ class ExplanationViewTest {
 
     @Test
     void aTitleThatTheCauseOmitsIsPartOfWhatToDo() {
-        assertThat(lines(manual("manual step m1 must be confirmed").clearTask().addTask(TITLE).addTask(SQL)).subList(2, 5))
+        assertThat(lines(manual("manual step m1 must be confirmed")
+                                .clearTask()
+                                .addTask(TITLE)
+                                .addTask(SQL))
+                        .subList(2, 5))
                 .containsExactly(
                         "  to do        " + TITLE,
                         "               " + SQL,
@@ -90,7 +94,9 @@ class ExplanationViewTest {
     void partOfAManualStepIsMarkedAsIncomplete() {
         List<String> lines = lines(manual("manual step m1 must be confirmed: run 1 SQL statement (mysql)")
                 .addEvidence("  second;")
-                .addEvidence("  third;").addTask("second;").addTask("third;"));
+                .addEvidence("  third;")
+                .addTask("second;")
+                .addTask("third;"));
 
         assertThat(lines.get(2)).isEqualTo("  to do        " + SQL + " ... (full text below)");
         assertThat(lines).contains("  |   third;");
@@ -112,7 +118,8 @@ class ExplanationViewTest {
         assertThat(lines(held("the calendar: a freeze").setState("waiting").setAnswers(0, lift)))
                 .contains("options:")
                 .noneMatch(line -> line.startsWith("  next"));
-        assertThat(lines(held("an operator: ben paused all rollouts").setCause("ben paused all rollouts")
+        assertThat(lines(held("an operator: ben paused all rollouts")
+                        .setCause("ben paused all rollouts")
                         .setState("waiting")
                         .setAnswers(0, lift)))
                 .contains("  cause        ben paused all rollouts", "  next         " + lift.getCommand());
@@ -131,7 +138,8 @@ class ExplanationViewTest {
     private static Explanation.Builder manual(String cause) {
         return held(cause)
                 .setCode("MANUAL_STEP")
-                .addTask(SQL).addEvidence(TITLE)
+                .addTask(SQL)
+                .addEvidence(TITLE)
                 .addEvidence("  " + SQL)
                 .setAnswers(0, answer("confirm", "do the work, then confirm"));
     }

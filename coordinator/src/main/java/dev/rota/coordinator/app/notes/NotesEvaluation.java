@@ -59,7 +59,12 @@ final class NotesEvaluation {
                 new VersionHop(from.get(), to.get()),
                 parsed(row.file()),
                 Assumptions.none());
-        return new Answer(row, decision.mode(), decision.code(), decision.evidence(), Optional.of(decision.reading()));
+        return new Answer(
+                row,
+                Mode.softIf(decision.soft()),
+                decision.code(),
+                decision.evidence(),
+                Optional.of(decision.reading()));
     }
 
     /** Parses the first word as a version. A range such as 2.1.1x yields its lowest version. */

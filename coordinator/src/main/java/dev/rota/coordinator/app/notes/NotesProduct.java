@@ -5,7 +5,6 @@ import dev.rota.contract.PathRule;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.notes.ProductRules;
 import dev.rota.coordinator.notes.RecipePhrases;
 import java.util.List;
@@ -34,8 +33,8 @@ final class NotesProduct {
         }
 
         @Override
-        public Mode whenSilent(Version from, Version to, boolean stops) {
-            return Mode.SOFT;
+        public boolean softWhenSilent(Version from, Version to, boolean stops) {
+            return true;
         }
 
         @Override
@@ -56,10 +55,8 @@ final class NotesProduct {
         }
 
         @Override
-        public Mode whenSilent(Version from, Version to, boolean stops) {
-            return recipe.procedure().soft(Change.of(from, to, recipe.seriesParts()), stops)
-                    ? Mode.SOFT
-                    : Mode.FULL_STOP;
+        public boolean softWhenSilent(Version from, Version to, boolean stops) {
+            return recipe.procedure().soft(Change.of(from, to, recipe.seriesParts()), stops);
         }
 
         /** Releases that the notes name as consecutive are one step. For other releases, the recipe decides. */

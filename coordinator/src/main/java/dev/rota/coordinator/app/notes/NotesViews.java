@@ -1,6 +1,7 @@
 package dev.rota.coordinator.app.notes;
 
 import dev.rota.coordinator.codec.notification.JsonText;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.HopDecision;
 import dev.rota.coordinator.notes.NotesVerdict.Reason;
@@ -21,7 +22,7 @@ final class NotesViews {
         document.put("product", product);
         document.put("from", hop.from().text());
         document.put("to", hop.to().text());
-        document.put("mode", decision.mode().label());
+        document.put("mode", Mode.softIf(decision.soft()).label());
         document.put("code", decision.code());
         document.put("sentence", decision.sentence());
         document.put("verdict", decision.reading().verdict().outcome().label());
@@ -115,7 +116,7 @@ final class NotesViews {
                 .append(' ')
                 .append(hop)
                 .append(": ")
-                .append(decision.mode().label())
+                .append(Mode.softIf(decision.soft()).label())
                 .append("  ")
                 .append(decision.code())
                 .append('\n');

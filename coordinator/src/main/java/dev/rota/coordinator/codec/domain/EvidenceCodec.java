@@ -1,14 +1,13 @@
 package dev.rota.coordinator.codec.domain;
 
-import java.util.TreeMap;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.SqlStep;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.notes.Citation;
 import dev.rota.wire.journal.v1.CitationRecord;
 import dev.rota.wire.journal.v1.EvidenceRecord;
 import dev.rota.wire.journal.v1.ManualStepRecord;
@@ -17,6 +16,7 @@ import dev.rota.wire.journal.v1.ReasonRecord;
 import dev.rota.wire.journal.v1.SqlStepRecord;
 import dev.rota.wire.journal.v1.UndoRecord;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Encodes and decodes a plan's evidence from release notes. */
 public final class EvidenceCodec {
@@ -92,7 +92,8 @@ public final class EvidenceCodec {
                 .setId(step.id())
                 .setBeforeBatch(step.beforeBatch())
                 .setTitle(step.title())
-                .addAllLines(step.lines()).putAllOnly(step.only());
+                .addAllLines(step.lines())
+                .putAllOnly(step.only());
         step.cited().ifPresent(c -> b.setCited(encode(c)));
         return b.build();
     }
@@ -103,7 +104,8 @@ public final class EvidenceCodec {
                 m.getBeforeBatch(),
                 m.getTitle(),
                 m.getLinesList(),
-                m.hasCited() ? Optional.of(decode(m.getCited())) : Optional.empty(), new TreeMap<>(m.getOnlyMap()));
+                m.hasCited() ? Optional.of(decode(m.getCited())) : Optional.empty(),
+                new TreeMap<>(m.getOnlyMap()));
     }
 
     static ReasonRecord encode(Reason reason) {

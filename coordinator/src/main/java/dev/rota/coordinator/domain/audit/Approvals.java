@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.audit;
 
-import java.util.Optional;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,13 +19,17 @@ public record Approvals(SortedMap<String, Approval> all) {
     /** The approvals of a plan, or of a recipe for its rollout, oldest first. */
     public List<Approval> of(String planId, String recipeDigest) {
         return all.values().stream()
-                .filter(a -> a.planId().equals(planId) && a.recipeDigest().equals(recipeDigest) && a.rejection().isEmpty())
+                .filter(a -> a.planId().equals(planId)
+                        && a.recipeDigest().equals(recipeDigest)
+                        && a.rejection().isEmpty())
                 .sorted(Comparator.comparing(Approval::at))
                 .toList();
     }
 
     public Optional<Approval> rejectionOf(String planId) {
-        return all.values().stream().filter(a -> a.planId().equals(planId) && !a.rejection().isEmpty()).findFirst();
+        return all.values().stream()
+                .filter(a -> a.planId().equals(planId) && !a.rejection().isEmpty())
+                .findFirst();
     }
 
     /** Adds an approval, and drops those of plans that are not among {@code knownPlans}. */

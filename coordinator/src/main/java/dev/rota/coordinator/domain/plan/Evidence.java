@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.ReviewFacts;
+import dev.rota.coordinator.notes.Citation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.coordinator.notes.Citation;
 import java.util.Collections;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import dev.rota.coordinator.domain.Citation;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A task that an operator must confirm before a rollout continues.
@@ -17,7 +17,13 @@ import java.util.Optional;
  * @param cited the lines that ask for it
  * @param only the assumptions under which the recipe asks for it
  */
-public record ManualStep(String id, int beforeBatch, String title, List<String> lines, Optional<Citation> cited, SortedMap<String, String> only) {
+public record ManualStep(
+        String id,
+        int beforeBatch,
+        String title,
+        List<String> lines,
+        Optional<Citation> cited,
+        SortedMap<String, String> only) {
     public ManualStep {
         lines = List.copyOf(lines);
         only = Collections.unmodifiableSortedMap(new TreeMap<>(only));

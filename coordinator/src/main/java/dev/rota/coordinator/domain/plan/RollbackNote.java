@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.coordinator.domain.Citation;
+import dev.rota.coordinator.notes.Citation;
 import java.util.Optional;
 
 /**

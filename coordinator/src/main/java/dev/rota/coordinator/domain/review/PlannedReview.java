@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.review;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Citation;
+import dev.rota.coordinator.notes.Citation;
 import java.util.List;
 
 /**

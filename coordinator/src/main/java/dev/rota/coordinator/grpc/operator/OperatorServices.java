@@ -1,12 +1,8 @@
 package dev.rota.coordinator.grpc.operator;
 
+import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.grpc.transport.ServiceTable;
 import dev.rota.coordinator.security.Identity;
-import io.grpc.BindableService;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
-import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.service.InventoryService;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.ReleaseSourceService;
@@ -31,6 +27,10 @@ import dev.rota.wire.operator.v1.PlanApprovalsGrpc;
 import dev.rota.wire.operator.v1.RehearsalsGrpc;
 import dev.rota.wire.operator.v1.ReleaseSourcesGrpc;
 import dev.rota.wire.operator.v1.WebConsoleGrpc;
+import io.grpc.BindableService;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Exposes the service layer over gRPC. */
 public final class OperatorServices {
@@ -38,51 +38,51 @@ public final class OperatorServices {
 
     public static BindableService operator(OperatorApi api) {
         return new ServiceTable(OperatorGrpc.getServiceDescriptor())
-                .unary(OperatorGrpc.getGetStatusMethod(), api.status()::getStatus)
-                .unary(OperatorGrpc.getListNodesMethod(), api.status()::listNodes)
-                .upload(OperatorGrpc.getAddReleaseMethod(), api.releases()::add)
-                .unary(OperatorGrpc.getListReleasesMethod(), api.releases()::list)
-                .unary(OperatorGrpc.getGetReleaseMethod(), api.releases()::get)
-                .unary(OperatorGrpc.getWithdrawReleaseMethod(), api.releases()::withdraw)
-                .unary(OperatorGrpc.getRemoveReleaseMethod(), api.releases()::remove)
-                .upload(OperatorGrpc.getImportNotesMethod(), api.releases()::importNotes)
-                .unary(OperatorGrpc.getCreatePlanMethod(), api.plans()::create)
-                .unary(OperatorGrpc.getGetPlanMethod(), api.plans()::get)
-                .unary(OperatorGrpc.getApplyPlanMethod(), api.rollouts()::apply)
-                .unary(OperatorGrpc.getListRolloutsMethod(), api.rollouts()::list)
-                .unary(OperatorGrpc.getGetRolloutMethod(), api.rollouts()::get)
-                .stream(OperatorGrpc.getWatchRolloutMethod(), api.streams()::watch)
-                .unary(OperatorGrpc.getControlRolloutMethod(), api.rollouts()::control)
-                .unary(OperatorGrpc.getFinalizeRolloutMethod(), api.rollouts()::finalizeUpgrade)
-                .unary(OperatorGrpc.getAdoptRecipeMethod(), api.rollouts()::adoptRecipe)
-                .unary(OperatorGrpc.getExplainMethod(), api.status()::explain)
-                .stream(OperatorGrpc.getReadLogsMethod(), api.streams()::logs)
-                .unary(OperatorGrpc.getListBackupsMethod(), api.backups()::list)
-                .upload(OperatorGrpc.getUploadModulesMethod(), api.modules()::upload)
-                .unary(OperatorGrpc.getListModulesMethod(), api.modules()::list)
-                .unary(OperatorGrpc.getRunScriptMethod(), api.scripts()::run)
-                .unary(OperatorGrpc.getListRunsMethod(), api.scripts()::list)
-                .unary(OperatorGrpc.getGetRunMethod(), api.scripts()::get)
-                .stream(OperatorGrpc.getWatchRunMethod(), api.scripts()::watch)
-                .unary(OperatorGrpc.getControlRunMethod(), api.scripts()::control)
-                .unary(OperatorGrpc.getListCoordinatorsMethod(), api.coordinators()::list)
-                .unary(OperatorGrpc.getAddCoordinatorMethod(), api.coordinators()::add)
-                .unary(OperatorGrpc.getRemoveCoordinatorMethod(), api.coordinators()::remove)
-                .unary(OperatorGrpc.getStepDownMethod(), api.coordinators()::stepDown)
-                .unary(OperatorGrpc.getAddWindowMethod(), api.calendar()::addWindow)
-                .unary(OperatorGrpc.getRemoveWindowMethod(), api.calendar()::removeWindow)
-                .unary(OperatorGrpc.getGetCalendarMethod(), api.calendar()::calendar)
-                .unary(OperatorGrpc.getPreviewWindowsMethod(), api.calendar()::preview)
-                .unary(OperatorGrpc.getAddFreezeMethod(), api.calendar()::addFreeze)
-                .unary(OperatorGrpc.getRemoveFreezeMethod(), api.calendar()::removeFreeze)
-                .unary(OperatorGrpc.getImportCalendarMethod(), api.imports()::run)
-                .unary(OperatorGrpc.getHoldAllMethod(), api.calendar()::holdAll)
-                .unary(OperatorGrpc.getReleaseAllMethod(), api.calendar()::releaseAll)
-                .unary(OperatorGrpc.getListNotificationsMethod(), api.notifications()::list)
-                .unary(OperatorGrpc.getTestNotificationMethod(), api.notifications()::test)
-                .unary(OperatorGrpc.getDiagnoseMethod(), api.doctor()::diagnose)
-                .unary(OperatorGrpc.getRepairMethod(), api.doctor()::repair)
-                .unary(OperatorGrpc.getAcceptNodesMethod(), api.doctor()::accept);
+                        .unary(OperatorGrpc.getGetStatusMethod(), api.status()::getStatus)
+                        .unary(OperatorGrpc.getListNodesMethod(), api.status()::listNodes)
+                        .upload(OperatorGrpc.getAddReleaseMethod(), api.releases()::add)
+                        .unary(OperatorGrpc.getListReleasesMethod(), api.releases()::list)
+                        .unary(OperatorGrpc.getGetReleaseMethod(), api.releases()::get)
+                        .unary(OperatorGrpc.getWithdrawReleaseMethod(), api.releases()::withdraw)
+                        .unary(OperatorGrpc.getRemoveReleaseMethod(), api.releases()::remove)
+                        .upload(OperatorGrpc.getImportNotesMethod(), api.releases()::importNotes)
+                        .unary(OperatorGrpc.getCreatePlanMethod(), api.plans()::create)
+                        .unary(OperatorGrpc.getGetPlanMethod(), api.plans()::get)
+                        .unary(OperatorGrpc.getApplyPlanMethod(), api.rollouts()::apply)
+                        .unary(OperatorGrpc.getListRolloutsMethod(), api.rollouts()::list)
+                        .unary(OperatorGrpc.getGetRolloutMethod(), api.rollouts()::get)
+                        .stream(OperatorGrpc.getWatchRolloutMethod(), api.streams()::watch)
+                        .unary(OperatorGrpc.getControlRolloutMethod(), api.rollouts()::control)
+                        .unary(OperatorGrpc.getFinalizeRolloutMethod(), api.rollouts()::finalizeUpgrade)
+                        .unary(OperatorGrpc.getAdoptRecipeMethod(), api.rollouts()::adoptRecipe)
+                        .unary(OperatorGrpc.getExplainMethod(), api.status()::explain)
+                        .stream(OperatorGrpc.getReadLogsMethod(), api.streams()::logs)
+                        .unary(OperatorGrpc.getListBackupsMethod(), api.backups()::list)
+                        .upload(OperatorGrpc.getUploadModulesMethod(), api.modules()::upload)
+                        .unary(OperatorGrpc.getListModulesMethod(), api.modules()::list)
+                        .unary(OperatorGrpc.getRunScriptMethod(), api.scripts()::run)
+                        .unary(OperatorGrpc.getListRunsMethod(), api.scripts()::list)
+                        .unary(OperatorGrpc.getGetRunMethod(), api.scripts()::get)
+                        .stream(OperatorGrpc.getWatchRunMethod(), api.scripts()::watch)
+                        .unary(OperatorGrpc.getControlRunMethod(), api.scripts()::control)
+                        .unary(OperatorGrpc.getListCoordinatorsMethod(), api.coordinators()::list)
+                        .unary(OperatorGrpc.getAddCoordinatorMethod(), api.coordinators()::add)
+                        .unary(OperatorGrpc.getRemoveCoordinatorMethod(), api.coordinators()::remove)
+                        .unary(OperatorGrpc.getStepDownMethod(), api.coordinators()::stepDown)
+                        .unary(OperatorGrpc.getAddWindowMethod(), api.calendar()::addWindow)
+                        .unary(OperatorGrpc.getRemoveWindowMethod(), api.calendar()::removeWindow)
+                        .unary(OperatorGrpc.getGetCalendarMethod(), api.calendar()::calendar)
+                        .unary(OperatorGrpc.getPreviewWindowsMethod(), api.calendar()::preview)
+                        .unary(OperatorGrpc.getAddFreezeMethod(), api.calendar()::addFreeze)
+                        .unary(OperatorGrpc.getRemoveFreezeMethod(), api.calendar()::removeFreeze)
+                        .unary(OperatorGrpc.getImportCalendarMethod(), api.imports()::run)
+                        .unary(OperatorGrpc.getHoldAllMethod(), api.calendar()::holdAll)
+                        .unary(OperatorGrpc.getReleaseAllMethod(), api.calendar()::releaseAll)
+                        .unary(OperatorGrpc.getListNotificationsMethod(), api.notifications()::list)
+                        .unary(OperatorGrpc.getTestNotificationMethod(), api.notifications()::test)
+                        .unary(OperatorGrpc.getDiagnoseMethod(), api.doctor()::diagnose)
+                        .unary(OperatorGrpc.getRepairMethod(), api.doctor()::repair)
+                        .unary(OperatorGrpc.getAcceptNodesMethod(), api.doctor()::accept);
     }
 
     public static BindableService inventory(InventoryService service) {
@@ -120,7 +120,7 @@ public final class OperatorServices {
     public static BindableService approvals(ApprovalService service) {
         return new ServiceTable(PlanApprovalsGrpc.getServiceDescriptor())
                 .unary(PlanApprovalsGrpc.getApprovePlanMethod(), service::approve)
-.unary(PlanApprovalsGrpc.getRejectPlanMethod(), service::reject);
+                .unary(PlanApprovalsGrpc.getRejectPlanMethod(), service::reject);
     }
 
     public static BindableService access(TokenService tokens, IdentityService identities) {
@@ -134,14 +134,19 @@ public final class OperatorServices {
 
     public static BindableService enrollment(EnrollmentService service) {
         return new ServiceTable(EnrollmentGrpc.getServiceDescriptor())
-                .anonymous(EnrollmentGrpc.getGetAuthorityMethod(), q -> CompletableFuture.completedFuture(service.authority()))
+                .anonymous(
+                        EnrollmentGrpc.getGetAuthorityMethod(),
+                        q -> CompletableFuture.completedFuture(service.authority()))
                 .anonymous(EnrollmentGrpc.getEnrollMethod(), service::enroll);
     }
 
     /** Renews the certificate that the caller presents. */
     public static BindableService renewal(EnrollmentService service) {
         return new ServiceTable(RenewalGrpc.getServiceDescriptor())
-                .unary(RenewalGrpc.getRenewCertificateMethod(), (caller, q) -> service.renew(caller, Callers.certificate().orElseThrow()));
+                .unary(
+                        RenewalGrpc.getRenewCertificateMethod(),
+                        (caller, q) ->
+                                service.renew(caller, Callers.certificate().orElseThrow()));
     }
 
     /** Sign-in links and HTML reports. {@code fingerprint} is that of the console's certificate. */
@@ -150,8 +155,15 @@ public final class OperatorServices {
             Supplier<String> fingerprint,
             BiFunction<Identity, GetRolloutRequest, CompletableFuture<HtmlReport>> reports) {
         return new ServiceTable(WebConsoleGrpc.getServiceDescriptor())
-                .unary(WebConsoleGrpc.getCreateConsoleLinkMethod(), (caller, q) -> sessions.createLink(caller, caller.describe(Callers.certificate().orElseThrow()), q)
-                        .thenApply(link -> link.toBuilder().setCertificateSha256(fingerprint.get()).build()))
+                .unary(
+                        WebConsoleGrpc.getCreateConsoleLinkMethod(),
+                        (caller, q) -> sessions.createLink(
+                                        caller,
+                                        caller.describe(Callers.certificate().orElseThrow()),
+                                        q)
+                                .thenApply(link -> link.toBuilder()
+                                        .setCertificateSha256(fingerprint.get())
+                                        .build()))
                 .unary(WebConsoleGrpc.getGetHtmlReportMethod(), reports);
     }
 }

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.mode;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.plan.Evidence;
+import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.NotesReading;
 import dev.rota.coordinator.notes.NotesVerdict;

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import java.util.TreeMap;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Mode;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -136,7 +136,10 @@ public final class ManualSteps {
                     case INSTALLED -> installed;
                     case END -> end;
                 },
-                m.what() + only, List.of(), Optional.empty(), new TreeMap<>(m.when())));
+                m.what() + only,
+                List.of(),
+                Optional.empty(),
+                new TreeMap<>(m.when())));
     }
 
     private void take(Finding f) {

@@ -2,12 +2,12 @@ package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
-import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.layout.BatchLayout;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
@@ -121,7 +121,8 @@ public final class Engine {
                 return new Transition.Rejected(RefusalCode.LATE, "this gate of " + e.node() + " is not open");
             }
             GateStrategy gate = GateStrategy.of(g.purpose());
-            return new Transition.Accepted(e.at().isBefore(gate.notBefore(state, g)) ? state : gate.observed(state, g, e));
+            return new Transition.Accepted(
+                    e.at().isBefore(gate.notBefore(state, g)) ? state : gate.observed(state, g, e));
         }
 
         @Override

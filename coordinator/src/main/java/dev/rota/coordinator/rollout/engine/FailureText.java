@@ -2,7 +2,6 @@ package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
-import dev.rota.coordinator.rollout.state.GatePurpose;
 
 /** Describes the cause of a hold: the node, what it failed to do, and why. */
 final class FailureText {

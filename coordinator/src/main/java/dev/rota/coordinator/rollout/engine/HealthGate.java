@@ -1,7 +1,5 @@
 package dev.rota.coordinator.rollout.engine;
 
-import java.util.function.Consumer;
-import dev.rota.coordinator.rollout.cluster.ExternalCheckGate;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NameLists;
@@ -16,6 +14,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.rollout.cluster.ExternalCheckGate;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
@@ -23,7 +22,6 @@ import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
-import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
@@ -37,6 +35,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Evaluates observations and lists the problems that keep a gate from passing. */
@@ -78,7 +77,8 @@ final class HealthGate {
     }
 
     /** All problems that keep the gate from passing; empty if it passes. Problems from external blockers come last. */
-    static List<GateProblem> problems(RolloutState state, Gating gate, Event.GateObserved e, Consumer<HealthGate> checks) {
+    static List<GateProblem> problems(
+            RolloutState state, Gating gate, Event.GateObserved e, Consumer<HealthGate> checks) {
         HealthGate h = new HealthGate(state, gate, e);
         checks.accept(h);
         h.problems.addAll(NeighbourRules.problems(state, gate, e, h.cures()));

@@ -74,6 +74,14 @@ public final class NodeRollbackSteps {
                 && !state.plan().oversight().runsSmokeTests()) {
             return Optional.empty();
         }
+        return latestFirst(state).stream()
+                .filter(n -> all || TurnGates.rejected(state, n))
+                .filter(n -> obstacle(state, n).isEmpty())
+                .findFirst();
+    }
+
+    /** The upgraded nodes, in the order in which they would be rolled back. */
+    public static List<String> latestFirst(RolloutState state) {
         List<String> upgraded = new ArrayList<>();
         for (StepRecord r : state.history()) {
             if (passedHealthGate(r) && state.facts().upgraded().contains(r.node())) {
@@ -81,10 +89,7 @@ public final class NodeRollbackSteps {
                 upgraded.add(0, r.node());
             }
         }
-        return upgraded.stream()
-                .filter(n -> all || TurnGates.rejected(state, n))
-                .filter(n -> obstacle(state, n).isEmpty())
-                .findFirst();
+        return upgraded;
     }
 
     private Optional<String> obstacle() {

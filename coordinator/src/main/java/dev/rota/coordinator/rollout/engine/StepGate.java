@@ -1,8 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
-import java.util.Collections;
 import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -14,19 +12,14 @@ import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeFacts;
-import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
-import dev.rota.coordinator.rollout.state.Transition;
-import dev.rota.coordinator.rollout.state.Transition.Accepted;
-import dev.rota.coordinator.rollout.state.Transition.Rejected;
-import dev.rota.coordinator.rollout.turn.MetricEvaluation;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
-import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,11 +36,14 @@ enum StepGate implements GateStrategy {
                 return deferred.get();
             }
             List<GateProblem> own = problems(s, g, e);
-            Optional<SmokeEvaluation> smoke = own.isEmpty() && s.plan().oversight().runsSmokeTests() && runsSmokeTests(s, g)
-                    ? Optional.of(SmokeEvaluation.beforeTurn(s, e.view()))
-                    : Optional.empty();
+            Optional<SmokeEvaluation> smoke =
+                    own.isEmpty() && s.plan().oversight().runsSmokeTests() && runsSmokeTests(s, g)
+                            ? Optional.of(SmokeEvaluation.beforeTurn(s, e.view()))
+                            : Optional.empty();
             List<GateProblem> problems = smoke.map(SmokeEvaluation::problems).orElse(own);
-            if (held || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at()).isPresent()) {
+            if (held
+                    || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at())
+                            .isPresent()) {
                 return s.with(e.node(), problems.isEmpty() ? g.passing(e.at()) : g.failing(e.at(), problems));
             }
             return judged(s, g, e, problems, smoke);
@@ -75,13 +71,16 @@ enum StepGate implements GateStrategy {
         @Override
         public Duration longestFailure(Plan plan) {
             Duration usual = super.longestFailure(plan);
-            Duration limit = plan.oversight().blockers().isEmpty() ? usual : longer(usual, plan.oversight().blockedLimit());
+            Duration limit = plan.oversight().blockers().isEmpty()
+                    ? usual
+                    : longer(usual, plan.oversight().blockedLimit());
             return asksProduct(plan) ? longer(limit, plan.gate().retry()) : limit;
         }
 
         /** Failures from blockers or {@code ok_to_stop} alone may last longer than problems of the cluster itself. */
         @Override
-        boolean failsTooLong(Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
+        boolean failsTooLong(
+                Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
             boolean objected = Optional.ofNullable(e.view().get(e.node()))
                     .flatMap(NodeObservation::stopObjection)
                     .filter(objection -> !objection.isEmpty())
@@ -170,24 +169,25 @@ enum StepGate implements GateStrategy {
         @Override
         RolloutState passed(RolloutState s, Gating g, Plan.PlannedStep step, Event.GateObserved e) {
             String node = e.node();
-        boolean back = PendingEffects.rollsBack(s, node, g.step());
-        NodeFacts facts = back ? s.facts().rollbackVerified(node) : s.facts().verified(node);
-        boolean undrain = s.hasAhead(node, Phase.UNDRAIN);
-        RolloutState t = Compensations.verified(s, node, undrain)
-                .with(undrain ? facts : facts.backInService(node))
-                .with(node, g.done());
-        long there = t.plan().members().stream()
-                .filter(m -> t.facts().upgraded().contains(m.node())
-                        || t.versionBefore(m.node()).equals(t.hop().to()))
-                .count();
-        // An absent node is not known to run the target.
-        boolean absentBehind = !t.plan().safeguards().absent().isEmpty()
-                && (t.mixedSince().isPresent() || !t.hop().from().equals(t.hop().to()));
-        boolean mixed = there > 0 && (there < t.plan().members().size() || absentBehind);
-        Optional<Instant> begins = t.hop().mode() == Mode.SOFT ? Optional.of(e.at()) : Optional.empty();
-        return t.withMixedSince(mixed ? t.mixedSince().or(() -> begins) : Optional.empty());
-    }
-
+            boolean back = PendingEffects.rollsBack(s, node, g.step());
+            NodeFacts facts =
+                    back ? s.facts().rollbackVerified(node) : s.facts().verified(node);
+            boolean undrain = s.hasAhead(node, Phase.UNDRAIN);
+            RolloutState t = Compensations.verified(s, node, undrain)
+                    .with(undrain ? facts : facts.backInService(node))
+                    .with(node, g.done());
+            long there = t.plan().members().stream()
+                    .filter(m -> t.facts().upgraded().contains(m.node())
+                            || t.versionBefore(m.node()).equals(t.hop().to()))
+                    .count();
+            // An absent node is not known to run the target.
+            boolean absentBehind = !t.plan().safeguards().absent().isEmpty()
+                    && (t.mixedSince().isPresent()
+                            || !t.hop().from().equals(t.hop().to()));
+            boolean mixed = there > 0 && (there < t.plan().members().size() || absentBehind);
+            Optional<Instant> begins = t.hop().mode() == Mode.SOFT ? Optional.of(e.at()) : Optional.empty();
+            return t.withMixedSince(mixed ? t.mixedSince().or(() -> begins) : Optional.empty());
+        }
 
         /** The node's own turn has failed, so the failure policy applies. */
         @Override
@@ -255,14 +255,22 @@ enum StepGate implements GateStrategy {
 
     /** Applies the time limits. {@code smoke} is present if the problems are those of smoke tests. */
     final RolloutState judged(
-            RolloutState s, Gating g, Event.GateObserved e, List<GateProblem> problems, Optional<SmokeEvaluation> smoke) {
+            RolloutState s,
+            Gating g,
+            Event.GateObserved e,
+            List<GateProblem> problems,
+            Optional<SmokeEvaluation> smoke) {
         if (problems.isEmpty()) {
             Gating passing = g.passing(e.at());
             if (Duration.between(passing.passingSince().orElse(e.at()), e.at()).compareTo(stable(s.plan())) < 0) {
                 return s.with(e.node(), passing);
             }
             RolloutState recorded = s.with(gateRecord(s, e.node(), passing, e.view(), StepReport.Outcome.DONE, e.at()));
-            return passed(recorded, passing, PendingEffects.step(s, e.node(), g.step()).orElseThrow(), e);
+            return passed(
+                    recorded,
+                    passing,
+                    PendingEffects.step(s, e.node(), g.step()).orElseThrow(),
+                    e);
         }
         Gating failing = g.failing(e.at(), problems);
         RolloutState t = s.with(e.node(), failing);
@@ -330,5 +338,4 @@ enum StepGate implements GateStrategy {
     private static Duration longer(Duration a, Duration b) {
         return a.compareTo(b) > 0 ? a : b;
     }
-
 }

@@ -281,7 +281,8 @@ final class StepScheduler {
 
     /** The gate that must pass before a step starts. */
     static Optional<GatePurpose> gateBefore(RolloutState s, String node, int index, PlannedStep step) {
-        if (ReloadRules.begins(s, node, index) || (!s.plan().operation().operatesProduct() && step.phase() == Phase.INSTALL)) {
+        if (ReloadRules.begins(s, node, index)
+                || (!s.plan().operation().operatesProduct() && step.phase() == Phase.INSTALL)) {
             return Optional.of(GatePurpose.TAKE_OUT);
         }
         boolean soft = s.hop().mode() == Mode.SOFT;

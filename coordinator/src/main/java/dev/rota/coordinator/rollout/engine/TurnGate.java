@@ -24,21 +24,20 @@ enum TurnGate implements GateStrategy {
         /** The failure policy does not apply to a recovery, because it would return nodes to the state they are being recovered from. */
         @Override
         public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
-        SmokeEvaluation result = new SmokeEvaluation(s, e.view());
-        if (result.problems().isEmpty()) {
-            return result.recorded(e.node(), g.passing(e.at()), e.at()).with(e.node(), new NodeState.Waiting());
+            SmokeEvaluation result = new SmokeEvaluation(s, e.view());
+            if (result.problems().isEmpty()) {
+                return result.recorded(e.node(), g.passing(e.at()), e.at()).with(e.node(), new NodeState.Waiting());
+            }
+            Gating failing = g.failing(e.at(), result.problems());
+            if (e.at().isBefore(failing.trace().sickSince().orElseThrow().plus(longestFailure(s.plan())))) {
+                return s.with(e.node(), failing);
+            }
+            RolloutState recorded = result.recorded(e.node(), failing, e.at());
+            Held held = result.hold(e.node(), failing, e.at());
+            return result.failed() && !s.plan().operation().recovers()
+                    ? FailureHandler.failed(recorded, e.node(), g.stuck(), held, false, e.at())
+                    : FailureHandler.hold(recorded.with(e.node(), g.stuck()), held);
         }
-        Gating failing = g.failing(e.at(), result.problems());
-        if (e.at().isBefore(failing.trace().sickSince().orElseThrow().plus(longestFailure(s.plan())))) {
-            return s.with(e.node(), failing);
-        }
-        RolloutState recorded = result.recorded(e.node(), failing, e.at());
-        Held held = result.hold(e.node(), failing, e.at());
-        return result.failed() && !s.plan().operation().recovers()
-                ? FailureHandler.failed(recorded, e.node(), g.stuck(), held, false, e.at())
-                : FailureHandler.hold(recorded.with(e.node(), g.stuck()), held);
-    }
-
 
         @Override
         public Duration longestFailure(Plan plan) {
@@ -55,24 +54,23 @@ enum TurnGate implements GateStrategy {
         /** A breach is final. Missing data is queried again for as long as other gates may fail, and then uses the plan's retries. */
         @Override
         public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
-        MetricEvaluation result = new MetricEvaluation(s, e.checkResults().metrics());
-        if (result.problems().isEmpty()) {
-            return result.recorded(s, e.node(), g, e.at()).with(e.node(), new NodeState.Waiting());
+            MetricEvaluation result = new MetricEvaluation(s, e.checkResults().metrics());
+            if (result.problems().isEmpty()) {
+                return result.recorded(s, e.node(), g, e.at()).with(e.node(), new NodeState.Waiting());
+            }
+            Gating failing = g.failing(e.at(), result.problems());
+            Instant limit = failing.trace().sickSince().orElseThrow().plus(Engine.PERMIT_RETRY);
+            if (!result.breached() && e.at().isBefore(limit)) {
+                return s.with(e.node(), failing);
+            }
+            return FailureHandler.failed(
+                    result.recorded(s, e.node(), g, e.at()),
+                    e.node(),
+                    g.stuck(),
+                    result.hold(e.node(), g, e.at()),
+                    !result.breached(),
+                    e.at());
         }
-        Gating failing = g.failing(e.at(), result.problems());
-        Instant limit = failing.trace().sickSince().orElseThrow().plus(Engine.PERMIT_RETRY);
-        if (!result.breached() && e.at().isBefore(limit)) {
-            return s.with(e.node(), failing);
-        }
-        return FailureHandler.failed(
-                result.recorded(s, e.node(), g, e.at()),
-                e.node(),
-                g.stuck(),
-                result.hold(e.node(), g, e.at()),
-                !result.breached(),
-                e.at());
-    }
-
 
         @Override
         public Instant notBefore(RolloutState s, Gating gate) {

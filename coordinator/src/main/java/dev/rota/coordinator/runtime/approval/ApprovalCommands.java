@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.approval;
 
-import java.util.function.Predicate;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Records approvals and rejections. Thread-safe. */
 public final class ApprovalCommands {
@@ -42,7 +42,7 @@ public final class ApprovalCommands {
             Plan plan = state.plan(planRef);
             String id = ApprovalPolicy.shortId(plan);
             policy.requireNotRejected(plan);
- if (plan.createdBy().equalsIgnoreCase(by)) {
+            if (plan.createdBy().equalsIgnoreCase(by)) {
                 throw new Refusal(
                         Refusal.Kind.DENIED,
                         RefusalCode.OWN_PLAN,
@@ -54,8 +54,8 @@ public final class ApprovalCommands {
             }
             if (policy.approvals(plan).stream().noneMatch(a -> a.by().equals(by) && policy.counts(a))) {
                 // A rollout that has changed nothing yet may need a new approval.
- requireNotApplied(plan, r -> !FirstChange.ahead(r), "");
- store(plan, "", by, "");
+                requireNotApplied(plan, r -> !FirstChange.ahead(r), "");
+                store(plan, "", by, "");
             }
             return plan;
         });

@@ -59,7 +59,11 @@ public final class ApprovalPolicy {
     void requireNotRejected(Plan plan) throws Refusal {
         Optional<Approval> rejection = rejection(plan);
         if (rejection.isPresent()) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.PLAN_REJECTED, "plan " + shortId(plan) + " was rejected by " + rejection.get().by() + ": " + rejection.get().rejection());
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.PLAN_REJECTED,
+                    "plan " + shortId(plan) + " was rejected by "
+                            + rejection.get().by() + ": " + rejection.get().rejection());
         }
     }
 

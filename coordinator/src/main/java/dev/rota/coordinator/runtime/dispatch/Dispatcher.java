@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -27,6 +26,7 @@ import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.engine.Engine;
 import dev.rota.coordinator.rollout.engine.FailedMigrations;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.Event;

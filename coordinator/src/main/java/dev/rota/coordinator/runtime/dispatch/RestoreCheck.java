@@ -53,7 +53,8 @@ public final class RestoreCheck {
         return conflict(rollout, nodes)
                 .map(conflict -> new WaitExplanation(
                         why.code(),
-                        why.state(), why.awaited(),
+                        why.state(),
+                        why.awaited(),
                         why.since(),
                         why.node(),
                         why.phase(),

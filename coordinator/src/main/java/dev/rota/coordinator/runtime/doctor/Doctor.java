@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -9,12 +8,12 @@ import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.data.DataAdvice;
@@ -395,8 +394,7 @@ public final class Doctor {
 
     /** A self-upgrade that waits for an operator. It belongs to no cluster of the inventory. */
     public Optional<Finding> selfUpgrade() {
-        return SelfUpgradeExclusion.active(state.get())
-                .flatMap(this::waits);
+        return SelfUpgradeExclusion.active(state.get()).flatMap(this::waits);
     }
 
     /** The leftovers in clusters that no longer exist. */

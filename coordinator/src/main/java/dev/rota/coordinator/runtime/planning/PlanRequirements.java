@@ -81,7 +81,9 @@ public final class PlanRequirements {
 
     /** The nodes whose agents must answer. Once a rollout skips a node, its gates decide whether the node may be down. */
     static List<String> awaited(Plan plan, Optional<RolloutState> rollout) {
-        Stream<String> nodes = plan.operation().operatesProduct() ? plan.members().stream().map(Plan.Member::node) : plan.turns().order().stream().map(Turns.Place::node);
+        Stream<String> nodes = plan.operation().operatesProduct()
+                ? plan.members().stream().map(Plan.Member::node)
+                : plan.turns().order().stream().map(Turns.Place::node);
         return nodes.filter(node -> rollout.filter(
                                 r -> r.leftOut(node) || (r.passedOver(node) && plan.mode() == Mode.SOFT))
                         .isEmpty())
@@ -113,7 +115,8 @@ public final class PlanRequirements {
                 all.add(evaluate(Kind.CLUSTER, this::cluster));
             }
             Map<String, List<String>> beside = config.inventory().neighbours();
-            if (!plan.operation().spansAllClusters() && (!plan.safeguards().neighbours().isEmpty()
+            if (!plan.operation().spansAllClusters()
+                    && (!plan.safeguards().neighbours().isEmpty()
                             || plan.members().stream().anyMatch(m -> beside.containsKey(m.node())))) {
                 all.add(evaluate(Kind.HOSTS, () -> hosts(beside)));
             }
@@ -131,7 +134,7 @@ public final class PlanRequirements {
                 all.add(evaluate(Kind.REVIEW, this::review));
             }
             if (approvals.required(plan)) {
- all.add(evaluate(Kind.APPROVAL, () -> approvals.check(plan, rollout.isPresent() || automatic)));
+                all.add(evaluate(Kind.APPROVAL, () -> approvals.check(plan, rollout.isPresent() || automatic)));
             }
             State open = calendar.code().isEmpty() ? State.MET : State.UNMET;
             all.add(new PlanRequirement(

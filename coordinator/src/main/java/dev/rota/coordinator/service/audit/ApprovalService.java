@@ -1,7 +1,6 @@
 package dev.rota.coordinator.service.audit;
 
 import dev.rota.coordinator.codec.FeatureLevel;
-import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
@@ -10,6 +9,7 @@ import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import java.util.concurrent.CompletableFuture;
 
 /** Approves and rejects plans. See {@code OperatorApi} for the contract. */

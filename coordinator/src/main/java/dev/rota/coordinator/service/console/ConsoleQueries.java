@@ -92,7 +92,7 @@ public final class ConsoleQueries {
             ApprovalPolicy policy = new ApprovalPolicy(state, config);
             return now.plans().values().stream()
                     .filter(p -> now.rollouts().values().stream().noneMatch(r -> supersedes(r, p)))
-.filter(p -> policy.rejection(p).isEmpty())
+                    .filter(p -> policy.rejection(p).isEmpty())
                     .sorted(Comparator.comparing(Plan::createdAt).reversed())
                     .map(p -> summary(p.id(), p, state(p, policy), p.createdBy(), p.createdAt(), Optional.empty()))
                     .toList();

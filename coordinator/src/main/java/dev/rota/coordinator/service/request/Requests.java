@@ -16,7 +16,7 @@ public final class Requests {
 
     private static final int MAX_REASON = 500;
 
- private Requests() {}
+    private Requests() {}
 
     public static Version version(String text) throws Refusal {
         text("a version", text, MAX_VERSION);

@@ -22,7 +22,8 @@ public final class ApprovalViews {
                     .setAt(TimeCodec.timestamp(approval.at()))
                     .setRevoked(!counts);
         }
-        policy.rejection(plan).ifPresent(no -> b.setApproved(false).setRejectedBy(no.by()).setRejectionReason(no.rejection()));
+        policy.rejection(plan)
+                .ifPresent(no -> b.setApproved(false).setRejectedBy(no.by()).setRejectionReason(no.rejection()));
         return Optional.of(b.build()).filter(state -> !state.equals(PlanApproval.getDefaultInstance()));
     }
 }

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.calendar.Forecast;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.HostExclusion;
@@ -159,7 +159,10 @@ public final class ExplanationViews {
             b.setState("not known").setWaitingFor("the agents of " + silent + " of " + nodes + " nodes to connect");
         } else {
             b.setState(bad == 0 ? "serving" : bad == nodes ? "not serving" : "degraded")
-                    .mergeFrom(RolloutViews.waitingFor(bad == 0 ? Awaited.nothing("all nodes serve") : Awaited.event(bad + " of " + nodes + " nodes to be repaired")));
+                    .mergeFrom(RolloutViews.waitingFor(
+                            bad == 0
+                                    ? Awaited.nothing("all nodes serve")
+                                    : Awaited.event(bad + " of " + nodes + " nodes to be repaired")));
         }
         standstill(b);
         HostExclusion.conflict(state.get(), config.inventory(), c.name(), c.nodeNames())

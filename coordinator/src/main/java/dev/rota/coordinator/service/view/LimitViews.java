@@ -1,7 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.rollout.engine.GateStrategy;
-import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
@@ -19,6 +17,8 @@ import dev.rota.coordinator.history.MeasuredDurations.Took;
 import dev.rota.coordinator.plan.layout.DurationBounds;
 import dev.rota.coordinator.plan.layout.PhaseAllowance;
 import dev.rota.coordinator.rollout.engine.Engine;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.runtime.RuntimeTimeouts;
 import dev.rota.coordinator.runtime.calendar.Forecasts;

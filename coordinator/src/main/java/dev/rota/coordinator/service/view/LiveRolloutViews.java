@@ -1,8 +1,8 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.MissedHazards;
@@ -146,7 +146,8 @@ public final class LiveRolloutViews {
                 .map(answer -> answer.effect() + ": " + answer.command())
                 .findFirst()
                 .orElse("see: rota why " + s.id());
-        return Optional.of(new Alarm(StepCode.RECIPE_MISMATCH.name(), "recipe "
-                + s.plan().product() + " has changed since planning; " + next));
+        return Optional.of(new Alarm(
+                StepCode.RECIPE_MISMATCH.name(),
+                "recipe " + s.plan().product() + " has changed since planning; " + next));
     }
 }

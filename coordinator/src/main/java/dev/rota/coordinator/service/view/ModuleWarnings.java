@@ -1,8 +1,8 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.history.ReloadHistory;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
@@ -39,10 +39,12 @@ final class ModuleWarnings {
 
     /** The cluster's alarms for the status, each starting with its code. */
     List<Alarm> alarms() {
- List<Alarm> all = new ArrayList<>();
+        List<Alarm> all = new ArrayList<>();
         found.apart()
-                .forEach(a -> all.add(new Alarm(DiagnosticCode.MODULES_DIFFER.name(), a.sentence() + "; 'rota doctor "
-                        + cluster + "' shows how to complete or roll back the reload")));
+                .forEach(a -> all.add(new Alarm(
+                        DiagnosticCode.MODULES_DIFFER.name(),
+                        a.sentence() + "; 'rota doctor " + cluster
+                                + "' shows how to complete or roll back the reload")));
         found.stale().forEach((node, s) -> {
             if (!s.why().isEmpty()) {
                 all.add(new Alarm(DiagnosticCode.STALE_MODULES.name(), s.sentence(node)));
@@ -82,7 +84,8 @@ final class ModuleWarnings {
         found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a.reload())));
         if (well && !found.apart().isEmpty()) {
             b.setCode(DiagnosticCode.MODULES_DIFFER.name())
-                    .mergeFrom(RolloutViews.waitingFor(Awaited.operator("all nodes serve, but they run different module versions")));
+                    .mergeFrom(RolloutViews.waitingFor(
+                            Awaited.operator("all nodes serve, but they run different module versions")));
         }
     }
 
@@ -103,7 +106,8 @@ final class ModuleWarnings {
                                 apart.isEmpty()
                                         ? DiagnosticCode.STALE_MODULES.name()
                                         : DiagnosticCode.MODULES_DIFFER.name())
-                        .mergeFrom(RolloutViews.waitingFor(Awaited.operator("the reload ended before all nodes had the same modules")))
+                        .mergeFrom(RolloutViews.waitingFor(
+                                Awaited.operator("the reload ended before all nodes had the same modules")))
                         .addAllEvidence(open)
                         .addAllAnswers(answers(rollout))
                         .build();

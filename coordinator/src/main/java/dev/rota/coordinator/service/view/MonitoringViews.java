@@ -131,14 +131,18 @@ final class MonitoringViews {
 
     /** The alarms from a rollout's external monitoring. */
     static List<Alarm> alarms(RolloutState s) {
- List<Alarm> alarms = new ArrayList<>();
+        List<Alarm> alarms = new ArrayList<>();
         BlockedNode.of(s)
-                .ifPresent(b -> alarms.add(new Alarm(BlockedNode.CODE, b.node() + " has been blocked since " + b.since()
-                        + "; the rollout will be held at " + b.until() + " unless this clears: "
-                        + String.join("; ", b.said()))));
+                .ifPresent(b -> alarms.add(new Alarm(
+                        BlockedNode.CODE,
+                        b.node() + " has been blocked since " + b.since()
+                                + "; the rollout will be held at " + b.until() + " unless this clears: "
+                                + String.join("; ", b.said()))));
         ProbeLog log = s.monitoring().probe();
         if (log.down()) {
-            alarms.add(new Alarm(BaselineProblem.PROBE_FAILS, "the outside probe failed at " + log.watchedUntil() + ": " + log.said()));
+            alarms.add(new Alarm(
+                    BaselineProblem.PROBE_FAILS,
+                    "the outside probe failed at " + log.watchedUntil() + ": " + log.said()));
         }
         return alarms;
     }

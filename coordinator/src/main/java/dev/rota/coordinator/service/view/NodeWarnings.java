@@ -1,9 +1,9 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;

@@ -2,7 +2,6 @@ package dev.rota.coordinator.service.view;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
-import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.HostTurn;
 import dev.rota.coordinator.domain.inventory.Neighbour;
@@ -18,6 +17,7 @@ import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.Turns;
+import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Gate;
@@ -270,7 +270,8 @@ public final class PlanViews {
                 .setWhen(after || upgraded(p, hop, m) ? "after" : stopped(p, hop, m) ? "stopped" : "before-start")
                 .setRelease(hop.to().text())
                 .setTitle(m.title())
-                .addAllLines(m.lines()).putAllOnly(m.only());
+                .addAllLines(m.lines())
+                .putAllOnly(m.only());
         m.cited().ifPresent(c -> b.setCited(citation(c)));
         return b.build();
     }

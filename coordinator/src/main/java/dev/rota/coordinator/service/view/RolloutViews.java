@@ -1,18 +1,18 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.Awaited;
-import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.history.TimeBreakdown;
 import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.rollout.engine.CanaryPause;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeRollback;
@@ -94,7 +94,8 @@ public final class RolloutViews {
             b.setHold(Hold.newBuilder()
                     .setCode(DiagnosticCode.MANUAL_STEP.name())
                     .setSentence(WaitExplanation.manual(u))
-                    .addAllSteps(u.open()).addAllTask(task(s))
+                    .addAllSteps(u.open())
+                    .addAllTask(task(s))
                     .addAllEvidence(WaitExplanation.toDo(s))
                     .setSince(TimeCodec.timestamp(u.since()))
                     .addAllAnswers(answers(WaitExplanation.answers(s))));
@@ -239,7 +240,10 @@ public final class RolloutViews {
 
             @Override
             public NodeProgress.Builder gating(NodeState.Gating g) {
-                String idle = GateStrategy.of(g.purpose()).progress(s, g).map(p -> ": " + p.text()).orElse("");
+                String idle = GateStrategy.of(g.purpose())
+                        .progress(s, g)
+                        .map(p -> ": " + p.text())
+                        .orElse("");
                 String why = g.evidence().isEmpty() ? idle : ": " + g.evidence().get(0);
                 return b.setState("gate")
                         .putAllGateFacts(g.trace().facts())
@@ -295,7 +299,6 @@ public final class RolloutViews {
         Explanation.Builder b = waitingFor(why.awaited()).toBuilder()
                 .setSubject(subject)
                 .setState(why.state())
-                
                 .addAllEvidence(why.evidence())
                 .addAllAnswers(answers(why.answers()))
                 .setCode(why.code());
@@ -318,7 +321,11 @@ public final class RolloutViews {
     }
 
     private static List<String> task(RolloutState s) {
-        return WaitExplanation.toDo(s).stream().flatMap(String::lines).map(String::strip).filter(line -> !line.isEmpty()).toList();
+        return WaitExplanation.toDo(s).stream()
+                .flatMap(String::lines)
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     static List<Answer> answers(List<WaitExplanation.Answer> answers) {

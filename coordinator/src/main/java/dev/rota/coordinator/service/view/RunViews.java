@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.calendar.GlobalPause;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -86,7 +86,7 @@ public final class RunViews {
         if (view.hasHold()) {
             Hold hold = view.getHold();
             Awaited.Kind kind = r.status() instanceof RunStatus.Stopped ? Awaited.Kind.OPERATOR : Awaited.Kind.EVENT;
- return b.mergeFrom(RolloutViews.waitingFor(new Awaited(kind, hold.getSentence())))
+            return b.mergeFrom(RolloutViews.waitingFor(new Awaited(kind, hold.getSentence())))
                     .setSince(hold.getSince())
                     .setCode(hold.getCode())
                     .setNode(hold.getNode())
@@ -103,7 +103,8 @@ public final class RunViews {
                     .addAnswers(abort(r))
                     .build();
         } else if (r.ended()) {
-            return b.mergeFrom(RolloutViews.waitingFor(Awaited.nothing("the run has ended"))).build();
+            return b.mergeFrom(RolloutViews.waitingFor(Awaited.nothing("the run has ended")))
+                    .build();
         }
         r.work().ifPresent(w -> {
             b.setWaitingFor(at(r)).setSince(TimeCodec.timestamp(w.since()));

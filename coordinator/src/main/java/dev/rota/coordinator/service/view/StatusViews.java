@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.Awaited;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -11,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -151,9 +151,8 @@ public final class StatusViews {
                         .sorted()
                         .toList())
                 .setActiveRollout(r.id())
-                .setActiveRolloutState(r.status().label())
-                ;
- alarms(r).forEach(alarm -> alarm.addTo(b));
+                .setActiveRolloutState(r.status().label());
+        alarms(r).forEach(alarm -> alarm.addTo(b));
         ScheduleViews.barred(r).ifPresent(b::setBarred);
         return b.build();
     }
@@ -183,9 +182,8 @@ public final class StatusViews {
                     .setActiveRolloutState(r.status().label())
                     .setGoingBack(RolloutHistory.sentence(
                             r,
-                            revisions.hazards(r.plan(), state.get().registry().rehearsals())))
-                    ;
- alarms(r).forEach(alarm -> alarm.addTo(b));
+                            revisions.hazards(r.plan(), state.get().registry().rehearsals())));
+            alarms(r).forEach(alarm -> alarm.addTo(b));
             ScheduleViews.barred(r).ifPresent(b::setBarred);
         });
         if (b.getActiveRollout().isEmpty()) {
@@ -210,13 +208,16 @@ public final class StatusViews {
 
     private List<Alarm> alarms(RolloutState r) {
         Stream<Alarm> stall = Stall.of(r, clock.now())
-                .map(s -> new Alarm(DiagnosticCode.STALLED.name(), s.subject() + " should have ended by " + s.since()
-                        + "; likely cause: " + s.cause(r, n -> agents.node(n).connected())))
+                .map(s -> new Alarm(
+                        DiagnosticCode.STALLED.name(),
+                        s.subject() + " should have ended by " + s.since() + "; likely cause: "
+                                + s.cause(r, n -> agents.node(n).connected())))
                 .stream();
         Stream<Alarm> calendar = Stream.of(forecasts.of(r).alarm())
                 .filter(alarm -> !alarm.isEmpty())
                 .map(alarm -> new Alarm(RefusalCode.NEVER_FITS.name(), alarm));
-        Stream<Alarm> silent = silentAgents.of(r.id()).stream().map(why -> new Alarm(WaitExplanation.AGENT_SILENT, why));
+        Stream<Alarm> silent =
+                silentAgents.of(r.id()).stream().map(why -> new Alarm(WaitExplanation.AGENT_SILENT, why));
         return Stream.of(rollouts.recipeAlarm(r).stream(), silent, stall, calendar, MonitoringViews.alarms(r).stream())
                 .flatMap(alarms -> alarms)
                 .toList();

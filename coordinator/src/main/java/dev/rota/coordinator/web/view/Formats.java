@@ -1,11 +1,11 @@
 package dev.rota.coordinator.web.view;
 
-import dev.rota.wire.operator.v1.Explanation;
 import com.google.protobuf.Timestamp;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.summary.Durations;
 import dev.rota.wire.operator.v1.Availability;
+import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Scope;
 import java.time.Duration;

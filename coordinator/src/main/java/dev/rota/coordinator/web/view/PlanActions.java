@@ -23,7 +23,13 @@ public record PlanActions(Plan plan, Explanation why, boolean rehearsable, Strin
     }
 
     public static Action reject(Plan plan) {
-        return new Action("Reject", "make sure that nobody applies this plan", "rota plan reject " + Formats.shortId(plan.getId()) + " --reason TEXT", path(plan, "reject"), Action.Kind.CONFIRMED, "");
+        return new Action(
+                "Reject",
+                "make sure that nobody applies this plan",
+                "rota plan reject " + Formats.shortId(plan.getId()) + " --reason TEXT",
+                path(plan, "reject"),
+                Action.Kind.CONFIRMED,
+                "");
     }
 
     public List<Action> all() {
@@ -33,7 +39,8 @@ public record PlanActions(Plan plan, Explanation why, boolean rehearsable, Strin
         if (why.getState().equals("planned") && rehearsable && !rehearsing && !answers("rehearse", "why", "plan")) {
             actions.add(rehearse());
         }
-        if (why.getState().equals("planned") && plan.getApproval().getRejectedBy().isEmpty()) {
+        if (why.getState().equals("planned")
+                && plan.getApproval().getRejectedBy().isEmpty()) {
             actions.add(reject(plan));
         }
         return actions;

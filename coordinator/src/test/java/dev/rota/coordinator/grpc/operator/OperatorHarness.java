@@ -2,7 +2,6 @@ package dev.rota.coordinator.grpc.operator;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.grpc.BindableService;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipes;
@@ -33,6 +32,7 @@ import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import dev.rota.wire.operator.v1.UploadModulesRequest;
 import dev.rota.wire.operator.v1.UploadedModules;
+import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ManagedChannel;

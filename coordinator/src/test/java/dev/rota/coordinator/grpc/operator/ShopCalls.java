@@ -2,7 +2,6 @@ package dev.rota.coordinator.grpc.operator;
 
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.grpc.BindableService;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.grpc.transport.GrpcCalls;
 import dev.rota.coordinator.runtime.Shop;
@@ -14,6 +13,7 @@ import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Window;
+import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ManagedChannel;

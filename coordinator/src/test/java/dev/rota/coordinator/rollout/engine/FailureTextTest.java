@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
-import dev.rota.coordinator.rollout.state.GatePurpose;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 

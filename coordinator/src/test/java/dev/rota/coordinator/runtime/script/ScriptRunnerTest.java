@@ -11,6 +11,7 @@ import static dev.rota.coordinator.fixture.Scripts.script;
 import static dev.rota.coordinator.fixture.Scripts.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.contract.RecipeLoader;
@@ -349,6 +350,20 @@ class ScriptRunnerTest {
         awaitRun(id, r -> r.manualTask().isPresent());
 
         assertThat(announced()).isEqualTo(1);
+    }
+
+    @Test
+    void anUpgradeWithNothingToInstallFailsIfANodeDoesNotServe() {
+        NODES.forEach(n -> agents.version(n, "2.0"));
+        agents.unhealthy("n2");
+
+        Run run = awaitRun(
+                run("q1", script("sunday", upgrade("chat", "2.0"))).id(),
+                r -> !r.ends().isEmpty());
+
+        assertThat(run.ends())
+                .extracting(ScriptStepResult::outcome, ScriptStepResult::code)
+                .containsExactly(tuple(Outcome.FAILED, "NODE_UNHEALTHY"));
     }
 
     @Test

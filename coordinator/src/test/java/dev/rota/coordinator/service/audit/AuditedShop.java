@@ -2,9 +2,8 @@ package dev.rota.coordinator.service.audit;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.wire.operator.v1.RejectPlanRequest;
-import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;
+import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -30,6 +29,7 @@ import dev.rota.wire.operator.v1.ListAuditEventsRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlanApprovalsGrpc;
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -84,8 +84,8 @@ final class AuditedShop implements AutoCloseable {
                 .addService(OperatorServices.operator(api))
                 .addService(OperatorServices.audit(new AuditService(gate, c.stateReader(), c.members(), recorder)))
                 .addService(OperatorServices.approvals(new ApprovalService(gate, approvals, api.plans())))
-                .addService(
-                        OperatorServices.reviews(new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
+                .addService(OperatorServices.reviews(
+                        new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
                 .intercept(new AuditInterceptor(trail))
                 .intercept(new AsCaller())
                 .build()
@@ -139,7 +139,12 @@ final class AuditedShop implements AutoCloseable {
     }
 
     Plan reject(Identity identity, String plan, String reason) {
-        return PlanApprovalsGrpc.newBlockingStub(channel(identity)).rejectPlan(RejectPlanRequest.newBuilder().setRequestId(id()).setPlanId(plan).setReason(reason).build());
+        return PlanApprovalsGrpc.newBlockingStub(channel(identity))
+                .rejectPlan(RejectPlanRequest.newBuilder()
+                        .setRequestId(id())
+                        .setPlanId(plan)
+                        .setReason(reason)
+                        .build());
     }
 
     Rollout get(String rollout) {

@@ -112,9 +112,9 @@ final class Commands {
             case "plan", "upgrade", "restart", "patch", "reload" -> {
                 if (a.at(2).equals("approve")) {
                     guards.approve(a.at(3));
- } else if (a.at(2).equals("reject")) {
- guards.reject(a.at(3));
- } else {
+                } else if (a.at(2).equals("reject")) {
+                    guards.reject(a.at(3));
+                } else {
                     plans.plan(a);
                 }
             }

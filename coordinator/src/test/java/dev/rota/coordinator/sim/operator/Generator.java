@@ -88,7 +88,7 @@ final class Generator {
                         15,
                         () -> line(pick(
                                 "rota plan approve NEWEST",
-"rota plan reject NEWEST",
+                                "rota plan reject NEWEST",
                                 "rota releases review shop " + version + " --from " + pick("1.0", "2.0"),
                                 "heal")));
                 maybe(2, () -> line("rota apply NEWEST"));
@@ -136,7 +136,7 @@ final class Generator {
             case 2 -> line(review + " --full-stop");
             case 3 -> line(pick(review, "rota releases import shop", "rota releases import shop silent"));
             case 4 -> line("rota identities revoke approver");
- case 5 -> line(pick("rota identities revoke approver", "rota plan reject PLAN"));
+            case 5 -> line(pick("rota identities revoke approver", "rota plan reject PLAN"));
             case 6 -> line("config approval" + pick("", "", " off"));
             case 7 ->
                 line("config " + pick(Requirements.REVIEW, Requirements.ALWAYS_REVIEW, Requirements.REHEARSAL)
@@ -226,7 +226,7 @@ final class Generator {
                     .matcher(text);
             if (text.contains("APPROVAL_REQUIRED")) {
                 line("rota plan approve PLAN");
- maybe(10, () -> line("rota plan reject PLAN"));
+                maybe(10, () -> line("rota plan reject PLAN"));
                 output = line("rota apply PLAN");
             } else if (text.contains("REHEARSAL_REQUIRED")) {
                 line("rehearsals " + pick("pass", "pass", "apart", "rewrite", "unanswered"));

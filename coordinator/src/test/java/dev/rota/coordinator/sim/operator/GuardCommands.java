@@ -2,7 +2,6 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
-import dev.rota.wire.operator.v1.RejectPlanRequest;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -24,6 +23,7 @@ import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.OverrideRehearsalRequest;
 import dev.rota.wire.operator.v1.RecordReviewRequest;
 import dev.rota.wire.operator.v1.Rehearsal;
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.wire.operator.v1.ReleaseAllRequest;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
@@ -208,7 +208,12 @@ final class GuardCommands {
 
     void reject(String planRef) throws Refusal {
         var q = RejectPlanRequest.newBuilder().setPlanId(planRef).setReason("not this one");
-        var plan = client.call("RejectPlan", (s, id) -> s.approvals().reject(new Identity.Operator("bob" + approver, Role.OPERATOR), q.setRequestId(id).build()));
+        var plan = client.call(
+                "RejectPlan",
+                (s, id) -> s.approvals()
+                        .reject(
+                                new Identity.Operator("bob" + approver, Role.OPERATOR),
+                                q.setRequestId(id).build()));
         requirements.impose(Requirements.rejected(plan.getId()));
     }
 

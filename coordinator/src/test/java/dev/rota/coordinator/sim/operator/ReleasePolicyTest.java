@@ -38,7 +38,7 @@ class ReleasePolicyTest {
                 "config approval; sleep 90; ? (to 2.0, soft); source ban; sleep 90; ? (to 2.0, full-stop); =",
                 "config approval; sleep 90; ! the release policy needs an operator; rota plan approve NEWEST; sleep 90; = succeeded",
                 "sleep 30; rota plan reject NEWEST; leader killed; source ban; sleep 200; ? PLAN_REJECTED; =",
-"source down; sleep 90; ! the available releases are unknown",
+                "source down; sleep 90; ! the available releases are unknown",
                 "source packages; stop-agent n2; sleep 120; ? the source of n2 is unknown; heal; sleep 120; = succeeded",
                 "sleep 30; rota apply NEWEST; rota rollouts pause shop; leader killed; sleep 90; = paused; rota rollouts resume shop; sleep 90; = succeeded",
                 "source forged; sleep 90; ? wrong signature; =; source ok; sleep 60; = succeeded",

@@ -108,7 +108,7 @@ final class Requirements {
                         || (!inForce(NO_POLICY) && plan.options().binding().isPresent()),
                 "for a policy that was removed, or without its window");
         require(!since.containsKey(rejected(plan.id())), "after its rejection");
- require(!inForce(HOLD), "during hold --all");
+        require(!inForce(HOLD), "during hold --all");
         require(!inForce(FREEZE) || kind == OperationKind.ROLLBACK || kind == OperationKind.RESTORE, "during a freeze");
         require(plan.options().binding().isEmpty() || schedule.nowMs() >= windowOpensMs, "outside its window");
         require(

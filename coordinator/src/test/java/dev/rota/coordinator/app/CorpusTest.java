@@ -1,9 +1,8 @@
-package dev.rota.coordinator.notes;
+package dev.rota.coordinator.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rota.coordinator.app.NotesAnswers;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlBlocks;
 import dev.rota.coordinator.notes.text.DocumentReader;

@@ -1,4 +1,4 @@
-package dev.rota.coordinator.domain;
+package dev.rota.coordinator.notes;
 
 /**
  * A quoted range of lines in a release note.

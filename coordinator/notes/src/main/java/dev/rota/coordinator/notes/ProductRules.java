@@ -1,7 +1,6 @@
 package dev.rota.coordinator.notes;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Mode;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -14,11 +13,11 @@ public interface ProductRules {
     boolean clustered();
 
     /**
-     * The mode that the product's own procedure uses when the notes are silent.
+     * Whether the product's own procedure upgrades node by node when the notes are silent.
      *
      * @param stops whether a step in the notes stops the server
      */
-    Mode whenSilent(Version from, Version to, boolean stops);
+    boolean softWhenSilent(Version from, Version to, boolean stops);
 
     /**
      * Why a hop is too large for one soft upgrade; empty if it is not.

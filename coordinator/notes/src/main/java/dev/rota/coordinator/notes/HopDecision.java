@@ -1,6 +1,5 @@
 package dev.rota.coordinator.notes;
 
-import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.notes.Finding.Kind;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
@@ -14,7 +13,8 @@ import java.util.Set;
  * @param sentence the reason, for an operator
  * @param evidence the decisive finding, or else the best available
  */
-public record HopDecision(Mode mode, String code, String sentence, Optional<Finding> evidence, NotesReading reading) {
+public record HopDecision(
+        boolean soft, String code, String sentence, Optional<Finding> evidence, NotesReading reading) {
     private static final Set<Kind> PATH = Set.of(Kind.PATH_BAN, Kind.STEPPING_STONE);
     private static final Set<Kind> STOPS = Set.of(Kind.BAN, Kind.STOP_STEP, Kind.CONDITIONAL_BAN);
 
@@ -46,18 +46,17 @@ public record HopDecision(Mode mode, String code, String sentence, Optional<Find
             return fullStop(code.get(), why, verdict.evidence(), reading);
         }
         boolean stops = find(reading, Set.of(Kind.STOP_STEP)).isPresent();
-        Mode silent = rules.whenSilent(hop.from(), hop.to(), stops);
-        boolean soft = silent == Mode.SOFT;
+        boolean soft = rules.softWhenSilent(hop.from(), hop.to(), stops);
         String why = soft
                 ? "nothing in the notes forbids a soft upgrade, and the product's procedure upgrades node by node"
                 : "the product's procedure stops all nodes";
         Optional<Finding> evidence =
                 soft ? verdict.evidence() : find(reading, STOPS).or(verdict::evidence);
-        return new HopDecision(silent, "PROCEDURE_DEFAULT", why, evidence, reading);
+        return new HopDecision(soft, "PROCEDURE_DEFAULT", why, evidence, reading);
     }
 
     private static HopDecision fullStop(String code, String why, Optional<Finding> evidence, NotesReading reading) {
-        return new HopDecision(Mode.FULL_STOP, code, why, evidence, reading);
+        return new HopDecision(false, code, why, evidence, reading);
     }
 
     private static Optional<Finding> find(NotesReading reading, Set<Kind> kinds) {

@@ -19,7 +19,7 @@ class FrozenSourceTest {
     /** Ignores white space, which belongs to the formatter. A fix to the engine goes into the live one. */
     @Test
     void theSourceIsUnchanged() throws IOException {
-        String code = source(FrozenSourceTest::frozen).replaceAll("\\s", "");
+        String code = source(SOURCES, FrozenSourceTest::frozen).replaceAll("\\s", "");
 
         assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo("b2ff8084ca0e26f93a09da037d5ee94598dc8abe7259828b349c0c3176455221");
@@ -27,7 +27,7 @@ class FrozenSourceTest {
 
     @Test
     void itUsesNothingOfRotaButTheJournalMessages() throws IOException {
-        assertThat(source(FrozenSourceTest::frozen).lines().filter(line -> line.contains("dev.rota.")))
+        assertThat(source(SOURCES, FrozenSourceTest::frozen).lines().filter(line -> line.contains("dev.rota.")))
                 .isNotEmpty()
                 .allMatch(line ->
                         line.contains("dev.rota.coordinator.legacy.") || line.contains("dev.rota.wire.journal."));
@@ -35,7 +35,7 @@ class FrozenSourceTest {
 
     @Test
     void liveCodeUsesOnlyItsFacade() throws IOException {
-        assertThat(source(file -> !file.startsWith(LEGACY))
+        assertThat(source(Path.of("..").resolve(SOURCES), file -> true)
                         .lines()
                         .filter(line -> line.contains("coordinator.legacy.")))
                 .containsOnly("import " + LegacyState.class.getName() + ";");
@@ -45,9 +45,9 @@ class FrozenSourceTest {
         return file.startsWith(LEGACY) && !LEGACY.equals(file.getParent());
     }
 
-    private static String source(Predicate<Path> selected) throws IOException {
+    private static String source(Path root, Predicate<Path> selected) throws IOException {
         StringBuilder text = new StringBuilder();
-        try (Stream<Path> files = Files.walk(SOURCES)) {
+        try (Stream<Path> files = Files.walk(root)) {
             for (Path file :
                     files.filter(Files::isRegularFile).filter(selected).sorted().toList()) {
                 text.append(Files.readString(file));

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.notes;
 
-import dev.rota.coordinator.domain.Citation;
-
 /**
  * A passage of the notes that concerns the upgrade and that no rule explains, or a note that was not read.
  *
