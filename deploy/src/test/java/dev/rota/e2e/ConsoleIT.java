@@ -65,7 +65,8 @@ class ConsoleIT {
             followTheNewLeader();
             rollBackFromTheHistory();
             planARestart();
-            theRecordsAreText();
+ rejectThePlan();
+ theRecordsAreText();
             aViolationWouldBeNoticed();
         }
     }
@@ -118,6 +119,17 @@ class ConsoleIT {
                 .endsWith("--accept");
         admin.follow("#record");
         assertThat(admin.text("#review .badge")).isEqualTo("reviewed");
+    }
+
+    private void rejectThePlan() {
+        admin.follow("#do-reject");
+        admin.type("[name=reason]", "not today");
+        assertSound(admin);
+        admin.follow("#confirm");
+        assertThat(admin.text("#summary")).contains("rejected by demo: not today");
+        assertThat(admin.count("#next button")).isZero();
+        admin.open(at("/"));
+        assertThat(admin.text("main")).doesNotContain("needs approval");
     }
 
     private void approveAsAnotherOperator() throws IOException, InterruptedException {

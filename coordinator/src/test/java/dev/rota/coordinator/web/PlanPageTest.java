@@ -64,9 +64,12 @@ class PlanPageTest {
 
     @Test
     void aStepThatWouldBeRefusedHasNoButton() {
-        Plan plan = filled().setCreatedBy("ann").build();
+        Plan.Builder open = filled().setCreatedBy("ann");
+        assertThat(page(open.build(), "bob", false).select("#next button").eachText()).doesNotContain("Reject…");
+        open.getApprovalBuilder().clearRejectedBy();
+        Plan plan = open.build();
 
-        assertThat(page(plan, "Ann", false).select("#next button")).isEmpty();
+        assertThat(page(plan, "Ann", false).select("#next button").eachText()).containsExactly("Reject…");
         assertThat(page(plan, "bob", true).select("#next button").eachText())
                 .containsExactly("Approve", "Rehearse", "Reject…");
     }
@@ -75,7 +78,7 @@ class PlanPageTest {
     private static List<Plan> samples() {
         Plan.Builder simple =
                 filled().clearGroups().clearNeighbours().clearPath().setRestores("");
-        simple.setOkToStop(false).setRollbackObstacle("").getApprovalBuilder().setApproved(false);
+        simple.setOkToStop(false).setRollbackObstacle("").getApprovalBuilder().setApproved(false).clearRejectedBy();
         simple.getBatchesBuilder(0).setReversibility("reversible");
         simple.getHopsBuilder(0).setSoftEvidence("tested").setRollbackEvidence("tested");
         simple.getOversightBuilder().getMetricGatesBuilder(0).setAfter("canaries");

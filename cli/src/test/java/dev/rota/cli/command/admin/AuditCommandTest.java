@@ -2,6 +2,7 @@ package dev.rota.cli.command.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.JsonFormat;
 import dev.rota.cli.Golden;
@@ -80,6 +81,14 @@ final class AuditCommandTest {
 
     private static final class Approvals extends PlanApprovalsGrpc.PlanApprovalsImplBase {
         @Override
+        public void rejectPlan(RejectPlanRequest q, StreamObserver<Plan> to) {
+            Plan.Builder plan = Plan.newBuilder().setId(PLAN).setCluster("chat").setCreatedBy("ada");
+            plan.getApprovalBuilder().setRequired(true).setRejectedBy("bob").setRejectionReason(q.getReason());
+            to.onNext(plan.build());
+            to.onCompleted();
+        }
+
+        @Override
         public void approvePlan(ApprovePlanRequest q, StreamObserver<Plan> to) {
             Plan.Builder plan = Plan.newBuilder().setId(PLAN).setCluster("chat").setCreatedBy("ada");
             boolean revoked = q.getPlanId().equals("lapsed");
@@ -150,6 +159,13 @@ final class AuditCommandTest {
                 .doesNotContain("Approve:");
         assertThat(run("approval:1", "plan approve lapsed").out())
                 .contains("who has since been revoked", "Approve:  rota plan approve 3f9a2c41d07e", "other than ada");
+    }
+
+    @Test
+    void aRejectedPlanHasNoNextCommand() {
+        assertThat(run("approval:1", "plan reject 3f9a2c --reason untested").out())
+                .contains("rejected by bob: untested")
+                .doesNotContain("Approve:", "Apply:", "required from");
     }
 
     private Harness.Result run(String coordinator, String line) {

@@ -170,11 +170,7 @@ public final class CoordinatorMembers implements Leadership {
 
     public void requireLevel(int level, String feature) throws Refusal {
         if (featureLevel() < level) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.FEATURE_LEVEL,
-                    feature + " needs feature level " + level + ", and the coordinators are at level " + featureLevel()
-                            + "; " + levelAdvice());
+            throw Refusal.belowLevel(level, featureLevel(), feature, levelAdvice());
         }
     }
 

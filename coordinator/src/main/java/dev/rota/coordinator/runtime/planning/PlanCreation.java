@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
@@ -205,12 +204,7 @@ public final class PlanCreation {
 
     private void requireLevel(int level, String features) throws Refusal {
         if (featureLevel.getAsInt() < level) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.FEATURE_LEVEL,
-                    features + " need feature level " + level + ", and the coordinators are at level "
-                            + featureLevel.getAsInt()
-                            + "; upgrade and start every coordinator ('rota coordinators list')");
+            throw Refusal.belowLevel(level, featureLevel.getAsInt(), "a plan with " + features, "upgrade and start every coordinator ('rota coordinators list')");
         }
     }
 
