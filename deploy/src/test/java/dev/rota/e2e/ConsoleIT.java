@@ -65,7 +65,6 @@ class ConsoleIT {
             followTheNewLeader();
             rollBackFromTheHistory();
             planARestart();
- rejectThePlan();
  theRecordsAreText();
             aViolationWouldBeNoticed();
         }
@@ -317,7 +316,8 @@ class ConsoleIT {
         admin.open(at("/clusters/shop"));
         admin.follow("#do-restart");
         assertThat(admin.text(".subtitle")).as(admin.text("main")).contains("restart; the version stays 1.0");
-        admin.follow("nav [href='/releases']");
+ rejectThePlan();
+ admin.follow("nav [href='/releases']");
         assertThat(admin.text("#catalogue")).contains("sample 1.1");
         assertSound(admin);
     }

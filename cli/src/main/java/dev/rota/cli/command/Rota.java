@@ -36,10 +36,9 @@ import dev.rota.cli.command.catalogue.WithdrawCommands;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Converters;
 import dev.rota.cli.command.plan.ApplyCommand;
-import dev.rota.cli.command.plan.ApproveCommand;
+import dev.rota.cli.command.plan.ApprovalCommands;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;
-import dev.rota.cli.command.plan.RejectCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
@@ -166,7 +165,7 @@ public final class Rota {
                         new WithdrawCommands.Withdraw(),
                         new WithdrawCommands.Remove());
             case "upgrade" -> new UpgradeCommand();
-            case "plan" -> group(new PlanCommand(), new PlanCommand.Show(), new ApproveCommand(), new RejectCommand());
+            case "plan" -> group(new PlanCommand(), new PlanCommand.Show(), new ApprovalCommands.Approve(), new ApprovalCommands.Reject());
             case "rehearse" ->
                 group(
                         new RehearseCommand(),
