@@ -65,7 +65,7 @@ class ConsoleIT {
             followTheNewLeader();
             rollBackFromTheHistory();
             planARestart();
- theRecordsAreText();
+            theRecordsAreText();
             aViolationWouldBeNoticed();
         }
     }
@@ -316,8 +316,8 @@ class ConsoleIT {
         admin.open(at("/clusters/shop"));
         admin.follow("#do-restart");
         assertThat(admin.text(".subtitle")).as(admin.text("main")).contains("restart; the version stays 1.0");
- rejectThePlan();
- admin.follow("nav [href='/releases']");
+        rejectThePlan();
+        admin.follow("nav [href='/releases']");
         assertThat(admin.text("#catalogue")).contains("sample 1.1");
         assertSound(admin);
     }

@@ -165,7 +165,12 @@ public final class Rota {
                         new WithdrawCommands.Withdraw(),
                         new WithdrawCommands.Remove());
             case "upgrade" -> new UpgradeCommand();
-            case "plan" -> group(new PlanCommand(), new PlanCommand.Show(), new ApprovalCommands.Approve(), new ApprovalCommands.Reject());
+            case "plan" ->
+                group(
+                        new PlanCommand(),
+                        new PlanCommand.Show(),
+                        new ApprovalCommands.Approve(),
+                        new ApprovalCommands.Reject());
             case "rehearse" ->
                 group(
                         new RehearseCommand(),

@@ -31,7 +31,7 @@ class PlanPageTest {
             dry_run from_defaults review_required basis.value scope.exclude scope.nodes
             batches.metric_gates batches.observe_ms hops.batches hops.first_batch hops.rehearsable
             binding.forecast.cluster binding.forecast.plan_id binding.forecast.rollout oversight.already_broken.code
-            hops.reasons.cited.kind hops.undo.cited.kind manual.cited.kind manual.cited.quote sql.cited.kind sql.cited.quote
+            hops.reasons.cited.kind hops.undo.cited.kind manual.cited.kind manual.cited.quote manual.only.key manual.only.value sql.cited.kind sql.cited.quote
             requirements.answers.command requirements.answers.effect requirements.answers.name requirements.refuses_apply""".split("\\s+", -1));
 
     /** A new field of the plan fails this test until the page shows it, or it is listed above. */
@@ -65,7 +65,8 @@ class PlanPageTest {
     @Test
     void aStepThatWouldBeRefusedHasNoButton() {
         Plan.Builder open = filled().setCreatedBy("ann");
-        assertThat(page(open.build(), "bob", false).select("#next button").eachText()).doesNotContain("Reject…");
+        assertThat(page(open.build(), "bob", false).select("#next button").eachText())
+                .doesNotContain("Reject…");
         open.getApprovalBuilder().clearRejectedBy();
         Plan plan = open.build();
 
@@ -78,7 +79,11 @@ class PlanPageTest {
     private static List<Plan> samples() {
         Plan.Builder simple =
                 filled().clearGroups().clearNeighbours().clearPath().setRestores("");
-        simple.setOkToStop(false).setRollbackObstacle("").getApprovalBuilder().setApproved(false).clearRejectedBy();
+        simple.setOkToStop(false)
+                .setRollbackObstacle("")
+                .getApprovalBuilder()
+                .setApproved(false)
+                .clearRejectedBy();
         simple.getBatchesBuilder(0).setReversibility("reversible");
         simple.getHopsBuilder(0).setSoftEvidence("tested").setRollbackEvidence("tested");
         simple.getOversightBuilder().getMetricGatesBuilder(0).setAfter("canaries");

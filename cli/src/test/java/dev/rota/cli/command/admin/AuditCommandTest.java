@@ -2,7 +2,6 @@ package dev.rota.cli.command.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.wire.operator.v1.RejectPlanRequest;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.JsonFormat;
 import dev.rota.cli.Golden;
@@ -19,6 +18,7 @@ import dev.rota.wire.operator.v1.AuditGrpc;
 import dev.rota.wire.operator.v1.ListAuditEventsRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlanApprovalsGrpc;
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -12,7 +12,6 @@ import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +80,7 @@ enum TurnGate implements GateStrategy {
         public Optional<Progress> progress(RolloutState s, Gating gate) {
             return Optional.of(new Progress(
                     "observing " + String.join(", ", TurnGates.checkpoint(s).names()) + " until "
-                            + notBefore(s, gate).truncatedTo(ChronoUnit.SECONDS),
+                            + Instant.ofEpochSecond(notBefore(s, gate).getEpochSecond()),
                     MetricCheck.of(s).stream()
                             .flatMap(c -> Stream.of(
                                     c.gate().name() + " must be " + c.gate().limits(),

@@ -309,8 +309,11 @@ public final class NodeChanges {
         boolean grouped = changes.added().values().stream().anyMatch(p -> !(p.role() + p.host()).isEmpty());
         int needed = grouped ? FeatureLevel.GROUPS : FeatureLevel.OUTCOMES;
         if (featureLevel.getAsInt() < needed) {
-            throw Refusal.belowLevel(needed, featureLevel.getAsInt(), grouped ? "a role or a shared host" : "changing nodes at run time",
- "upgrade and start every coordinator ('rota coordinators list'), or list the nodes in their configuration files");
+            throw Refusal.belowLevel(
+                    needed,
+                    featureLevel.getAsInt(),
+                    grouped ? "a role or a shared host" : "changing nodes at run time",
+                    "upgrade and start every coordinator ('rota coordinators list'), or list the nodes in their configuration files");
         }
         Optional<Cluster> before = config.inventory().cluster(cluster);
         Optional<Cluster> after = changes.applyTo(configured()).cluster(cluster);

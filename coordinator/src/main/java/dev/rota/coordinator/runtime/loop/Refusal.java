@@ -66,6 +66,10 @@ public final class Refusal extends Exception {
 
     /** Refuses a feature that needs a higher feature level than the committed one. */
     public static Refusal belowLevel(int needed, int committed, String feature, String advice) {
-        return new Refusal(Kind.REFUSED, RefusalCode.FEATURE_LEVEL, feature + " needs feature level " + needed + ", and the coordinators are at level " + committed + "; " + advice);
+        return new Refusal(
+                Kind.REFUSED,
+                RefusalCode.FEATURE_LEVEL,
+                feature + " needs feature level " + needed + ", and the coordinators are at level " + committed + "; "
+                        + advice);
     }
 }

@@ -204,7 +204,11 @@ public final class PlanCreation {
 
     private void requireLevel(int level, String features) throws Refusal {
         if (featureLevel.getAsInt() < level) {
-            throw Refusal.belowLevel(level, featureLevel.getAsInt(), "a plan with " + features, "upgrade and start every coordinator ('rota coordinators list')");
+            throw Refusal.belowLevel(
+                    level,
+                    featureLevel.getAsInt(),
+                    "a plan with " + features,
+                    "upgrade and start every coordinator ('rota coordinators list')");
         }
     }
 

@@ -94,7 +94,11 @@ public final class ReviewService {
     private ReviewReading unchanged(RecordReviewRequest q) throws Refusal {
         ReviewReading reading = read(q.getProduct(), q.getFrom(), q.getVersion(), facts(q.getAssumeList()));
         if (!storesFacts() && !reading.facts().equals(ReviewFacts.NONE)) {
-            throw Refusal.belowLevel(FeatureLevel.REVIEW_FACTS, members.featureLevel(), "a verdict on a filtered list", "review the notes without --assume");
+            throw Refusal.belowLevel(
+                    FeatureLevel.REVIEW_FACTS,
+                    members.featureLevel(),
+                    "a verdict on a filtered list",
+                    "review the notes without --assume");
         }
         if (!reading.digest().startsWith(q.getDigest())) {
             throw new Refusal(

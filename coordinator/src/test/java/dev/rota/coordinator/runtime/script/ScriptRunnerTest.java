@@ -11,7 +11,6 @@ import static dev.rota.coordinator.fixture.Scripts.script;
 import static dev.rota.coordinator.fixture.Scripts.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.contract.RecipeLoader;
@@ -359,11 +358,12 @@ class ScriptRunnerTest {
 
         Run run = awaitRun(
                 run("q1", script("sunday", upgrade("chat", "2.0"))).id(),
-                r -> !r.ends().isEmpty());
+                r -> r.ended() || r.status() instanceof RunStatus.Stopped);
 
-        assertThat(run.ends())
-                .extracting(ScriptStepResult::outcome, ScriptStepResult::code)
-                .containsExactly(tuple(Outcome.FAILED, "NODE_UNHEALTHY"));
+        assertThat(run.status())
+                .isInstanceOfSatisfying(
+                        RunStatus.Stopped.class,
+                        stopped -> assertThat(stopped.end().code()).isEqualTo("NODE_UNHEALTHY"));
     }
 
     @Test
