@@ -126,7 +126,12 @@ class ConsoleIT {
         assertSound(admin);
         admin.follow("#confirm");
         assertThat(admin.text("#summary")).contains("rejected by demo: not today");
-        assertThat(admin.count("#next button")).isZero();
+        admin.open(admin.url() + "/apply");
+        assertThat(admin.count("#next button, #confirm")).isZero();
+        admin.follow("nav [href='/history']");
+        assertThat(admin.count("[id^=undo-]"))
+                .as("only a rollback is left to undo")
+                .isZero();
         admin.open(at("/"));
         assertThat(admin.text("main")).doesNotContain("needs approval");
     }

@@ -93,6 +93,7 @@ import dev.rota.coordinator.runtime.release.ReleaseWatches;
 import dev.rota.coordinator.runtime.script.ScriptChecks;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptRunner;
+import dev.rota.coordinator.runtime.script.StepPlanner;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -402,7 +403,15 @@ public final class Coordinator implements AutoCloseable {
 
     public ScriptControl newScripts(PlanCreation operations) {
         return new ScriptControl(
-                state, config, revisions, proposer, operations, questions, preconditions, admissions, clock);
+                state,
+                config,
+                revisions,
+                proposer,
+                new StepPlanner(config, operations, observer),
+                questions,
+                preconditions,
+                admissions,
+                clock);
     }
 
     /** Builds the import of calendar files, which are compared on {@code executor}. */
@@ -439,7 +448,16 @@ public final class Coordinator implements AutoCloseable {
     /** Runs scripts whenever this member leads, until it is closed. Call once. */
     public void startScripts(PlanCreation operations) {
         ScriptRunner runner = new ScriptRunner(
-                state, config, proposer, post, rollouts, operations, observer, questions, announcements, clock, clocks);
+                state,
+                config,
+                proposer,
+                post,
+                rollouts,
+                new StepPlanner(config, operations, observer),
+                questions,
+                announcements,
+                clock,
+                clocks);
         ticks.subscribe(runner::look);
         var unused = watchers.watch(id -> runner.changed());
     }

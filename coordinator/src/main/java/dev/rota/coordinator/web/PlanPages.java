@@ -3,10 +3,12 @@ package dev.rota.coordinator.web;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.web.view.Action;
 import dev.rota.coordinator.web.view.Excerpts;
 import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.PlanActions;
 import dev.rota.coordinator.web.view.PlanDecision;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.Citation;
@@ -97,7 +99,7 @@ final class PlanPages {
 
     Reply confirmApply(Visit visit) throws Refusal {
         Plan plan = plan(visit);
-        return visit.page("confirmPlan", Map.of("plan", plan, "action", PlanActions.apply(plan)));
+        return confirm(visit, plan, PlanActions.apply(plan), false);
     }
 
     Reply apply(Visit visit) throws Refusal {
@@ -120,7 +122,13 @@ final class PlanPages {
 
     Reply confirmReject(Visit visit) throws Refusal {
         Plan plan = plan(visit);
-        return visit.page("confirmPlan", Map.of("plan", plan, "action", PlanActions.reject(plan), "needsReason", true));
+        return confirm(visit, plan, PlanActions.reject(plan), true);
+    }
+
+    private static Reply confirm(Visit visit, Plan plan, Action action, boolean needsReason) throws Refusal {
+        return PlanSummary.rejection(plan).isPresent()
+                ? Reply.redirect(Links.plan(plan.getId()))
+                : visit.page("confirmPlan", Map.of("plan", plan, "action", action, "needsReason", needsReason));
     }
 
     Reply reject(Visit visit) throws Refusal {

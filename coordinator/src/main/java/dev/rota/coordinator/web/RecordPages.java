@@ -18,6 +18,7 @@ import dev.rota.wire.operator.v1.Status;
 import dev.rota.wire.operator.v1.Window;
 import dev.rota.wire.operator.v1.WindowPreview;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 
 /** The calendar, the history of rollouts, the releases, and the audit log. */
 final class RecordPages {
+    private static final int UNDOABLE_CHECKED = 3;
     private static final int PER_PAGE = 50;
 
     private final ConsoleServices services;
@@ -81,12 +83,13 @@ final class RecordPages {
         return visit.page("history", Map.of("cluster", cluster, "rollouts", page, "undoable", undoable(visit, page)));
     }
 
-    /** Checks only the newest successful change of release of each cluster, because reading a large rollout is expensive. */
+    /** Checks only the newest upgrades of each cluster, because reading a large rollout is expensive. */
     private Set<String> undoable(Visit visit, Slice<Summary> page) throws Refusal {
-        Set<String> clusters = new HashSet<>();
+        Map<String, Integer> checked = new HashMap<>();
         Set<String> ids = new HashSet<>();
         for (Summary row : page.items()) {
-            if (row.state().equals("succeeded") && !row.from().equals(row.to()) && clusters.add(row.cluster())) {
+            if (row.operation().equals("upgrade")
+                    && checked.merge(row.cluster(), 1, Integer::sum) <= UNDOABLE_CHECKED) {
                 GetRolloutRequest q =
                         GetRolloutRequest.newBuilder().setRollout(row.id()).build();
                 if (visit.read(services.api().rollouts()::get, q).getRollbackPlannable()) {

@@ -123,10 +123,22 @@ public final class RollbackPlanner {
                                         .isEmpty()));
     }
 
+    /** A full stop accepts the nodes that the rollout has left outside the cluster, running or not. */
+    private Refused orFullStop(Refused no) {
+        return ShrunkCluster.of(in, past.departed())
+                        .filter(cluster -> !cluster.detached().isEmpty())
+                        .isPresent()
+                ? new Refused(
+                        no.code(), no.sentence() + ". With --mode full-stop, a node outside the cluster need not run")
+                : no;
+    }
+
     private PlanResult plan() {
         Optional<Refused> refused = inOrder()
                 .or(this::noCanaries)
-                .or(() -> shrunk.isPresent() || interrupted ? Optional.empty() : standing.notReady())
+                .or(() -> shrunk.isPresent() || interrupted
+                        ? Optional.empty()
+                        : standing.notReady().map(this::orFullStop))
                 .or(putBack::unwatched)
                 .or(putBack::backupNeeded);
         if (refused.isPresent()) {

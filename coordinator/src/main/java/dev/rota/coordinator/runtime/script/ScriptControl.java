@@ -16,14 +16,12 @@ import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.calendar.WindowBindings;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
-import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.script.CheckTarget;
 import dev.rota.coordinator.script.Run;
@@ -55,7 +53,7 @@ public final class ScriptControl {
     private final ClusterConfig config;
     private final ClusterRecipes revisions;
     private final Proposer proposer;
-    private final PlanCreation plans;
+    private final StepPlanner plans;
     private final ScriptChecks questions;
     private final PlanPreconditions preconditions;
     private final AdmissionScheduler admissions;
@@ -66,7 +64,7 @@ public final class ScriptControl {
             ClusterConfig config,
             ClusterRecipes revisions,
             Proposer proposer,
-            PlanCreation plans,
+            StepPlanner plans,
             ScriptChecks questions,
             PlanPreconditions preconditions,
             AdmissionScheduler admissions,
@@ -124,8 +122,7 @@ public final class ScriptControl {
                 if (changed.add(o.cluster())) {
                     planned.put(
                             number,
-                            new DefaultsPlanner(plans, config.defaults(o.cluster()))
-                                    .plan("", o.request().dry(), by)
+                            plans.plan(o, true, by)
                                     .thenApply(plan -> Futures.unchecked(() -> withoutFailedRehearsal(plan))));
                 } else {
                     found.remarks()

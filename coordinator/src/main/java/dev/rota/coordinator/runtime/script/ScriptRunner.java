@@ -3,27 +3,20 @@ package dev.rota.coordinator.runtime.script;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.rollout.state.Event;
-import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
-import dev.rota.coordinator.runtime.agents.ClusterObserver;
-import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.notification.Announcements;
-import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.script.CheckTarget;
 import dev.rota.coordinator.script.Run;
@@ -36,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,8 +75,7 @@ public final class ScriptRunner {
     private final Proposer proposer;
     private final Executor loop;
     private final RolloutCommands rollouts;
-    private final PlanCreation plans;
-    private final ClusterObserver observer;
+    private final StepPlanner plans;
     private final ScriptChecks questions;
     private final Announcements announcements;
     private final Clock clock;
@@ -96,8 +87,7 @@ public final class ScriptRunner {
             Proposer proposer,
             Executor loop,
             RolloutCommands rollouts,
-            PlanCreation plans,
-            ClusterObserver observer,
+            StepPlanner plans,
             ScriptChecks questions,
             Announcements announcements,
             Clock clock,
@@ -108,7 +98,7 @@ public final class ScriptRunner {
         this.loop = loop;
         this.rollouts = rollouts;
         this.plans = plans;
-        this.observer = observer;
+
         this.questions = questions;
         this.announcements = announcements;
         this.clock = clock;
@@ -230,10 +220,7 @@ public final class ScriptRunner {
             happened(
                     run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + a.by()));
         } else {
-            // The plan needs no request id: only applying it must not happen twice.
-            var unused = new DefaultsPlanner(plans, config.defaults(what.cluster()))
-                    .plan("", what.request(), run.by())
-                    .exceptionallyCompose(failure -> checked(what, failure))
+            var unused = plans.plan(what, false, run.by())
                     .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
                     .whenComplete((rollout, failure) -> loop.execute(() -> {
                         busy.remove(run.id());
@@ -245,28 +232,6 @@ public final class ScriptRunner {
                     }));
             busy.add(run.id());
         }
-    }
-
-    /** {@code ALREADY_THERE} says what is installed. The step is done only if the selected nodes also serve. */
-    private CompletableFuture<Plan> checked(Task.Operation what, Throwable failure) {
-        if (!(Futures.cause(failure) instanceof Refusal no) || !RefusalCode.ALREADY_THERE.matches(no.code())) {
-            return CompletableFuture.failedFuture(failure);
-        }
-        List<String> nodes = config.inventory().cluster(what.cluster()).stream()
-                .flatMap(cluster -> cluster.nodeNames().stream())
-                .filter(what.request().options().selection()::includes)
-                .toList();
-        return observer.observe(nodes)
-                .thenCompose(view -> CompletableFuture.failedFuture(nodes.stream()
-                        .filter(node -> Optional.ofNullable(view.get(node))
-                                .filter(NodeObservation::healthy)
-                                .isEmpty())
-                        .findFirst()
-                        .map(node -> Refusal.of(new PlanResult.Refused(
-                                HoldCode.NODE_UNHEALTHY.name(),
-                                "node " + node + " has the version, but is not seen serving; see 'rota doctor "
-                                        + what.cluster() + "'")))
-                        .orElse(no)));
     }
 
     /** The rollout that this attempt of the step has started. */

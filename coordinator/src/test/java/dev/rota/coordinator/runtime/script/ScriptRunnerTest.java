@@ -355,6 +355,11 @@ class ScriptRunnerTest {
     void anUpgradeWithNothingToInstallFailsIfANodeDoesNotServe() {
         NODES.forEach(n -> agents.version(n, "2.0"));
         agents.unhealthy("n2");
+        assertThat(scripts.check(new TreeMap<>(Map.of(1, upgrade("chat", "2.0"))), "ann")
+                        .join()
+                        .problems())
+                .extracting(ScriptControl.Problem::code)
+                .containsExactly("NODE_UNHEALTHY");
 
         Run run = awaitRun(
                 run("q1", script("sunday", upgrade("chat", "2.0"))).id(),

@@ -16,6 +16,20 @@ class RollbackAdviceTest {
         return trace.substring(0, trace.indexOf("# sleep 1"));
     }
 
+    @Test
+    void aFullStopIsAdvisedForANodeThatAnAbortLeftStoppedOutsideTheCluster() {
+        assertThat(run("join downgrade", """
+                fail start FAILS_BEFORE_EFFECT
+                rota upgrade shop --to 2.0
+                settle
+                rota rollouts abort shop
+                settle
+                rota plan shop --rollback-of shop-1
+                rota plan shop --rollback-of shop-1 --mode full-stop --apply
+                settle"""))
+                .containsSubsequence("With --mode full-stop", "shop-2 ends as succeeded");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"compose full-stop stopped-backup restore", "migrate revert downgrade"})
     void anUpgradeThatRolledItselfBackDoesNotBlockTheRollbackOfAnEarlierOne(String traits) {
