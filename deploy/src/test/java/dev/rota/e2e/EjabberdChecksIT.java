@@ -52,10 +52,13 @@ class EjabberdChecksIT {
             throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_26_07, 1)) {
             cluster.start(Map.of());
+            // 26.07 names a temporary socket after a hash of the cookie, and crashes if that name contains a slash.
             cluster.sh("n1", """
                     apt-get -y --no-install-recommends install curl
                     sed -i '/^listen:/a\\  - {port: "unix:ctl.sock", module: ejabberd_http, request_handlers: {/ctl: ejabberd_ctl}}' /etc/ejabberd/ejabberd.yml
-                    systemctl restart ejabberd
+                    systemctl stop ejabberd
+                    printf chatcookie > ~ejabberd/.erlang.cookie
+                    systemctl start ejabberd
                     echo CTL_OVER_HTTP=ctl.sock >> /etc/default/ejabberd
                     """);
 
