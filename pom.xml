@@ -32,6 +32,7 @@
     <commons.compress.version>1.28.0</commons.compress.version>
     <errorprone.version>2.42.0</errorprone.version>
     <grpc.version>1.83.0</grpc.version>
+    <immutables.version>2.12.2</immutables.version>
     <jetty.version>12.1.16</jetty.version>
     <jgroups.raft.version>1.1.4.Final</jgroups.raft.version>
     <jgroups.version>5.5.7.Final</jgroups.version>

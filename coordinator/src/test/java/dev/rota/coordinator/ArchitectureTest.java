@@ -2,7 +2,6 @@ package dev.rota.coordinator;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -23,8 +22,8 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.ledger.WithCoordinatorState;
+import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
 import java.nio.file.Files;
@@ -38,8 +37,11 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.Timer;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Who may use what. Think about the layering of the whole before changing a rule here. */
 @AnalyzeClasses(packages = "dev.rota.coordinator", importOptions = DoNotIncludeTests.class)
@@ -58,7 +60,7 @@ class ArchitectureTest {
     };
 
     private static final DescribedPredicate<JavaClass> STATE =
-            equivalentTo(RolloutState.class).or(equivalentTo(CoordinatorState.class));
+            assignableTo(WithRolloutState.class).or(assignableTo(WithCoordinatorState.class));
     private static final String NOTES = "dev.rota.coordinator.notes..";
     private static final String CALENDAR = "dev.rota.coordinator.calendar";
     private static final String[] PARSING = {
@@ -88,6 +90,7 @@ class ArchitectureTest {
                             "java.util.stream",
                             "java.time",
                             "org.pcollections",
+                            "org.immutables.value",
                             "com.google.common.collect",
                             "org.jspecify.annotations"))
                     .or(resideInAnyPackage(PARSING))
@@ -329,7 +332,14 @@ class ArchitectureTest {
 
     @ArchTest
     static void packagesHaveAtMost25Classes(JavaClasses classes) {
+        Set<String> generated = classes.stream()
+                .filter(c -> c.isRecord()
+                        && c.getRawInterfaces().stream()
+                                .anyMatch(i -> i.getSimpleName().equals("With" + c.getSimpleName())))
+                .flatMap(c -> Stream.of(c.getName() + "Builder", c.getPackageName() + ".With" + c.getSimpleName()))
+                .collect(Collectors.toSet());
         Map<String, Long> sizes = classes.stream()
+                .filter(c -> !generated.contains(c.getName()))
                 .filter(c -> c.isTopLevelClass() && !c.getSimpleName().equals("package-info"))
                 .collect(groupingBy(JavaClass::getPackageName, counting()));
 

@@ -32,13 +32,4 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
             default -> "phase " + phase.label() + " on " + node + " was not undone";
         };
     }
-
-    /** The name of the step that clears this compensation. */
-    public String undoneBy() {
-        return switch (phase) {
-            case DRAIN -> Phase.UNDRAIN.label();
-            case LEAVE, STOP -> Phase.VERIFY.label();
-            default -> "undo of " + phase.label();
-        };
-    }
 }

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.domain;
 
-import dev.rota.contract.BackupResult;
 import dev.rota.contract.StepCode;
 import java.util.Collections;
 import java.util.Optional;
@@ -49,11 +48,6 @@ public record StepReport(
         public String label() {
             return label;
         }
-    }
-
-    /** The verified backup that the step made. */
-    public Optional<BackupResult> backup() {
-        return BackupResult.of(facts);
     }
 
     /** The cause, if this version knows the code. */

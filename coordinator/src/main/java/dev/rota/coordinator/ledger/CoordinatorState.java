@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import org.immutables.value.Value;
 
 /**
  * The complete replicated state of the coordinator. Immutable.
@@ -34,6 +34,7 @@ import java.util.function.Consumer;
  * @param runs of scripts
  * @param registry the administrative state
  */
+@Value.Builder
 public record CoordinatorState(
         Inventory inventory,
         SortedMap<String, Release> releases,
@@ -48,7 +49,8 @@ public record CoordinatorState(
         ClusterFacts clusterFacts,
         Calendar calendar,
         Runs runs,
-        Registry registry) {
+        Registry registry)
+        implements WithCoordinatorState {
     /** The number of retained plans. Older ones are evicted, but a rollout keeps its own. */
     public static final int MAX_PLANS = 200;
     /** The number of retained rollouts. Older ended ones are evicted. */
@@ -92,62 +94,31 @@ public record CoordinatorState(
     }
 
     CoordinatorState with(Inventory declared) {
-        return changed(d -> d.inventory = declared);
-    }
-
-    CoordinatorState withReleases(SortedMap<String, Release> all) {
-        return changed(d -> d.releases = all);
+        return withInventory(declared);
     }
 
     CoordinatorState withPlans(SortedMap<String, Plan> all, List<String> order) {
-        return changed(d -> {
-            d.plans = all;
-            d.planOrder = order;
-        });
+        return withPlans(all).withPlanOrder(order);
     }
 
     public CoordinatorState withRollouts(SortedMap<String, RolloutState> all, List<String> order) {
-        return changed(d -> {
-            d.rollouts = all;
-            d.rolloutOrder = order;
-        });
+        return withRollouts(all).withRolloutOrder(order);
     }
 
     CoordinatorState withRequests(SortedMap<String, String> all, List<String> order) {
-        return changed(d -> {
-            d.requests = all;
-            d.requestOrder = order;
-        });
-    }
-
-    CoordinatorState withNotes(SortedMap<String, List<NoteRef>> all) {
-        return changed(d -> d.notes = all);
-    }
-
-    CoordinatorState withCoordinators(SortedMap<String, String> all) {
-        return changed(d -> d.coordinators = all);
-    }
-
-    public CoordinatorState withClusterFacts(ClusterFacts facts) {
-        return changed(d -> d.clusterFacts = facts);
+        return withRequests(all).withRequestOrder(order);
     }
 
     public CoordinatorState with(Calendar other) {
-        return changed(d -> d.calendar = other);
+        return withCalendar(other);
     }
 
     public CoordinatorState with(Runs other) {
-        return changed(d -> d.runs = other);
+        return withRuns(other);
     }
 
     public CoordinatorState with(Registry other) {
-        return changed(d -> d.registry = other);
-    }
-
-    private CoordinatorState changed(Consumer<Draft> change) {
-        Draft d = new Draft(this);
-        change.accept(d);
-        return d.state();
+        return withRegistry(other);
     }
 
     /** The notes of a product, by path. */
@@ -185,58 +156,5 @@ public record CoordinatorState(
         return rolloutOrder.stream()
                 .map(id -> Objects.requireNonNull(rollouts.get(id)))
                 .toList();
-    }
-
-    /** A mutable copy from which a changed state is built. */
-    private static final class Draft {
-        private Inventory inventory;
-        private SortedMap<String, Release> releases;
-        private SortedMap<String, Plan> plans;
-        private SortedMap<String, RolloutState> rollouts;
-        private List<String> planOrder;
-        private List<String> rolloutOrder;
-        private SortedMap<String, String> requests;
-        private List<String> requestOrder;
-        private SortedMap<String, List<NoteRef>> notes;
-        private SortedMap<String, String> coordinators;
-        private ClusterFacts clusterFacts;
-        private Calendar calendar;
-        private Runs runs;
-        private Registry registry;
-
-        Draft(CoordinatorState before) {
-            this.inventory = before.inventory;
-            this.releases = before.releases;
-            this.plans = before.plans;
-            this.rollouts = before.rollouts;
-            this.planOrder = before.planOrder;
-            this.rolloutOrder = before.rolloutOrder;
-            this.requests = before.requests;
-            this.requestOrder = before.requestOrder;
-            this.notes = before.notes;
-            this.coordinators = before.coordinators;
-            this.clusterFacts = before.clusterFacts;
-            this.calendar = before.calendar;
-            this.runs = before.runs;
-            this.registry = before.registry;
-        }
-
-        CoordinatorState state() {
-            return new CoordinatorState(
-                    inventory,
-                    releases,
-                    plans,
-                    rollouts,
-                    planOrder,
-                    rolloutOrder,
-                    requests,
-                    requestOrder,
-                    notes,
-                    coordinators,
-                    clusterFacts,
-                    calendar,
-                    runs,
-                    registry);
-        }
     }
 }

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * The cluster, recipe, releases, notes and observations that planners work from.
@@ -48,6 +49,7 @@ import java.util.stream.Stream;
  * @param reviews of release notes; empty while the journal cannot store review lists
  * @param data what earlier rollouts have proven about the cluster's data
  */
+@Value.Builder
 public record PlanInputs(
         Inventory.Cluster cluster,
         Recipe recipe,
@@ -63,7 +65,8 @@ public record PlanInputs(
         Map<String, Version> recorded,
         List<Inventory.Node> absentNodes,
         Optional<NotesReviews> reviews,
-        ClusterData data) {
+        ClusterData data)
+        implements WithPlanInputs {
 
     /** Creates the inputs for a whole cluster without recorded state. */
     public PlanInputs(
@@ -269,23 +272,10 @@ public record PlanInputs(
         List<Inventory.Node> present =
                 cluster.nodes().stream().filter(n -> !down.contains(n.name())).toList();
         Inventory.Cluster rest = new Inventory.Cluster(cluster.name(), cluster.recipe(), present, cluster.assume());
-        return new PlanInputs(
-                rest,
-                recipe,
-                releases,
-                notes,
-                notesDigest,
-                observations,
-                measured,
-                failed,
-                now,
-                by,
-                monitoring,
-                recorded,
-                Stream.concat(absentNodes.stream(), cluster.nodes().stream().filter(n -> down.contains(n.name())))
-                        .toList(),
-                reviews,
-                data);
+        return withCluster(rest)
+                .withAbsentNodes(Stream.concat(
+                                absentNodes.stream(), cluster.nodes().stream().filter(n -> down.contains(n.name())))
+                        .toList());
     }
 
     /** The running version. For a stopped node, the release on its disk, or else the one that it last ran. */

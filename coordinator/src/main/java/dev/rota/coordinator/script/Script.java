@@ -1,6 +1,5 @@
 package dev.rota.coordinator.script;
 
-import dev.rota.contract.OperationKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -64,11 +63,6 @@ public record Script(String name, String digest, String once, String window, Lis
         SortedSet<String> clusters = new TreeSet<>();
         steps.forEach(s -> s.operation().ifPresent(o -> clusters.add(o.cluster())));
         return clusters;
-    }
-
-    /** Whether the script updates operating system packages. */
-    public boolean patches() {
-        return steps.stream().flatMap(s -> s.operation().stream()).anyMatch(o -> o.kind() == OperationKind.PATCH);
     }
 
     /** The first operation on a cluster. */

@@ -40,10 +40,6 @@ public final class Table {
         return this;
     }
 
-    public boolean isEmpty() {
-        return rows.isEmpty();
-    }
-
     /** The table as lines, the heading first. */
     public List<String> lines(Page page) {
         int[] widths = widths(page.width());

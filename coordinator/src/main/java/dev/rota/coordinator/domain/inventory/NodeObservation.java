@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.immutables.value.Value;
 
 /**
  * An agent's report of its product's version, health and membership.
@@ -25,6 +26,7 @@ import java.util.SortedMap;
  * @param group not stored in the journal
  * @param stopCauses the members that {@code stopObjection} names as its cause; not stored in the journal
  */
+@Value.Builder
 public record NodeObservation(
         String node,
         Instant at,
@@ -45,7 +47,8 @@ public record NodeObservation(
         Optional<String> notStopped,
         Optional<SmokeReport> smoke,
         GroupId group,
-        List<String> stopCauses) {
+        List<String> stopCauses)
+        implements WithNodeObservation {
     public NodeObservation {
         members = members.map(List::copyOf);
         problems = List.copyOf(problems);
@@ -166,29 +169,5 @@ public record NodeObservation(
     /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */
     public boolean answers() {
         return version.isPresent() || healthy;
-    }
-
-    public NodeObservation withProductMs(long ms) {
-        return new NodeObservation(
-                node,
-                at,
-                member,
-                version,
-                artifactSha256,
-                healthy,
-                unhealthyReason,
-                members,
-                replicas,
-                diskFreeBytes,
-                problems,
-                ms,
-                master,
-                survey,
-                voters,
-                stopObjection,
-                notStopped,
-                smoke,
-                group,
-                stopCauses);
     }
 }

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * The complete description of a rollout, fixed before it starts.
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  * @param options the request's options, completed by the planner
  * @param basis digests of the other planning inputs, by name; they must be unchanged when the plan is applied
  */
+@Value.Builder
 public record Plan(
         String id,
         Operation operation,
@@ -57,7 +59,8 @@ public record Plan(
         RolloutOptions options,
         SortedMap<String, String> basis,
         Instant createdAt,
-        String createdBy) {
+        String createdBy)
+        implements WithPlan {
     public Plan {
         if (hops.isEmpty() || hops.get(0).firstBatch() != 0) {
             throw new IllegalArgumentException("a plan needs a hop that starts at the first batch");
@@ -282,63 +285,32 @@ public record Plan(
                 .orElseThrow(() -> new IllegalArgumentException("node " + node + " is not in plan " + id));
     }
 
-    public Plan withId(String newId) {
-        return copy(newId, recipeDigest, batches, gate, turns, safeguards, evidence, options);
-    }
-
     /** Replaces the options and clears the id. */
     public Plan with(RolloutOptions other) {
-        return copy("", recipeDigest, batches, gate, turns, safeguards, evidence, other);
+        return withId("").withOptions(other);
     }
 
     /** Adds warnings and clears the id. */
     public Plan withWarnings(List<String> more) {
-        return copy("", recipeDigest, batches, gate, turns, safeguards, evidence.warning(more), options);
+        return withId("").withEvidence(evidence.warning(more));
     }
 
     /** Replaces the monitoring policy and clears the id. */
     public Plan withOversight(MonitoringPolicy policy) {
-        return copy("", recipeDigest, batches, gate, turns, safeguards, evidence, options.with(policy));
+        return withId("").withOptions(options.with(policy));
     }
 
     /** Changes the order of the turns. An amended plan keeps the id of the approved plan. */
     public Plan reordered(List<Batch> newBatches, Turns newTurns) {
-        return copy(id, recipeDigest, newBatches, gate, newTurns, safeguards, evidence, options);
+        return withBatches(newBatches).withTurns(newTurns);
     }
 
     /** Switches to another revision of the recipe and keeps the id. */
     public Plan withRecipe(String digest, List<Batch> newBatches, GateSettings newGate, Safeguards newSafeguards) {
-        return copy(id, digest, newBatches, newGate, turns, newSafeguards, evidence, options);
-    }
-
-    private Plan copy(
-            String newId,
-            String digest,
-            List<Batch> newBatches,
-            GateSettings newGate,
-            Turns newTurns,
-            Safeguards newSafeguards,
-            Evidence newEvidence,
-            RolloutOptions newOptions) {
-        return new Plan(
-                newId,
-                operation,
-                cluster,
-                product,
-                digest,
-                hops,
-                members,
-                newBatches,
-                newGate,
-                newTurns,
-                membersCompared,
-                replicasCompared,
-                newSafeguards,
-                newEvidence,
-                newOptions,
-                basis,
-                createdAt,
-                createdBy);
+        return withRecipeDigest(digest)
+                .withBatches(newBatches)
+                .withGate(newGate)
+                .withSafeguards(newSafeguards);
     }
 
     /** The roles and shards, or else one group with all members. */

@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import java.time.Duration;
 import java.util.Optional;
+import org.immutables.value.Value;
 
 /**
  * The options common to all operations, shared by requests, script steps and plans. {@code mode}, {@code gate} and {@code canaries} are
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param selection the nodes to work on
  * @param deferFinalize leave the last finalize phase to {@code rota rollouts finalize}
  */
+@Value.Builder
 public record RolloutOptions(
         Optional<Mode> mode,
         GateOverrides gate,
@@ -33,7 +35,8 @@ public record RolloutOptions(
         MonitoringPolicy monitoring,
         Optional<WindowBinding> binding,
         NodeSelection selection,
-        boolean deferFinalize) {
+        boolean deferFinalize)
+        implements WithRolloutOptions {
     /** The default, and longest, mixed-version limit. */
     public static final Duration DEFAULT_MIXED_LIMIT = Duration.ofHours(24);
 
@@ -72,107 +75,26 @@ public record RolloutOptions(
     }
 
     public RolloutOptions with(FailurePolicy other) {
-        return new RolloutOptions(
-                mode,
-                gate,
-                maxUnavailable,
-                minServing,
-                canaries,
-                other,
-                mixedLimit,
-                monitoring,
-                binding,
-                selection,
-                deferFinalize);
+        return withFailure(other);
     }
 
     public RolloutOptions with(MonitoringPolicy other) {
-        return new RolloutOptions(
-                mode,
-                gate,
-                maxUnavailable,
-                minServing,
-                canaries,
-                failure,
-                mixedLimit,
-                other,
-                binding,
-                selection,
-                deferFinalize);
+        return withMonitoring(other);
     }
 
     public RolloutOptions with(WindowBinding other) {
-        return new RolloutOptions(
-                mode,
-                gate,
-                maxUnavailable,
-                minServing,
-                canaries,
-                failure,
-                mixedLimit,
-                monitoring,
-                Optional.of(other),
-                selection,
-                deferFinalize);
+        return withBinding(Optional.of(other));
     }
 
     public RolloutOptions unbound() {
-        return new RolloutOptions(
-                mode,
-                gate,
-                maxUnavailable,
-                minServing,
-                canaries,
-                failure,
-                mixedLimit,
-                monitoring,
-                Optional.empty(),
-                selection,
-                deferFinalize);
+        return withBinding(Optional.empty());
     }
 
     public RolloutOptions withBounds(CountOrPercent unavailable, CountOrPercent serving) {
-        return new RolloutOptions(
-                mode,
-                gate,
-                unavailable,
-                serving,
-                canaries,
-                failure,
-                mixedLimit,
-                monitoring,
-                binding,
-                selection,
-                deferFinalize);
+        return withMaxUnavailable(unavailable).withMinServing(serving);
     }
 
     public RolloutOptions with(NodeSelection other) {
-        return new RolloutOptions(
-                mode,
-                gate,
-                maxUnavailable,
-                minServing,
-                canaries,
-                failure,
-                mixedLimit,
-                monitoring,
-                binding,
-                other,
-                deferFinalize);
-    }
-
-    public RolloutOptions withDeferFinalize(boolean defer) {
-        return new RolloutOptions(
-                mode,
-                gate,
-                maxUnavailable,
-                minServing,
-                canaries,
-                failure,
-                mixedLimit,
-                monitoring,
-                binding,
-                selection,
-                defer);
+        return withSelection(other);
     }
 }

@@ -4,6 +4,7 @@ import dev.rota.contract.Version;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.immutables.value.Value;
 
 /**
  * One trial of an upgrade on an isolated copy of a node. It is evidence for every plan of the cluster with one of its hops.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param report empty while it runs
  * @param override set if an admin lets plans proceed although it failed
  */
+@Value.Builder
 public record Rehearsal(
         String id,
         long sequence,
@@ -29,7 +31,8 @@ public record Rehearsal(
         Instant startedAt,
         Instant deadline,
         Optional<RehearsalReport> report,
-        Optional<AdminOverride> override) {
+        Optional<AdminOverride> override)
+        implements WithRehearsal {
     public Rehearsal {
         hops = List.copyOf(hops);
         notTried = List.copyOf(notTried);
@@ -60,28 +63,10 @@ public record Rehearsal(
     }
 
     public Rehearsal with(RehearsalReport result) {
-        return copy(Optional.of(result), override);
+        return withReport(Optional.of(result));
     }
 
     public Rehearsal with(AdminOverride decision) {
-        return copy(report, Optional.of(decision));
-    }
-
-    private Rehearsal copy(Optional<RehearsalReport> result, Optional<AdminOverride> decision) {
-        return new Rehearsal(
-                id,
-                sequence,
-                cluster,
-                product,
-                recipeDigest,
-                planId,
-                hops,
-                notTried,
-                node,
-                by,
-                startedAt,
-                deadline,
-                result,
-                decision);
+        return withOverride(Optional.of(decision));
     }
 }

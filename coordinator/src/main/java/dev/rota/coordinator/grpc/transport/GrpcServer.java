@@ -174,11 +174,6 @@ public final class GrpcServer implements AutoCloseable {
         return server.getPort();
     }
 
-    /** Waits until the server has stopped. */
-    public void awaitStop() throws InterruptedException {
-        server.awaitTermination();
-    }
-
     /** Stops accepting calls, gives open ones a short grace period, and then cancels them. Idempotent. */
     @Override
     public void close() {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
@@ -11,7 +10,6 @@ import dev.rota.coordinator.plan.MonitoringPlanner;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult.Refused;
-import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.layout.TurnOrder;
 import java.util.List;
 import java.util.Optional;
@@ -75,9 +73,5 @@ final class SameVersionPlan {
                 .toList();
         String same = digests.size() == 1 ? digests.get(0) : "";
         return Release.from(same, in.releases()).map(Release::artifact).orElseGet(() -> new ArtifactRef(same, 0, ""));
-    }
-
-    Estimates estimates(GateSettings gate) {
-        return new Estimates(in.recipe(), in.measured(), gate);
     }
 }

@@ -3,6 +3,7 @@ package dev.rota.coordinator.rollout.state;
 import dev.rota.contract.Phase;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.immutables.value.Value;
 
 /**
  * The facts that a rollout's steps have established about its nodes.
@@ -15,6 +16,7 @@ import java.util.TreeSet;
  * @param upgraded passed the health gate with the new version
  * @param confirmed ids of confirmed manual steps
  */
+@Value.Builder
 public record NodeFacts(
         SortedSet<String> outOfService,
         SortedSet<String> left,
@@ -22,7 +24,8 @@ public record NodeFacts(
         SortedSet<String> backedUp,
         SortedSet<String> verified,
         SortedSet<String> upgraded,
-        SortedSet<String> confirmed) {
+        SortedSet<String> confirmed)
+        implements WithNodeFacts {
     public NodeFacts {
         outOfService = ImmutableSorted.copyOf(outOfService);
         left = ImmutableSorted.copyOf(left);
@@ -49,111 +52,52 @@ public record NodeFacts(
     }
 
     public NodeFacts takenOut(String node) {
-        return new NodeFacts(
-                ImmutableSorted.with(outOfService, node),
-                left,
-                down,
-                backedUp,
-                ImmutableSorted.without(verified, node),
-                upgraded,
-                confirmed);
+        return withOutOfService(ImmutableSorted.with(outOfService, node))
+                .withVerified(ImmutableSorted.without(verified, node));
     }
 
     public NodeFacts backInService(String node) {
-        return new NodeFacts(
-                ImmutableSorted.without(outOfService, node), left, down, backedUp, verified, upgraded, confirmed);
+        return withOutOfService(ImmutableSorted.without(outOfService, node));
     }
 
     public NodeFacts verified(String node) {
-        return new NodeFacts(
-                outOfService,
-                left,
-                down,
-                backedUp,
-                ImmutableSorted.with(verified, node),
-                ImmutableSorted.with(upgraded, node),
-                confirmed);
+        return withVerified(ImmutableSorted.with(verified, node)).withUpgraded(ImmutableSorted.with(upgraded, node));
     }
 
     /** Invalidates the node's backup. */
     public NodeFacts notBackedUp(String node) {
-        return new NodeFacts(
-                outOfService, left, down, ImmutableSorted.without(backedUp, node), verified, upgraded, confirmed);
+        return withBackedUp(ImmutableSorted.without(backedUp, node));
     }
 
     /** Records that the node passed the health gate with its previous version. */
     public NodeFacts rollbackVerified(String node) {
-        return new NodeFacts(
-                outOfService,
-                left,
-                down,
-                backedUp,
-                ImmutableSorted.with(verified, node),
-                ImmutableSorted.without(upgraded, node),
-                confirmed);
+        return withVerified(ImmutableSorted.with(verified, node)).withUpgraded(ImmutableSorted.without(upgraded, node));
     }
 
     /** Clears the node's verification when its rollback starts. */
     public NodeFacts rollbackStarted(String node) {
-        return new NodeFacts(
-                outOfService,
-                left,
-                down,
-                backedUp,
-                ImmutableSorted.without(verified, node),
-                ImmutableSorted.without(upgraded, node),
-                confirmed);
+        return withVerified(ImmutableSorted.without(verified, node))
+                .withUpgraded(ImmutableSorted.without(upgraded, node));
     }
 
     public NodeFacts confirmed(String step) {
-        return new NodeFacts(
-                outOfService, left, down, backedUp, verified, upgraded, ImmutableSorted.with(confirmed, step));
+        return withConfirmed(ImmutableSorted.with(confirmed, step));
     }
 
     /** Clears the backed-up, verified and upgraded sets, which apply to one hop only. */
     public NodeFacts nextHop() {
         SortedSet<String> no = new TreeSet<>();
-        return new NodeFacts(outOfService, left, down, no, no, no, confirmed);
+        return withBackedUp(no).withVerified(no).withUpgraded(no);
     }
 
     /** Applies the effect of a finished phase. */
     public NodeFacts after(Phase phase, String node, boolean hasBackup) {
         return switch (phase) {
-            case BACKUP ->
-                hasBackup
-                        ? new NodeFacts(
-                                outOfService,
-                                left,
-                                down,
-                                ImmutableSorted.with(backedUp, node),
-                                verified,
-                                upgraded,
-                                confirmed)
-                        : this;
-            case LEAVE ->
-                new NodeFacts(
-                        outOfService, ImmutableSorted.with(left, node), down, backedUp, verified, upgraded, confirmed);
-            case STOP ->
-                new NodeFacts(
-                        outOfService, left, ImmutableSorted.with(down, node), backedUp, verified, upgraded, confirmed);
-            case START ->
-                new NodeFacts(
-                        outOfService,
-                        left,
-                        ImmutableSorted.without(down, node),
-                        backedUp,
-                        verified,
-                        upgraded,
-                        confirmed);
-            case JOIN ->
-                new NodeFacts(
-                        outOfService,
-                        ImmutableSorted.without(left, node),
-                        down,
-                        backedUp,
-                        verified,
-                        upgraded,
-                        confirmed);
+            case BACKUP -> hasBackup ? withBackedUp(ImmutableSorted.with(backedUp, node)) : this;
+            case LEAVE -> withLeft(ImmutableSorted.with(left, node));
+            case STOP -> withDown(ImmutableSorted.with(down, node));
+            case START -> withDown(ImmutableSorted.without(down, node));
+            case JOIN -> withLeft(ImmutableSorted.without(left, node));
             default -> this;
         };
     }

@@ -21,10 +21,6 @@ public sealed interface NodeState {
 
     /** The step at this index is the next to start. */
     record Ready(int step) implements NodeState {
-        Working work(Phase phase, int attempt, String executor, Optional<String> peer, Instant now, Instant deadline) {
-            return new Working(step, phase, attempt, executor, peer, now, deadline);
-        }
-
         public Gating gate(Phase phase, GatePurpose purpose, int attempt, Instant now) {
             return Gating.begin(step, phase, purpose, attempt, now);
         }
@@ -141,11 +137,6 @@ public sealed interface NodeState {
             }
             return new Gating(
                     step, phase, purpose, attempt, since, Optional.empty(), from, sentences, trace.and(now, why));
-        }
-
-        /** Starts the step that the gate guarded. */
-        Working work(String executor, Optional<String> peer, int newAttempt, Instant now, Instant deadline) {
-            return new Working(step, phase, newAttempt, executor, peer, now, deadline);
         }
 
         /** Opens the leave gate after the take-out gate has passed. */

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * The immutable state of one execution of a plan.
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  * @param closing the reason turns must end after their current step; empty if they continue
  * @param amendments the changes that {@code plan} has had since it was applied, oldest first
  */
+@Value.Builder
 public record RolloutState(
         String id,
         Plan plan,
@@ -60,7 +62,8 @@ public record RolloutState(
         MonitoringState monitoring,
         CalendarAdmission admission,
         String closing,
-        List<Amendment> amendments) {
+        List<Amendment> amendments)
+        implements WithRolloutState {
     /** Phases that change a node's state. */
     private static final Set<Phase> EFFECTS = EnumSet.of(
             Phase.DRAIN,
@@ -225,90 +228,51 @@ public record RolloutState(
     }
 
     public RolloutState with(RolloutStatus s) {
-        Draft d = new Draft(this);
-        d.status = s;
-        return d.state();
+        return withStatus(s);
     }
 
     public RolloutState with(String node, NodeState s) {
-        Draft d = new Draft(this);
-        d.nodes = ImmutableSorted.with(nodes, node, s);
-        return d.state();
+        return withNodes(ImmutableSorted.with(nodes, node, s));
     }
 
     public RolloutState with(NodeFacts f) {
-        Draft d = new Draft(this);
-        d.facts = f;
-        return d.state();
-    }
-
-    public RolloutState withBatch(int b) {
-        Draft d = new Draft(this);
-        d.batch = b;
-        return d.state();
+        return withFacts(f);
     }
 
     public RolloutState with(StepRecord r) {
-        Draft d = new Draft(this);
-        d.history = StepRecords.copyOf(history).plus(List.of(r));
-        return d.state();
+        return withHistory(StepRecords.copyOf(history).plus(List.of(r)));
     }
 
     /** Adds a fact to a step of the history. */
     public RolloutState withFact(StepRecord step, String name, String value) {
-        Draft d = new Draft(this);
-        d.history = new ArrayList<>(history);
-        d.history.set(history.lastIndexOf(step), step.withFact(name, value));
-        return d.state();
+        List<StepRecord> changed = new ArrayList<>(history);
+        changed.set(history.lastIndexOf(step), step.withFact(name, value));
+        return withHistory(changed);
     }
 
     public RolloutState withAttempt(String node, Phase phase) {
-        Draft d = new Draft(this);
-        d.attempts = ImmutableSorted.with(attempts, node + "/" + phase.label(), attempts(node, phase) + 1);
-        return d.state();
-    }
-
-    public RolloutState withMixedSince(Optional<Instant> since) {
-        Draft d = new Draft(this);
-        d.mixedSince = since;
-        return d.state();
-    }
-
-    public RolloutState withCompensations(List<Compensation> all) {
-        Draft d = new Draft(this);
-        d.compensations = all;
-        return d.state();
+        return withAttempts(ImmutableSorted.with(attempts, node + "/" + phase.label(), attempts(node, phase) + 1));
     }
 
     public RolloutState nextRevision() {
-        Draft d = new Draft(this);
-        d.revision = revision + 1;
-        return d.state();
+        return withRevision(revision + 1);
     }
 
     /** Adds waiting time. A negative duration, from a clock that was set back, adds nothing. */
     public RolloutState waited(Duration more) {
-        Draft d = new Draft(this);
-        d.waited = more.isNegative() ? waited : waited.plus(more);
-        return d.state();
+        return withWaited(more.isNegative() ? waited : waited.plus(more));
     }
 
     public RolloutState with(MonitoringState o) {
-        Draft d = new Draft(this);
-        d.overseen = o;
-        return d.state();
+        return withMonitoring(o);
     }
 
     public RolloutState with(CalendarAdmission a) {
-        Draft d = new Draft(this);
-        d.admission = a;
-        return d.state();
+        return withAdmission(a);
     }
 
     public RolloutState closing(String why) {
-        Draft d = new Draft(this);
-        d.closing = why;
-        return d.state();
+        return withClosing(why);
     }
 
     /** Adds a manual step, unless one with its id exists. */
@@ -316,102 +280,20 @@ public record RolloutState(
         if (added.stream().anyMatch(m -> m.id().equals(step.id()))) {
             return this;
         }
-        Draft d = new Draft(this);
-        d.added = new ArrayList<>(added);
-        d.added.add(step);
-        return d.state();
+        return withAdded(plus(added, step));
     }
 
     public RolloutState turned(String node, NodeRollback turnback) {
-        Draft d = new Draft(this);
-        d.back = ImmutableSorted.with(rollbacks, node, turnback);
-        return d.state();
+        return withRollbacks(ImmutableSorted.with(rollbacks, node, turnback));
     }
 
     public RolloutState with(Skip skip) {
-        Draft d = new Draft(this);
-        d.skipped = new ArrayList<>(skipped);
-        d.skipped.add(skip);
-        return d.state();
+        return withSkipped(plus(skipped, skip));
     }
 
     /** Replaces the plan and records the amendment. */
     public RolloutState amended(Plan changed, Amendment amendment) {
-        Draft d = new Draft(this);
-        d.plan = changed;
-        d.amendments = new ArrayList<>(amendments);
-        d.amendments.add(amendment);
-        return d.state();
-    }
-
-    /** A mutable copy from which the next state is built. The fixed fields come from the previous state. */
-    private static final class Draft {
-        private final RolloutState before;
-        private Plan plan;
-        private List<Amendment> amendments;
-        private long revision;
-        private RolloutStatus status;
-        private int batch;
-        private SortedMap<String, NodeState> nodes;
-        private NodeFacts facts;
-        private SortedMap<String, Integer> attempts;
-        private List<StepRecord> history;
-        private Optional<Instant> mixedSince;
-        private Duration waited;
-        private List<ManualStep> added;
-        private MonitoringState overseen;
-        private CalendarAdmission admission;
-        private String closing;
-        private SortedMap<String, NodeRollback> back;
-        private List<Skip> skipped;
-        private List<Compensation> compensations;
-
-        Draft(RolloutState before) {
-            this.before = before;
-            this.plan = before.plan;
-            this.amendments = before.amendments;
-            this.revision = before.revision;
-            this.status = before.status;
-            this.batch = before.batch;
-            this.nodes = before.nodes;
-            this.facts = before.facts;
-            this.attempts = before.attempts;
-            this.history = before.history;
-            this.mixedSince = before.mixedSince;
-            this.waited = before.waited;
-            this.added = before.added;
-            this.overseen = before.monitoring;
-            this.admission = before.admission;
-            this.closing = before.closing;
-            this.back = before.rollbacks;
-            this.skipped = before.skipped;
-            this.compensations = before.compensations;
-        }
-
-        RolloutState state() {
-            return new RolloutState(
-                    before.id,
-                    plan,
-                    before.startedBy,
-                    before.startedAt,
-                    revision,
-                    status,
-                    batch,
-                    nodes,
-                    facts,
-                    attempts,
-                    history,
-                    mixedSince,
-                    waited,
-                    added,
-                    back,
-                    skipped,
-                    compensations,
-                    overseen,
-                    admission,
-                    closing,
-                    amendments);
-        }
+        return withPlan(changed).withAmendments(plus(amendments, amendment));
     }
 
     /** Whether the node's current lane, or a later batch of this hop, has that phase. */
@@ -428,5 +310,9 @@ public record RolloutState(
     /** Whether the node's phase was started in this hop. The attempts of earlier hops are all in the history. */
     public boolean begun(String node, Phase phase) {
         return attempts(node, phase) > attemptsBefore(hop().firstBatch(), node, phase);
+    }
+
+    private static <T> List<T> plus(List<T> list, T last) {
+        return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 
 /**
  * A step or gate that has ended, for reports.
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * @param back whether it was part of a rollback
  * @param undo whether it undid its phase
  */
+@Value.Builder
 public record StepRecord(
         int batch,
         String node,
@@ -34,7 +36,8 @@ public record StepRecord(
         String message,
         SortedMap<String, String> facts,
         boolean back,
-        boolean undo) {
+        boolean undo)
+        implements WithStepRecord {
     /** The fact that marks a step that ended without a result. */
     public static final String UNKNOWN = "rota.unknown";
 
@@ -77,42 +80,17 @@ public record StepRecord(
     }
 
     public StepRecord withFact(String name, String value) {
-        return new StepRecord(
-                batch,
-                node,
-                phase,
-                gate,
-                attempt,
-                executor,
-                outcome,
-                startedAt,
-                finishedAt,
-                commandMs,
-                waitMs,
-                message,
-                ImmutableSorted.with(facts, name, value),
-                back,
-                undo);
+        return withFacts(ImmutableSorted.with(facts, name, value));
     }
 
     /** Returns this attempt with a result that arrived late. */
     public StepRecord reported(StepReport r, Instant now) {
-        return new StepRecord(
-                batch,
-                node,
-                phase,
-                gate,
-                attempt,
-                executor,
-                r.outcome(),
-                startedAt,
-                now,
-                r.commandMs(),
-                r.waitMs(),
-                r.message(),
-                r.facts(),
-                back,
-                undo);
+        return withOutcome(r.outcome())
+                .withFinishedAt(now)
+                .withCommandMs(r.commandMs())
+                .withWaitMs(r.waitMs())
+                .withMessage(r.message())
+                .withFacts(r.facts());
     }
 
     /** Whether it ended without a result: it may have run, and may still be running. */

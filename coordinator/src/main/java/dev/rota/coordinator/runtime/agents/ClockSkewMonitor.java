@@ -102,11 +102,6 @@ public final class ClockSkewMonitor {
         limit = most;
     }
 
-    /** The maximum tolerated skew. */
-    public Duration limit() {
-        return limit;
-    }
-
     /** The value at monotonic time zero of a clock that currently shows {@code now}. */
     private Instant zero(Instant now) {
         return now.minus(clock.passed());

@@ -6,6 +6,7 @@ import dev.rota.wire.agent.v1.StepProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.immutables.value.Value;
 
 /**
  * An agent's connection status and latest report. Not replicated; each leader rebuilds it.
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param history what the agent had run when it last connected; empty if it has not connected to this process
  * @param progress the latest progress message, while it reports a transfer or a wait
  */
+@Value.Builder
 public record LiveNode(
         boolean connected,
         Optional<Instant> lastSeen,
@@ -27,7 +29,8 @@ public record LiveNode(
         Optional<NodeObservation> observation,
         List<String> staleModules,
         Optional<StepHistory> history,
-        Optional<StepProgress> progress) {
+        Optional<StepProgress> progress)
+        implements WithLiveNode {
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
         staleModules = List.copyOf(staleModules);
@@ -62,72 +65,18 @@ public record LiveNode(
     }
 
     LiveNode reported(StepHistory steps) {
-        return new LiveNode(
-                connected,
-                lastSeen,
-                agentVersion,
-                recipe,
-                recipeDigest,
-                recipeRevisions,
-                observation,
-                staleModules,
-                Optional.of(steps),
-                progress);
+        return withHistory(Optional.of(steps));
     }
 
     LiveNode disconnected() {
-        return new LiveNode(
-                false,
-                lastSeen,
-                agentVersion,
-                recipe,
-                recipeDigest,
-                recipeRevisions,
-                observation,
-                staleModules,
-                history,
-                Optional.empty());
+        return withConnected(false).withProgress(Optional.empty());
     }
 
     LiveNode seen(Instant now) {
-        return new LiveNode(
-                connected,
-                Optional.of(now),
-                agentVersion,
-                recipe,
-                recipeDigest,
-                recipeRevisions,
-                observation,
-                staleModules,
-                history,
-                progress);
-    }
-
-    LiveNode withProgress(Optional<StepProgress> latest) {
-        return new LiveNode(
-                connected,
-                lastSeen,
-                agentVersion,
-                recipe,
-                recipeDigest,
-                recipeRevisions,
-                observation,
-                staleModules,
-                history,
-                latest);
+        return withLastSeen(Optional.of(now));
     }
 
     LiveNode observed(NodeObservation o, List<String> stale) {
-        return new LiveNode(
-                connected,
-                Optional.of(o.at()),
-                agentVersion,
-                recipe,
-                recipeDigest,
-                recipeRevisions,
-                Optional.of(o),
-                stale,
-                history,
-                progress);
+        return withLastSeen(Optional.of(o.at())).withObservation(Optional.of(o)).withStaleModules(stale);
     }
 }

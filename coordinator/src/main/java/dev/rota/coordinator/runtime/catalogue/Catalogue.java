@@ -136,10 +136,6 @@ public final class Catalogue {
         dropUnused(old);
     }
 
-    public Optional<StoredArtifact> bytes(String sha256) {
-        return store.find(sha256);
-    }
-
     public CompletableFuture<Release> withdraw(
             String requestId, String product, Version version, String reason, String by) {
         return proposer.submit(() -> {

@@ -200,10 +200,6 @@ public final class CoordinatorMembers implements Leadership {
                                 + featureLevel() + "; upgrade it first"));
     }
 
-    Journal journal() {
-        return journal;
-    }
-
     /** The entry that declares this coordinator's address; empty if no declaration is needed. */
     public Optional<Entry> undeclared() {
         String own = addresses.own();

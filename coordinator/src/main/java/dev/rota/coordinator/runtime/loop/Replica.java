@@ -106,14 +106,6 @@ public final class Replica implements Journal.Listener {
         return leadsTerm;
     }
 
-    String leaderName() {
-        return journal.leaderName();
-    }
-
-    long committedIndex() {
-        return journal.committedIndex();
-    }
-
     // Only one thread at a time may propose.
 
     /** The state once all pending records are committed. Empty while that is unknown: ask again after {@link #quiet()}. */

@@ -26,8 +26,7 @@ class RollbackAdviceTest {
                 settle
                 rota plan shop --rollback-of shop-1
                 rota plan shop --rollback-of shop-1 --mode full-stop --apply
-                settle"""))
-                .containsSubsequence("With --mode full-stop", "shop-2 ends as succeeded");
+                settle""")).containsSubsequence("With --mode full-stop", "shop-2 ends as succeeded");
     }
 
     @ParameterizedTest
