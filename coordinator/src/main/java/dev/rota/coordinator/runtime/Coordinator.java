@@ -449,7 +449,6 @@ public final class Coordinator implements AutoCloseable {
     public void startScripts(PlanCreation operations) {
         ScriptRunner runner = new ScriptRunner(
                 state,
-                config,
                 proposer,
                 post,
                 rollouts,

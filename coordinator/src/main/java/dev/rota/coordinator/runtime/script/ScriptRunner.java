@@ -11,7 +11,6 @@ import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
-import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -71,7 +70,6 @@ public final class ScriptRunner {
     private record Rest(long revision, Instant first, Instant until) {}
 
     private final StateReader state;
-    private final ClusterConfig config;
     private final Proposer proposer;
     private final Executor loop;
     private final RolloutCommands rollouts;
@@ -83,7 +81,6 @@ public final class ScriptRunner {
 
     public ScriptRunner(
             StateReader state,
-            ClusterConfig config,
             Proposer proposer,
             Executor loop,
             RolloutCommands rollouts,
@@ -93,7 +90,6 @@ public final class ScriptRunner {
             Clock clock,
             ClockSkewMonitor clocks) {
         this.state = state;
-        this.config = config;
         this.proposer = proposer;
         this.loop = loop;
         this.rollouts = rollouts;
