@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +111,24 @@ class InstallationTest {
         assertThat(survey.facts()).isEqualTo(Map.of("storage", "sqlite"));
         assertThat(survey.warnings()).containsExactly("one", "two");
         assertThat(survey.error()).isEmpty();
+    }
+
+    /** On a busy host, a survey takes longer than the 10 s that other queries have. */
+    @Tag("core")
+    @Test
+    void aSlowSurveyStillAnswers() throws IOException, InterruptedException {
+        Path facts = root.resolve("facts");
+        assertThat(new ProcessBuilder("mkfifo", facts.toString()).start().waitFor())
+                .isZero();
+        Process writer =
+                new ProcessBuilder("sh", "-c", "sleep 12; echo storage=sqlite > \"$0\"", facts.toString()).start();
+        try {
+            assertThat(Survey.of(agent(Map.of("root", root.toString())).observation()))
+                    .extracting(Survey::error, Survey::facts)
+                    .containsExactly("", Map.of("storage", "sqlite"));
+        } finally {
+            writer.destroy();
+        }
     }
 
     @Test

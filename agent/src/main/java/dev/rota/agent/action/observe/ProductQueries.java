@@ -27,16 +27,20 @@ import java.util.regex.Pattern;
 
 /** Runs the recipe's queries against the local product, with limits on time and response size. */
 public final class ProductQueries {
-    /** The timeout of a single command, even if the caller's deadline is later. */
-    static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
-
     static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
     private static final int MAX_PAIRS = 1_000;
 
     private final StepContext context;
+    private final Duration commandLimit;
 
     public ProductQueries(StepContext context) {
+        this(context, Duration.ofSeconds(10));
+    }
+
+    /** Each command ends after {@code commandLimit}, even if the caller's deadline is later. */
+    ProductQueries(StepContext context, Duration commandLimit) {
         this.context = context;
+        this.commandLimit = commandLimit;
     }
 
     /** The running version. Fails if the product is stopped or reports none. */
@@ -155,7 +159,7 @@ public final class ProductQueries {
 
     private Matcher ask(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
         Pattern pattern = Pattern.compile(context.values().pattern(query.pattern()), Pattern.MULTILINE);
-        Duration limit = query.source() instanceof Work.Http ? HTTP_LIMIT : COMMAND_LIMIT;
+        Duration limit = query.source() instanceof Work.Http ? HTTP_LIMIT : commandLimit;
         return pattern.matcher(answer(query, deadline, limit, what));
     }
 
@@ -189,7 +193,7 @@ public final class ProductQueries {
 
     /** Runs an expanded command and checks its result. */
     QueryResult command(Work.Run run, Deadline deadline) throws InterruptedException {
-        return command(run, deadline.remaining(COMMAND_LIMIT));
+        return command(run, deadline.remaining(commandLimit));
     }
 
     private QueryResult command(Work.Run run, Duration limit) throws InterruptedException {

@@ -25,7 +25,9 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
     /** The fact whose value says why the recipe cannot manage this installation. */
     public static final String UNSUPPORTED = "unsupported_installation";
 
-    private static final Duration LIMIT = Duration.ofSeconds(9);
+    /** The coordinator waits 25 s, and discovery may take 5 s before the survey. */
+    private static final Duration LIMIT = Duration.ofSeconds(18);
+
     private static final String WARNING = "warning";
     private static final int MAX_FACTS = 64;
     private static final int MAX_FACT = 255;
@@ -61,7 +63,7 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
     private static List<Map.Entry<String, String>> query(StepContext context)
             throws ActionFailure, InterruptedException {
         Deadline deadline = Deadline.in(LIMIT, context.clock());
-        ProductQueries product = new ProductQueries(context);
+        ProductQueries product = new ProductQueries(context, LIMIT);
         Optional<Recipe.Query> query = context.recipe().installation().survey();
         if (!context.isComposeService()) {
             return query.isEmpty() ? List.of() : product.pairs(query.get(), deadline, "the installation");
