@@ -15,6 +15,7 @@ import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.EventLoops;
@@ -24,6 +25,7 @@ import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.audit.ApprovalService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Rehearse;
@@ -193,6 +195,14 @@ final class RehearsalSite implements AgentLinks, AutoCloseable {
                 new RequestGate(coordinator.reads(), coordinator.members(), Runnable::run),
                 coordinator.stateReader(),
                 coordinator.rehearsals());
+    }
+
+    ApprovalService approvals() {
+        return new ApprovalService(
+                new RequestGate(coordinator.reads(), coordinator.members(), Runnable::run),
+                new ApprovalCommands(
+                        coordinator.stateReader(), coordinator.config(), coordinator.proposer(), coordinator.clock()),
+                api().plans());
     }
 
     String id() {

@@ -31,6 +31,7 @@ import dev.rota.wire.operator.v1.GetRehearsalRequest;
 import dev.rota.wire.operator.v1.OverrideRehearsalRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rehearsal;
+import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
@@ -179,6 +180,34 @@ final class RehearsalTest {
         site.restartBesideAnOldCoordinator();
 
         assertThat(refusal(() -> start(Plan.getDefaultInstance(), ""))).startsWith("FEATURE_LEVEL");
+    }
+
+    @Test
+    void aRejectedPlanIsNotRehearsed() {
+        Plan plan = plan();
+        reject(plan.getId());
+
+        assertThat(refusal(() -> start(plan, ""))).startsWith("PLAN_REJECTED");
+        assertThat(site.sent).isEmpty();
+    }
+
+    @Test
+    void aRejectionNeedsItsFeatureLevel() throws Exception {
+        site.restartBesideAnOldCoordinator();
+
+        assertThat(refusal(() -> reject("abcdef"))).startsWith("FEATURE_LEVEL");
+    }
+
+    private void reject(String plan) {
+        site.approvals()
+                .reject(
+                        ADA,
+                        RejectPlanRequest.newBuilder()
+                                .setRequestId(site.id())
+                                .setPlanId(plan)
+                                .setReason("no")
+                                .build())
+                .join();
     }
 
     @Test

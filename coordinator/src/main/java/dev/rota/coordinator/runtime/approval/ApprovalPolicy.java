@@ -56,7 +56,7 @@ public final class ApprovalPolicy {
         return state.get().registry().approvals().rejectionOf(plan.id());
     }
 
-    void requireNotRejected(Plan plan) throws Refusal {
+    public void requireNotRejected(Plan plan) throws Refusal {
         Optional<Approval> rejection = rejection(plan);
         if (rejection.isPresent()) {
             throw new Refusal(

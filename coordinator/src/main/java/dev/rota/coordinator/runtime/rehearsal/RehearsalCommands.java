@@ -15,6 +15,7 @@ import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rehearsal.RehearsalScope;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Proposer;
@@ -135,6 +136,7 @@ public final class RehearsalCommands {
     }
 
     private void requireRehearsable(Plan plan) throws Refusal {
+        new ApprovalPolicy(state, config).requireNotRejected(plan);
         Optional<Rehearsal> running = records.all().running(plan.cluster());
         if (running.isPresent()) {
             throw Refusal.of(RehearsalRules.inProgress(running.get()));

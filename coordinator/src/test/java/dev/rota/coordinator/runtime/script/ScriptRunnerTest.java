@@ -372,6 +372,18 @@ class ScriptRunnerTest {
     }
 
     @Test
+    void anUpgradeWithNothingToInstallIsAProblemIfANodeIsSilent() {
+        NODES.forEach(n -> agents.version(n, "2.0"));
+        agents.disconnect("n2");
+
+        assertThat(scripts.check(new TreeMap<>(Map.of(1, upgrade("chat", "2.0"))), "ann")
+                        .join()
+                        .problems())
+                .extracting(ScriptControl.Problem::code)
+                .containsExactly("NODE_SILENT");
+    }
+
+    @Test
     void aStepWhoseConditionDoesNotHoldIsLeftOutAndOneWithNothingToDoIsDone() {
         complaints.put("full", "no");
         NODES.forEach(n -> agents.version(n, "2.0"));
