@@ -1,6 +1,7 @@
 package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.EarlyChecks;
 import dev.rota.agent.action.observe.ProductObserver;
@@ -12,6 +13,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
 import dev.rota.wire.agent.v1.Observation;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +38,8 @@ final class ObservationQueue {
     private static final int MAX_STALE = 100;
     private static final int MAX_PROBLEMS = 20;
     private static final int MAX_ERROR = 500;
+    /** The doctor's checks may use what is left of the 25 s that the coordinator waits for a survey. */
+    private static final Duration CHECKS_END = Duration.ofSeconds(23);
 
     private final StaleModules stale;
     private final ExecutorService pool;
@@ -138,6 +142,7 @@ final class ObservationQueue {
 
     private Observation observe(ContextFactory contexts, Questions also)
             throws InterruptedException, ExecutionException {
+        Deadline checksEnd = Deadline.in(CHECKS_END, clock);
         Optional<String> undiscovered = contexts.discover(also.survey());
         StepContext context = contexts.observation();
         Optional<Future<Survey>> pending =
@@ -153,7 +158,7 @@ final class ObservationQueue {
             boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
             String version = b.getRunningVersion();
             Future<List<String>> checks = pool.submit(() -> also.checks() && !version.isEmpty()
-                    ? EarlyChecks.failures(contexts.earlyCheck(version), pool)
+                    ? EarlyChecks.failures(contexts.earlyCheck(version), pool, checksEnd)
                     : List.of());
             SmokeRun smoke = SmokeRun.of(context, pool, answers);
             b.getSmokeBuilder()

@@ -44,8 +44,12 @@ public final class ConditionEvaluator {
     private long answeringNanos;
 
     public ConditionEvaluator(StepContext context) {
+        this(context, new ProductQueries(context));
+    }
+
+    ConditionEvaluator(StepContext context, ProductQueries product) {
         this.context = context;
-        this.product = new ProductQueries(context);
+        this.product = product;
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Work;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,19 +15,19 @@ import java.util.concurrent.Future;
 
 /** Runs the actions of the phase {@code check} that a recipe lists under {@code doctor}, outside a rollout. */
 public final class EarlyChecks {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int MAX_FAILURES = 32;
     private static final int MAX_CAUSE = 500;
 
     private EarlyChecks() {}
 
-    /** Runs them in parallel, each once, and describes those that fail. */
-    public static List<String> failures(StepContext context, ExecutorService pool) throws InterruptedException {
+    /** Runs them in parallel, each once, and describes those that fail or miss the deadline. */
+    public static List<String> failures(StepContext context, ExecutorService pool, Deadline deadline)
+            throws InterruptedException {
         List<Recipe.Action> actions = context.recipe().watching().doctor().stream()
                 .filter(context.values()::applies)
                 .toList();
         List<Future<Optional<String>>> results = pool.invokeAll(actions.stream()
-                .<Callable<Optional<String>>>map(action -> () -> failure(action, context))
+                .<Callable<Optional<String>>>map(action -> () -> failure(action, context, deadline))
                 .toList());
         List<String> failures = new ArrayList<>();
         for (int i = 0; i < actions.size(); i++) {
@@ -45,9 +44,10 @@ public final class EarlyChecks {
                 .toList();
     }
 
-    private static Optional<String> failure(Recipe.Action action, StepContext context) throws InterruptedException {
-        ConditionEvaluator evaluator = new ConditionEvaluator(context);
-        Deadline deadline = Deadline.in(LIMIT, context.clock());
+    private static Optional<String> failure(Recipe.Action action, StepContext context, Deadline deadline)
+            throws InterruptedException {
+        ConditionEvaluator evaluator =
+                new ConditionEvaluator(context, new ProductQueries(context, deadline.remaining()));
         if (!action.unless().isEmpty()
                 && evaluator.missing(action.unless(), deadline).isEmpty()) {
             return Optional.empty();

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.action.Bench;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,12 +57,34 @@ class SmokeRunTest {
 
     @Test
     void theDoctorRunsOnlyTheListedChecks() throws IOException, InterruptedException {
-        assertThat(EarlyChecks.failures(bench.context, pool))
-                .singleElement()
-                .asString()
-                .startsWith("'licence': ");
+        assertThat(checks(bench.context, 60)).singleElement().asString().startsWith("'licence': ");
         bench.file("licence", "");
-        assertThat(EarlyChecks.failures(bench.context, pool)).isEmpty();
+        assertThat(checks(bench.context, 60)).isEmpty();
+    }
+
+    /** On a busy host, a check takes longer than the 10 s that other queries have. */
+    @Tag("core")
+    @Test
+    void aSlowCheckStillPasses(@TempDir Path directory) throws InterruptedException {
+        assertThat(checks(slow(directory), 60)).isEmpty();
+    }
+
+    @Test
+    void aCheckThatMissesTheDeadlineDoesNotPass(@TempDir Path directory) throws InterruptedException {
+        assertThat(checks(slow(directory), 1)).singleElement().asString().contains("'slow': ", "timed out");
+    }
+
+    private List<String> checks(StepContext context, int seconds) throws InterruptedException {
+        return EarlyChecks.failures(context, pool, Deadline.in(Duration.ofSeconds(seconds), context.clock()));
+    }
+
+    private static StepContext slow(Path directory) {
+        return new Bench(directory, """
+                  check:
+                    do:
+                      - {title: slow, run: [sleep, "12"]}
+                doctor: [slow]
+                """).context;
     }
 
     @Test

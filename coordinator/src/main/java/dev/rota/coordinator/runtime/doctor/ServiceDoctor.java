@@ -126,7 +126,7 @@ public final class ServiceDoctor {
                     .forEach(check -> add(
                             node,
                             DiagnosticCode.CHECK_FAILED,
-                            "an upgrade of " + node + " would fail its check " + check,
+                            node + " did not pass the upgrade check " + check,
                             "fix the cause before the next upgrade"));
             o.survey().ifPresent(survey -> {
                 survey.warnings().forEach(warning -> warnings.add(node + ": " + warning));
