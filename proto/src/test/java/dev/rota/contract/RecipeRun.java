@@ -19,6 +19,7 @@ final class RecipeRun {
     private final Recipe recipe;
     private final Path directory;
     private final Map<String, String> values = new TreeMap<>();
+    private final Map<String, String> variables = new TreeMap<>();
     private Map<Phase, Recipe.PhaseSpec> phases;
     private Map<Phase, Recipe.PhaseSpec> rollback;
 
@@ -42,6 +43,12 @@ final class RecipeRun {
 
     RecipeRun with(String name, String value) {
         values.put(name, value);
+        return this;
+    }
+
+    /** Sets an environment variable that the agent would provide. */
+    RecipeRun variable(String name, String value) {
+        variables.put(name, value);
         return this;
     }
 
@@ -140,6 +147,7 @@ final class RecipeRun {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).directory(directory.toFile());
         recipe.environment().forEach((name, text) -> builder.environment().put(name, Template.expand(text, all)));
+        builder.environment().putAll(variables);
         builder.environment().putAll(work.environment());
         builder.environment()
                 .put(

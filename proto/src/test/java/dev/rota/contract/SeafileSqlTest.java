@@ -143,6 +143,37 @@ class SeafileSqlTest {
         assertThat(file).hasContent(statements);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "seafile-server, 10.0.1, false",
+        "seafile-server, 11.0.8, true",
+        "seafile-server, 12.0.14, true",
+        "seafile-pro-server, 10.0.1, true"
+    })
+    void theEventSqlOfAnImageIsCheckedIfSeafileAppliesIt(String edition, String version, boolean applied)
+            throws IOException, InterruptedException {
+        seafile.text("image/upgrade/sql/10.0.0/mysql/seafevents.sql", "ALTER TABLE gone ADD b INT;");
+        Path compose = seafile.text("compose", """
+                case $1 in
+                  staged) printf '%%s\\n' %s %s ;;
+                  extract) cp -r image/upgrade "$4" ;;
+                esac
+                """.formatted(edition, version));
+        seafile.variable("ROTA_COMPOSE", compose.toString())
+                .with("package", edition)
+                .with("release.previous", "9.0.10")
+                .with("release.version", version)
+                .with("hop.migrations", "upgrade_9.0_10.0.sh");
+        assertThat(seafile.run(Phase.CHECK, "the image has the expected release"))
+                .isEqualTo(new Ended(0, "", true));
+
+        if (applied) {
+            assertRefused("the table seahub_db.gone does not exist");
+        } else {
+            assertThat(check()).isEqualTo(new Ended(0, "", true));
+        }
+    }
+
     @Test
     void theCheckKnowsWhatEarlierScriptsCreate() throws IOException, InterruptedException {
         sql(

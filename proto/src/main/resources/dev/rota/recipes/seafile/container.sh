@@ -51,8 +51,8 @@ case $1 in
     staged=$(compose staged "$2" -- printenv SEAFILE_SERVER SEAFILE_VERSION </dev/null | paste -sd - -)
     [ "$staged" = "$3-$2" ] || fail "the image of release $2 contains ${staged:-no Seafile}, not $3-$2"
     rm -rf "${4:?}" && mkdir -p "$4" && compose extract "$2" "/opt/seafile/$3-$2/upgrade" "$4/" || exit 1
-    # Only the Professional edition has this directory, and the SQL of seafevents depends on it.
-    [ "$3" = seafile-server ] || mkdir "$4/pro"
+    # Seafile applies the SQL of seafevents only if this directory exists. The Community edition has it from 11.0.
+    if [ "$3" != seafile-server ] || [ "${2%%.*}" -ge 11 ]; then mkdir "$4/pro"; fi
     ;;
   *) fail "unknown command $1" ;;
 esac
