@@ -3,7 +3,7 @@
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.LogTail
-@import dev.rota.coordinator.web.view.RolloutAction
+@import dev.rota.coordinator.web.view.RollbackOffer
 @import dev.rota.coordinator.web.view.Slice
 @import dev.rota.coordinator.web.view.Timeline
 @import dev.rota.summary.Durations
@@ -102,19 +102,7 @@
   </section>
   <div id="undo" data-live>
     @if(rollout.getRollbackPlannable())
-      <form class="card" method="post" action="${Links.cluster(rollout.getCluster())}/plan">
-        <input type="hidden" name="csrf" value="${frame.csrf()}">
-        <input type="hidden" name="rollback-of" value="${rollout.getId()}">
-        !{boolean loses = rollout.getReversibility().equals("with-restore");}
-        <div class="fields">
-          <label>Mode <select name="mode"><option value="">From the evidence</option><option>full-stop</option></select></label>
-          <label>Healthy for <input name="stable" placeholder="Default, or such as 30s"></label>
-        </div>
-        <label class="check"><input name="accept-loss" type="checkbox" required="${loses}"> ${loses ? "Accept" : "If backups must be restored, accept"} the loss of the data written since the backups</label>
-        <code class="command">rota plan ${rollout.getCluster()} --rollback-of ${rollout.getId()}${loses ? " --accept-loss" : ""}</code>
-        <p class="buttons"><button id="plan-rollback" disabled="${!frame.mayOperate()}">Plan a rollback</button>
-          <span class="faint">A plan changes nothing until you apply it.</span></p>
-      </form>
+      @template.part.rollback(frame = frame, cluster = rollout.getCluster(), rollout = rollout.getId(), modes = RollbackOffer.MODES, loses = rollout.getReversibility().equals("with-restore"))
     @endif
   </div>
   <div id="metrics" data-live>

@@ -38,12 +38,7 @@ class ConsoleIT {
     @Test
     void anUpgradeIsCarriedOutInTheBrowser(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
-        Chromium chromium;
-        try {
-            chromium = Chromium.find();
-        } catch (Unavailable e) {
-            chromium = abort(String.valueOf(e.getMessage()));
-        }
+        Chromium chromium = chromium();
         try (ConsoleScene cluster = new ConsoleScene(directory);
                 Browser first = chromium.start(directory.resolve("first"));
                 Browser second = chromium.start(directory.resolve("second"))) {
@@ -63,11 +58,65 @@ class ConsoleIT {
             anAnswerToAnotherHoldIsRefused();
             retryByKeyboard();
             followTheNewLeader();
+            aStoppedNodeLeavesTheBackups();
             rollBackFromTheHistory();
             planARestart();
             theRecordsAreText();
             aViolationWouldBeNoticed();
         }
+    }
+
+    @Test
+    void aRefusedRollbackOffersTheModeThatWorks(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        Chromium chromium = chromium();
+        try (ConsoleScene cluster = new ConsoleScene(directory);
+                Browser browser = chromium.start(directory.resolve("first"))) {
+            scene = cluster;
+            admin = browser;
+            scene.start();
+            scene.product().fault("n2", FAULT, true);
+            admin.signIn(scene.link(ADMIN));
+            readAndReviewTheNote(createPlan());
+            approveAndApply();
+            admin.awaitText("#state", "held");
+            scene.run("rollouts", "abort", "shop");
+            admin.awaitText("#state", "aborted");
+            scene.product().fault("n2", FAULT, false);
+
+            scene.product().kill("n3");
+            assertThat(offersWithout("n3"))
+                    .as("the rollout left n3 without a backup")
+                    .isEmpty();
+            scene.product().startAgain("n3");
+            scene.product().kill("n2");
+            assertThat(offersWithout("n2")).containsExactly("rota plan shop --rollback-of shop-1 --mode full-stop");
+            admin.follow("#plan-rollback-full-stop");
+            assertThat(admin.text("#summary")).contains("healthy for 0s");
+            approveAndApply();
+            admin.awaitText("#state", "succeeded");
+            assertThat(scene.product().verify("1.0")).isEmpty();
+        }
+    }
+
+    private static Chromium chromium() throws IOException, InterruptedException {
+        try {
+            return Chromium.find();
+        } catch (Unavailable e) {
+            return abort(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void approveAndApply() throws IOException, InterruptedException {
+        String plan = URI.create(admin.url()).getPath().substring("/plans/".length());
+        scene.run(
+                "plan",
+                "approve",
+                plan,
+                "--identity",
+                scene.directory().resolve("rota/" + OPERATOR).toString());
+        admin.open(at("/plans/" + plan + "/apply"));
+        admin.follow("#confirm");
     }
 
     private void aLinkWorksOnce() throws IOException, InterruptedException {
@@ -299,12 +348,34 @@ class ConsoleIT {
         assertThat(URI.create(admin.url())).hasHost(before.getHost()).hasPath(before.getPath());
     }
 
-    private void rollBackFromTheHistory() throws IOException, InterruptedException {
+    private void planARollbackFromTheHistory() {
         admin.follow("nav [href='/history']");
         admin.follow("[id^=undo-]");
         admin.type("#undo [name=stable]", "0s");
         assertSound(admin);
         admin.follow("#plan-rollback");
+    }
+
+    /** Expects a refusal because of a stopped node, and returns the commands of the forms on its page. */
+    private List<String> offersWithout(String node) {
+        planARollbackFromTheHistory();
+        assertThat(admin.text("#refusal")).contains("the product on node " + node);
+        assertSound(admin);
+        return admin.texts("main form .command");
+    }
+
+    private void aStoppedNodeLeavesTheBackups() throws IOException, InterruptedException {
+        scene.product().kill("n3");
+        assertThat(offersWithout("n3"))
+                .containsExactly("rota plan shop --rollback-of shop-1 --from-backups --accept-loss");
+        admin.click("[name=accept-loss]");
+        admin.follow("#plan-rollback-from-backups");
+        assertThat(admin.text("#summary")).contains("not all is kept");
+        scene.product().startAgain("n3");
+    }
+
+    private void rollBackFromTheHistory() throws IOException, InterruptedException {
+        planARollbackFromTheHistory();
         assertThat(admin.text(".subtitle")).as(admin.text("main")).contains("roll back shop-1: 1.1 → 1.0");
         other.signIn(scene.link(OPERATOR));
         other.open(admin.url());
