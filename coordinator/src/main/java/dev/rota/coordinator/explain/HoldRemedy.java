@@ -6,7 +6,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.util.Arrays;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Says in one line what an operator must do before retrying a held rollout. */
 final class HoldRemedy {
@@ -38,11 +38,12 @@ final class HoldRemedy {
             case JOB_LOST ->
                 "check on " + executor(s, h)
                         + " that the step is no longer running and may be repeated, then run it again";
-            case NODE_UNHEALTHY -> "bring " + atFault(s, h) + " back into service, then retry";
+            case NODE_UNHEALTHY ->
+                "bring " + h.faulty().stream().findFirst().orElse("the failing node")
+                        + " back into service, then retry";
             case MEMBERS_DISAGREE -> "repair the cluster's membership with the product's own commands, then retry";
             case REPLICAS_DIFFER -> "let replication finish or repair it, then retry";
-            case VERSION_WRONG, ARTIFACT_WRONG ->
-                "check which installation the service starts on " + atFault(s, h) + ", then retry";
+            case VERSION_WRONG, ARTIFACT_WRONG -> "check which installation the node's service starts, then retry";
             case NO_SLOT -> "bring the other nodes back into service, then retry";
             case NO_PEER -> "bring another node back into service, then retry";
             case QUORUM ->
@@ -54,9 +55,7 @@ final class HoldRemedy {
             case PROBE_FAILS -> "check the service and the probe's target, then retry";
             case BLOCKED -> "clear what the blocker reports, then retry";
             case METRICS_FAILED -> "check the service and Prometheus, then observe and evaluate again";
-            case SMOKE_FAILED ->
-                "fix the cause on " + atFault(s, h) + " (see 'rota doctor "
-                        + s.plan().cluster() + "'), then test again";
+            case SMOKE_FAILED -> "fix the cause (see 'rota doctor " + s.plan().cluster() + "'), then test again";
             case SAFETY_RULE -> "remove the cause, then retry; otherwise roll back or abort";
             case BUDGET_EXCEEDED -> "review 'rota rollouts report " + s.id() + "', then continue with a fresh budget";
             case WINDOW_CLOSED -> "finish the turn of " + h.node() + " despite the closed window or freeze";
@@ -67,31 +66,21 @@ final class HoldRemedy {
         if (UnknownSteps.completed(s, h.node())) {
             return "continue with the next step; the finished one is not repeated";
         }
-        return "start rota-agent on " + atFault(s, h) + " or run 'rota-agent check' there, then retry";
+        String node = h.faulty().stream()
+                .findFirst()
+                .or(() -> lastStep(s, h).filter(StepRecord::unknown).map(StepRecord::executor))
+                .orElse("the silent node");
+        return "start rota-agent on " + node + " or run 'rota-agent check' there, then retry";
     }
 
     /** The node whose agent ran the failed step. */
     private static String executor(RolloutState s, Held h) {
-        return s.history().stream()
-                .filter(step -> step.node().equals(h.node()) && step.phase() == h.phase())
-                .reduce((earlier, later) -> later)
-                .map(StepRecord::executor)
-                .orElse(h.node());
+        return lastStep(s, h).map(StepRecord::executor).orElse(h.node());
     }
 
-    /**
-     * The subject of a gate's first problem, or else of the hold's sentence. Holds of older versions name the node at fault
-     * only in the text.
-     */
-    private static String atFault(RolloutState s, Held h) {
-        if (!h.faulty().isEmpty()) {
-            return h.faulty().get(0);
-        }
-        return Stream.concat(h.evidence().stream().limit(1), Stream.of(h.sentence()))
-                .map(text -> text.replaceFirst("^the agent of ", "").split(" ", 2)[0])
-                .filter(name ->
-                        s.plan().members().stream().anyMatch(m -> m.node().equals(name)))
-                .findFirst()
-                .orElse(h.node());
+    private static Optional<StepRecord> lastStep(RolloutState s, Held h) {
+        return s.history().stream()
+                .filter(step -> step.node().equals(h.node()) && step.phase() == h.phase())
+                .reduce((earlier, later) -> later);
     }
 }

@@ -15,25 +15,35 @@ class HoldRemedyTest {
     private final RolloutState rollout =
             Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3")).rollout();
 
-    private String remedy(String code, String sentence, String... evidence) {
+    private String remedy(String code, String... faulty) {
         return HoldRemedy.of(
                 rollout,
-                new Held(code, "n2", Phase.DRAIN, sentence, List.of(evidence), Situation.T0, Optional.empty()));
+                new Held(
+                        code,
+                        "n2",
+                        Phase.DRAIN,
+                        "n1 fails",
+                        List.of(),
+                        Situation.T0,
+                        Optional.empty(),
+                        List.of(faulty)));
     }
 
     @Test
     void namesTheNodeAtFaultRatherThanTheOneInItsTurn() {
-        assertThat(remedy("NODE_UNHEALTHY", "n2 cannot be taken out: n3 is not serving", "n3 is not serving"))
-                .isEqualTo("bring n3 back into service, then retry");
-        assertThat(remedy("AGENT_SILENT", "the agent of n1 is not responding")).startsWith("start rota-agent on n1 ");
-        assertThat(remedy("VERSION_WRONG", "n2 failed its health check", "expected version 23.04, found 23.01"))
-                .contains(" on n2,");
+        assertThat(remedy("NODE_UNHEALTHY", "n3")).isEqualTo("bring n3 back into service, then retry");
+        assertThat(remedy("AGENT_SILENT", "n3")).startsWith("start rota-agent on n3 ");
     }
 
     @Test
-    void readsHoldsThatOtherVersionsStored() {
-        assertThat(remedy("NODE_UNHEALTHY", "the take-out gate of n2 fails", "n3 does not serve: no answer"))
-                .isEqualTo("bring n3 back into service, then retry");
-        assertThat(remedy("FUTURE_CODE", "unknown")).isEqualTo("fix the cause, then retry");
+    void aNodeWithAnotherProblemIsNotBlamedForAWrongVersion() {
+        assertThat(remedy("VERSION_WRONG", "n3")).doesNotContain("n3");
+    }
+
+    @Test
+    void namesNoNodeIfTheHoldRecordsNone() {
+        assertThat(remedy("NODE_UNHEALTHY")).isEqualTo("bring the failing node back into service, then retry");
+        assertThat(remedy("AGENT_SILENT")).startsWith("start rota-agent on the silent node ");
+        assertThat(remedy("FUTURE_CODE")).isEqualTo("fix the cause, then retry");
     }
 }
