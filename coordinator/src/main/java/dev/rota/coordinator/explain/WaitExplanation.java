@@ -51,8 +51,12 @@ public record WaitExplanation(
     /** The code of a rollout that waits for an agent that does not answer. */
     public static final String AGENT_SILENT = HoldCode.AGENT_SILENT.name();
 
-    /** An operator's possible answer and its command. */
-    public record Answer(String name, String effect, String command) {}
+    /** An operator's possible answer and its command. The subject is for the console's links. */
+    public record Answer(String name, String effect, String command, Optional<String> subject) {
+        public Answer(String name, String effect, String command) {
+            this(name, effect, command, Optional.empty());
+        }
+    }
 
     public String waitingFor() {
         return awaited.sentence();

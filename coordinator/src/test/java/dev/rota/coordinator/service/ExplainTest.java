@@ -81,6 +81,8 @@ class ExplainTest {
         assertThat(why.getEvidenceList()).anyMatch(e -> e.startsWith("[CLUSTER_BUSY] rollout r1 of cluster chat"));
         assertThat(why.getEvidenceList()).anyMatch(e -> e.startsWith("[STALE_PLAN]"));
         assertThat(commands(why)).contains("rota why r1", "rota plan chat --to 23.04");
+        assertThat(why.getAnswersList())
+                .anyMatch(a -> a.getName().equals("why") && a.getSubject().equals("r1"));
     }
 
     @Test

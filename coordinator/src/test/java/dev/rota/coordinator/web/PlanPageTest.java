@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import dev.rota.coordinator.web.view.Action;
 import dev.rota.coordinator.web.view.Excerpts;
 import dev.rota.coordinator.web.view.Frame;
 import dev.rota.coordinator.web.view.PlanActions;
@@ -32,7 +33,7 @@ class PlanPageTest {
             batches.metric_gates batches.observe_ms hops.batches hops.first_batch hops.rehearsable
             binding.forecast.cluster binding.forecast.plan_id binding.forecast.rollout oversight.already_broken.code
             hops.reasons.cited.kind hops.undo.cited.kind manual.cited.kind manual.cited.quote manual.only.key manual.only.value sql.cited.kind sql.cited.quote
-            requirements.answers.command requirements.answers.effect requirements.answers.name requirements.refuses_apply""".split("\\s+", -1));
+            requirements.answers.command requirements.answers.effect requirements.answers.name requirements.answers.subject requirements.refuses_apply""".split("\\s+", -1));
 
     /** A new field of the plan fails this test until the page shows it, or it is listed above. */
     @Test
@@ -73,6 +74,20 @@ class PlanPageTest {
         assertThat(page(plan, "Ann", false).select("#next button").eachText()).containsExactly("Reject…");
         assertThat(page(plan, "bob", true).select("#next button").eachText())
                 .containsExactly("Approve", "Rehearse", "Reject…");
+    }
+
+    @Test
+    void anAnswerLinksToItsSubject() {
+        Plan.Builder plan = Plan.newBuilder().setId("p1");
+        plan.addReviewBuilder().setProduct("shop").setFrom("1").setTo("2");
+        plan.addReviewBuilder().setProduct("shop").setFrom("2").setTo("3");
+        Explanation.Builder why = Explanation.newBuilder();
+        why.addAnswersBuilder().setName("why").setSubject("chat-7");
+        why.addAnswersBuilder().setName("review").setSubject("3");
+
+        assertThat(new PlanActions(plan.build(), why.build(), false, "ann", false).all())
+                .extracting(Action::href)
+                .containsExactly("/rollouts/chat-7", "/reviews/shop?from=2&to=3&plan=p1");
     }
 
     /** Some facts apply only to certain plans. */

@@ -322,14 +322,18 @@ public final class PlanRequirements {
             return switch (known.get()) {
                 case CLUSTER_BUSY ->
                     state.get().active(plan.cluster()).filter(r -> rollout.isEmpty()).stream()
-                            .map(r -> new Answer("why", "show why the cluster is busy", "rota why " + r.id()))
+                            .map(r -> new Answer(
+                                    "why", "show why the cluster is busy", "rota why " + r.id(), Optional.of(r.id())))
                             .toList();
                 case STALE_PLAN, POLICY_BLOCKED, PLAN_REJECTED -> replan("");
                 case SOFT_FORBIDDEN -> replan(" --mode full-stop");
                 case REVIEW_REQUIRED ->
                     reviews.unreviewed(plan).stream()
                             .map(list -> new Answer(
-                                    "review", "review the release notes for " + list.to(), reviews.command(plan, list)))
+                                    "review",
+                                    "review the release notes for " + list.to(),
+                                    reviews.command(plan, list),
+                                    Optional.of(list.to().text())))
                             .toList();
                 case APPROVAL_REQUIRED ->
                     List.of(new Answer(

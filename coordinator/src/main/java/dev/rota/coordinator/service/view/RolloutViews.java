@@ -330,11 +330,11 @@ public final class RolloutViews {
 
     static List<Answer> answers(List<WaitExplanation.Answer> answers) {
         return answers.stream()
-                .map(a -> Answer.newBuilder()
-                        .setName(a.name())
-                        .setEffect(a.effect())
-                        .setCommand(a.command())
-                        .build())
+                .map(a -> {
+                    var b = Answer.newBuilder().setName(a.name()).setEffect(a.effect());
+                    a.subject().ifPresent(b::setSubject);
+                    return b.setCommand(a.command()).build();
+                })
                 .toList();
     }
 }

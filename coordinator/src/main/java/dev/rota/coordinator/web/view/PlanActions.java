@@ -62,7 +62,6 @@ public record PlanActions(Plan plan, Explanation why, boolean rehearsable, Strin
     }
 
     private Action of(Answer answer) {
-        String command = answer.getCommand();
         return switch (answer.getName()) {
             case "apply" ->
                 plan.getOperation().equals("self-upgrade") && !admin ? Action.commandOnly(answer) : apply(plan);
@@ -71,12 +70,17 @@ public record PlanActions(Plan plan, Explanation why, boolean rehearsable, Strin
                 plan.getCreatedBy().equalsIgnoreCase(user)
                         ? Action.commandOnly(answer)
                         : new Action(
-                                "Approve", answer.getEffect(), command, path(plan, "approve"), Action.Kind.DIRECT, "");
-            case "why" -> link("Open rollout", answer, Links.rollout(command.substring(command.lastIndexOf(' ') + 1)));
+                                "Approve",
+                                answer.getEffect(),
+                                answer.getCommand(),
+                                path(plan, "approve"),
+                                Action.Kind.DIRECT,
+                                "");
+            case "why" -> link("Open rollout", answer, Links.rollout(answer.getSubject()));
             case "plan" -> link("Plan again", answer, Links.cluster(plan.getCluster()));
             case "review" ->
                 plan.getReviewList().stream()
-                        .filter(review -> answer.getEffect().endsWith(" " + review.getTo()))
+                        .filter(review -> review.getTo().equals(answer.getSubject()))
                         .findFirst()
                         .map(review -> link("Review notes", answer, Links.review(review, plan.getId())))
                         .orElseGet(() -> Action.commandOnly(answer));

@@ -13,7 +13,6 @@ import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
-import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.AuditEvent;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.ExplainRequest;
@@ -74,8 +73,8 @@ final class NotesReviewTest {
                                 .setSubject(plan.getId())
                                 .build())
                         .getAnswersList())
-                .extracting(Answer::getCommand)
-                .containsExactly("rota releases review shop 2.0 --from 1.0");
+                .extracting(a -> a.getSubject() + ": " + a.getCommand())
+                .containsExactly("2.0: rota releases review shop 2.0 --from 1.0");
 
         assertThat(show().getDigest()).isEqualTo(plan.getReview(0).getDigest());
         assertThat(refusal(() -> record(VIC, "accept"))).startsWith("PERMISSION_DENIED");
