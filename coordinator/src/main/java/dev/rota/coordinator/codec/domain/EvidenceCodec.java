@@ -95,17 +95,26 @@ public final class EvidenceCodec {
                 .addAllLines(step.lines())
                 .putAllOnly(step.only());
         step.cited().ifPresent(c -> b.setCited(encode(c)));
+        step.sql()
+                .ifPresent(sql -> b.getSqlBuilder()
+                        .setRunnable(sql.runnable())
+                        .setDatabase(sql.database())
+                        .setSchema(sql.schema()));
         return b.build();
     }
 
     public static ManualStep decode(ManualStepRecord m) {
+        var sql = m.getSql();
         return new ManualStep(
                 m.getId(),
                 m.getBeforeBatch(),
                 m.getTitle(),
                 m.getLinesList(),
                 m.hasCited() ? Optional.of(decode(m.getCited())) : Optional.empty(),
-                new TreeMap<>(m.getOnlyMap()));
+                new TreeMap<>(m.getOnlyMap()),
+                m.hasSql()
+                        ? Optional.of(new ManualStep.Sql(sql.getRunnable(), sql.getDatabase(), sql.getSchema()))
+                        : ManualSqlMigration.of(m));
     }
 
     static ReasonRecord encode(Reason reason) {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
+import com.google.common.base.Splitter;
 import dev.rota.coordinator.notes.Citation;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param lines the instructions from the notes; displayed, never run
  * @param cited the lines that ask for it
  * @param only the assumptions under which the recipe asks for it
+ * @param sql present if the lines are SQL, complete and due under no further condition
  */
 public record ManualStep(
         String id,
@@ -23,13 +25,28 @@ public record ManualStep(
         String title,
         List<String> lines,
         Optional<Citation> cited,
-        SortedMap<String, String> only) {
+        SortedMap<String, String> only,
+        Optional<Sql> sql) {
     public ManualStep {
         lines = List.copyOf(lines);
         only = Collections.unmodifiableSortedMap(new TreeMap<>(only));
     }
 
     public ManualStep(String id, int beforeBatch, String title, List<String> lines, Optional<Citation> cited) {
-        this(id, beforeBatch, title, lines, cited, new TreeMap<>());
+        this(id, beforeBatch, title, lines, cited, new TreeMap<>(), Optional.empty());
     }
+
+    /** The SQL statements without delimiters; empty unless all of them can be run as they are written. */
+    public List<String> statements() {
+        List<String> all = Splitter.on(";\n").omitEmptyStrings().splitToList(String.join("\n", lines) + "\n");
+        // The body of a procedure has delimiters of its own.
+        return sql.filter(s -> s.runnable() == all.size()).isPresent() ? all : List.of();
+    }
+
+    /**
+     * SQL for a database and a schema, each empty for any.
+     *
+     * @param runnable the number of statements; 0 if an operator must review one of them
+     */
+    public record Sql(int runnable, String database, String schema) {}
 }

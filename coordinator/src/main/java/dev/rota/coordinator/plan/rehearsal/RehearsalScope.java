@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.rehearsal.Rehearsal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of a hop's SQL and manual steps that a rehearsal can try: the statements that are due before the first node starts the
@@ -31,14 +32,14 @@ public record RehearsalScope(List<String> statements, int later, List<String> ma
         List<ManualStep> steps = plan.evidence().manual().stream()
                 .filter(m -> m.beforeBatch() <= end && (m.beforeBatch() > hop.firstBatch() || hop.firstBatch() == 0))
                 .toList();
-        boolean oneDialect = ManualSql.oneDialect(steps);
+        boolean oneDialect = oneDialect(steps);
         List<String> statements = new ArrayList<>();
         List<String> after = new ArrayList<>();
         List<String> manual = new ArrayList<>();
         for (int batch = hop.firstBatch(); batch <= end; batch++) {
             for (ManualStep step : steps) {
                 if (step.beforeBatch() == batch) {
-                    List<String> sql = oneDialect ? ManualSql.statements(step) : List.of();
+                    List<String> sql = oneDialect ? step.statements() : List.of();
                     (batch <= start ? statements : after).addAll(sql);
                     if (sql.isEmpty()) {
                         manual.add(step.id());
@@ -50,6 +51,16 @@ public record RehearsalScope(List<String> statements, int later, List<String> ma
             }
         }
         return new RehearsalScope(statements, after.size(), manual);
+    }
+
+    /** A plan that does not know the cluster's database lists alternatives, of which at most one can run. */
+    private static boolean oneDialect(List<ManualStep> steps) {
+        List<ManualStep.Sql> sql =
+                steps.stream().flatMap(step -> step.sql().stream()).toList();
+        return Stream.of(
+                        sql.stream().map(ManualStep.Sql::database), sql.stream().map(ManualStep.Sql::schema))
+                .allMatch(names ->
+                        names.filter(name -> !name.isEmpty()).distinct().count() <= 1);
     }
 
     /** The batch in which the first node starts the hop's release. */

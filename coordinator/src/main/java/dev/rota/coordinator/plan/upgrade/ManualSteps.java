@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Converts instructions in release notes to manual steps before the batches that depend on them. */
 public final class ManualSteps {
@@ -139,7 +140,8 @@ public final class ManualSteps {
                 m.what() + only,
                 List.of(),
                 Optional.empty(),
-                new TreeMap<>(m.when())));
+                new TreeMap<>(m.when()),
+                Optional.empty()));
     }
 
     private void take(Finding f) {
@@ -200,11 +202,17 @@ public final class ManualSteps {
         }
         List<String> lines = new ArrayList<>(comments);
         statements.forEach(s -> (s.text() + ";").lines().forEach(lines::add));
-        String schema = sql.schema() == Schema.ANY ? "" : ", " + sql.schema().label() + " schema";
-        String database =
-                sql.database() == Database.ANY ? "" : " (" + sql.database().label() + schema + ")";
-        String title = "run " + statements.size() + " SQL statement" + (statements.size() == 1 ? "" : "s") + database;
-        put(f, beforeBatch, title, lines);
+        String database = sql.database() == Database.ANY ? "" : sql.database().label();
+        String schema = database.isEmpty() || sql.schema() == Schema.ANY
+                ? ""
+                : sql.schema().label();
+        String title = "run " + statements.size() + " SQL statement" + (statements.size() == 1 ? "" : "s")
+                + (database.isEmpty()
+                        ? ""
+                        : " (" + database + (schema.isEmpty() ? "" : ", " + schema + " schema") + ")");
+        // A client may read a backslash as a meta-command.
+        boolean runnable = comments.isEmpty() && lines.stream().noneMatch(line -> line.contains("\\"));
+        put(f, beforeBatch, title, lines, new ManualStep.Sql(runnable ? statements.size() : 0, database, schema));
     }
 
     private void action(Finding f, OperatorAction action) {
@@ -225,17 +233,17 @@ public final class ManualSteps {
             case AFTER -> end;
         };
         boolean quoted = action.lines().equals(List.of(action.summary()));
-        put(f, batch, what + ": " + action.summary(), quoted ? List.of() : action.lines());
+        put(f, batch, what + ": " + action.summary(), quoted ? List.of() : action.lines(), null);
     }
 
     /** The warning is due at the start, regardless of when the change happens. "Fixed an unrecoverable error" is not a warning. */
     private void oneWay(Finding f) {
         if (!f.quote().toLowerCase(Locale.ROOT).startsWith("fix")) {
-            put(f, start, "a rollback needs a backup: " + f.quote(), List.of());
+            put(f, start, "a rollback needs a backup: " + f.quote(), List.of(), null);
         }
     }
 
-    private void put(Finding f, int beforeBatch, String title, List<String> lines) {
+    private void put(Finding f, int beforeBatch, String title, List<String> lines, ManualStep.@Nullable Sql sql) {
         String only = f.conditions().isEmpty() ? "" : " [only " + String.join("; ", f.conditions()) + "]";
         if (!seen.add(beforeBatch + title + only + lines) || steps.size() >= MAX_STEPS) {
             return;
@@ -249,6 +257,8 @@ public final class ManualSteps {
                 beforeBatch,
                 full ? "read the notes: they contain more manual steps than are listed here" : title + cut + only,
                 lines.size() <= MAX_LINES ? lines : lines.subList(0, MAX_LINES),
-                Optional.of(HopNotes.citation(f))));
+                Optional.of(HopNotes.citation(f)),
+                new TreeMap<>(),
+                Optional.ofNullable(full || !(cut + only).isEmpty() ? null : sql)));
     }
 }

@@ -16,8 +16,10 @@ import static dev.rota.coordinator.fixture.RehearsalSamples.verified;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.domain.EvidenceCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reason;
@@ -271,6 +273,27 @@ final class RehearsedPlanTest {
 
         assertThat(statements(s)).isEmpty();
         assertThat(RehearsalScope.notTried(s.plan())).containsExactly("2 manual steps");
+    }
+
+    @Test
+    void manualSqlIsStoredAsDataAndRecoveredFromOlderRecords() {
+        String notes = section("MySQL", "CREATE TABLE a (id int)")
+                + section("PostgreSQL", ADD + ";\n" + TIGHTEN)
+                + section("SQLite", "CREATE TABLE b (id text DEFAULT '\\d')");
+        List<ManualStep> steps =
+                withNote(notes).surveyed(facts(Map.of())).plan().evidence().manual();
+
+        assertThat(steps.stream().flatMap(step -> step.sql().stream()))
+                .contains(new ManualStep.Sql(1, "mysql", ""), new ManualStep.Sql(0, "sqlite", ""));
+        for (ManualStep step : steps) {
+            var stored = EvidenceCodec.encode(step);
+            assertThat(EvidenceCodec.decode(stored.toBuilder().clearSql().build()))
+                    .isEqualTo(step);
+            assertThat(EvidenceCodec.decode(
+                                    stored.toBuilder().setTitle("reworded").build())
+                            .statements())
+                    .isEqualTo(step.statements());
+        }
     }
 
     @Test
