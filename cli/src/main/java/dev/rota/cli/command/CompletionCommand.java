@@ -14,7 +14,6 @@ import picocli.CommandLine.Spec;
         name = "completion",
         header = "Print a shell completion script.",
         description = "Print a script that completes commands and options in bash or zsh.",
-        footerHeading = "%nExamples:%n",
         footer = {"  source <(rota completion bash)", "  rota completion zsh > ~/.rota-completion.zsh"})
 final class CompletionCommand extends Subcommand {
     @Spec

@@ -17,7 +17,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "help",
         header = "Show the help for a command.",
         description = "Show the help for a command. Same as COMMAND --help.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota help plan", "  rota help releases add"})
 final class HelpCommand extends Subcommand {
     @Spec

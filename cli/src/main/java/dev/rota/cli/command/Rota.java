@@ -276,6 +276,7 @@ public final class Rota {
                 .parameterListHeading("%nArguments:%n")
                 .optionListHeading("%nOptions:%n")
                 .commandListHeading("%nCommands:%n")
+                .footerHeading("%nExamples:%n")
                 .synopsisHeading(commandLine.getParent() == null ? "Usage: " : "%nUsage: ")
                 .descriptionHeading("%n");
         commandLine.getSubcommands().values().forEach(Rota::layOutHelp);
@@ -286,14 +287,12 @@ public final class Rota {
     private static void inheritExamples(CommandLine group) {
         UsageMessageSpec usage = group.getCommandSpec().usageMessage();
         if (usage.footer().length == 0) {
-            usage.footerHeading("%nExamples:%n")
-                    .footer(group.getSubcommands().values().stream()
-                            .flatMap(command -> Stream.of(command.getCommandSpec()
-                                            .usageMessage()
-                                            .footer())
-                                    .filter(line -> line.startsWith("  rota ") && !line.endsWith("\\"))
-                                    .limit(1))
-                            .toArray(String[]::new));
+            usage.footer(group.getSubcommands().values().stream()
+                    .flatMap(command -> Stream.of(
+                                    command.getCommandSpec().usageMessage().footer())
+                            .filter(line -> line.startsWith("  rota ") && !line.endsWith("\\"))
+                            .limit(1))
+                    .toArray(String[]::new));
         }
     }
 

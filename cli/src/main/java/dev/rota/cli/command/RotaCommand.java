@@ -15,7 +15,6 @@ import picocli.CommandLine.ScopeType;
                     + " where the release notes, the version path or the cluster require one. This client sends"
                     + " requests to a coordinator, which does the work."
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  rota help upgrade", "  rota status --coordinator coordinator.example.org:7443 --output json"})
 final class RotaCommand extends CommandGroup {
     @Mixin

@@ -19,7 +19,6 @@ import picocli.CommandLine.Command;
         description =
                 "Print a link that signs one browser in with your identity and role. It works once, within 5 minutes."
                         + " The coordinator needs 'web' in its configuration.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota console", "  xdg-open \"$(rota console)\""})
 public final class ConsoleCommand extends RemoteCommand {
     private static final int TOKEN_BYTES = 32;

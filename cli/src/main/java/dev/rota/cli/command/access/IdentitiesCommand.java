@@ -25,7 +25,6 @@ public final class IdentitiesCommand extends CommandGroup {
             header = "List the holders of certificates.",
             description =
                     "List agents, operators and coordinators with their newest certificate. A certificate from 'rota-coordinator issue' or a company PKI appears after its first use.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota identities list"})
     public static final class List extends RemoteCommand {
 
@@ -45,7 +44,6 @@ public final class IdentitiesCommand extends CommandGroup {
             header = "Lock out an agent or an operator.",
             description =
                     "Revoke every certificate that was issued to a name so far, on all coordinators, and end its open streams. A new token admits the name again. Requires the admin role.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota identities revoke ops --reason 'laptop stolen'"})
     public static final class Revoke extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The node or operator.")

@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
         header = "Get your certificate with a token.",
         description =
                 "Run the line that 'rota tokens create --operator' printed. It makes your key, stores your certificate in the identity directory and remembers the coordinators.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota join --coordinator c1:7443 --token TOKEN --ca-fingerprint SHA256"})
 public final class JoinCommand extends Subcommand {
     @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "The single-use join token.")

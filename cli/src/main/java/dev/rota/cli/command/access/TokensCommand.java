@@ -33,7 +33,6 @@ public final class TokensCommand extends CommandGroup {
             name = "create",
             header = "Print the command that joins a node or an operator.",
             description = "Create a short-lived, single-use token, and print the command to run on the new host.",
-            footerHeading = "%nExamples:%n",
             footer = {
                 "  rota tokens create",
                 "  rota tokens create --cluster chat --node n4 --zone b",
@@ -106,7 +105,6 @@ public final class TokensCommand extends CommandGroup {
             name = "list",
             header = "List the join tokens.",
             description = "List the tokens by id. The tokens themselves are not stored.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota tokens list"})
     public static final class List extends RemoteCommand {
 
@@ -124,7 +122,6 @@ public final class TokensCommand extends CommandGroup {
             name = "delete",
             header = "Delete a join token.",
             description = "Delete a token, so that it cannot be used.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota tokens delete 3f9a2c41d07e"})
     public static final class Delete extends RemoteCommand {
         @Parameters(paramLabel = "ID", description = "The token's id, as in 'rota tokens list'.")

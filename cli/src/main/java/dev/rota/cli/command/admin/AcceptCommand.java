@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
         description = "Record the nodes' current state and membership as expected. This clears the drift in status and"
                 + " nodes, and new plans start from this state. It also records that the data fits the running release,"
                 + " which Rota cannot check. Name the cluster to vouch for shared data. Requires the operator role.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota nodes accept n2 --restored --reason 'from a disk image'",
             "  rota nodes accept chat --reason 'new recipe on all nodes'"

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
         description = "Add a node on all coordinators, so that its agent may connect. With --recipe, a missing cluster"
                 + " is created. For a node that is already in the cluster, the options change its settings. Refused during a"
                 + " rollout of the cluster. Requires the admin role.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota nodes add chat n4 --zone b", "  rota nodes add queue q1 --recipe rabbitmq"})
 public final class AddNodeCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster to add it to.")

@@ -31,7 +31,6 @@ import picocli.CommandLine.TypeConversionException;
                 + " what, when, from where, for which plan, and with what outcome. A TIME is an age such as 2h or 7d,"
                 + " a day such as 2026-12-24, or a time such as 2026-12-24T18:00, in the local zone unless it has an"
                 + " offset.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota audit --since 24h",
             "  rota audit --cluster chat --action apply-plan",

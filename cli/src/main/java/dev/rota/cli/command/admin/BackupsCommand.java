@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
         header = "List backups.",
         description = "List the backups that the agents keep, with rollout and hop, time, version, size, digest and"
                 + " path. Queries the agents. Exits with 7 if the list is incomplete.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota nodes backups", "  rota nodes backups chat", "  rota nodes backups n2 --output json"})
 public final class BackupsCommand extends RemoteCommand {
     @Parameters(

@@ -34,7 +34,6 @@ public final class CoordinatorsCommand extends CommandGroup {
             description =
                     "List the coordinators with their role, connection and lag in journal entries. Without a leader,"
                             + " any coordinator answers from its own state.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota coordinators list", "  rota coordinators list --output json"})
     public static final class List extends RemoteCommand {
         @Override
@@ -50,7 +49,6 @@ public final class CoordinatorsCommand extends CommandGroup {
                     "Add a voting coordinator. It must already be running, with a certificate from the same CA and a"
                             + " configuration that lists all coordinators, including itself. Add one at a time. Requires the"
                             + " admin role.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota coordinators add rota-4")
     public static final class Add extends OneCoordinator {
         @Override
@@ -68,7 +66,6 @@ public final class CoordinatorsCommand extends CommandGroup {
             description = "Remove a coordinator's vote, for example after its host is permanently lost. Refused for the"
                     + " leader (use step-down first), for the last coordinator, and when too few of the others are"
                     + " reachable. Requires the admin role.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota coordinators remove rota-2")
     public static final class Remove extends OneCoordinator {
         @Override
@@ -85,7 +82,6 @@ public final class CoordinatorsCommand extends CommandGroup {
             header = "Transfer the leadership to another coordinator.",
             description = "Make the leader step down, for example before rebooting its host, and wait for a new leader."
                     + " Rollouts continue. Requires the admin role.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota coordinators step-down")
     public static final class StepDown extends RemoteCommand {
         @Override

@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
             "With --fix, start a rollout that undoes what is safe to undo. A node returns to service only"
                     + " after its health gate passes. Repairs that a safety rule forbids are skipped, with the reason."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota doctor",
             "  rota doctor chat --fix --wait",

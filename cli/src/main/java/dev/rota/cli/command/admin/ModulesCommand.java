@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
         description = "List the modules of a node or a cluster: the loaded version, the installed version, and what a"
                 + " reload would change. Queries the agents. 'rota reload' loads the changed modules. Exits with 7"
                 + " if the list is incomplete.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota nodes modules n1",
             "  rota nodes modules chat --changed",

@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
             "       rota nodes modules NODE|CLUSTER",
         },
         description = "List every node with its version, service state, agent, current phase and problems.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota nodes", "  rota nodes chat --output json", "  rota nodes backups chat"})
 public final class NodesCommand extends RemoteCommand {
     @Parameters(

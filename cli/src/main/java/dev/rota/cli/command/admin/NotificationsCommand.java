@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
         },
         description = "List the notification targets, whether they are reachable, and the results of recent"
                 + " notifications. Targets are defined in the coordinators' configuration.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota notifications", "  rota notifications --failed --to pager", "  rota notifications test pager"
         })
 public final class NotificationsCommand extends RemoteCommand {
@@ -84,7 +83,6 @@ public final class NotificationsCommand extends RemoteCommand {
             header = "List targets and recent notifications.",
             description =
                     "List the notification targets and the results of recent notifications. Same as 'rota notifications'.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota notifications list", "  rota notifications list --failed --output json"})
     public static final class List extends RemoteCommand {
         @Mixin
@@ -107,7 +105,6 @@ public final class NotificationsCommand extends RemoteCommand {
             description = "Send one test notification from the leader and show the result. Exits with 7 if it was not"
                     + " delivered. Requires the operator role. Each coordinator has its own configuration: to test"
                     + " another, run 'rota-coordinator check --notify NAME' on its host.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota notifications test pager")
     public static final class Test extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The target, as listed by 'rota notifications'.")

@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
         description = "Remove a node on all coordinators, even if their configuration files list it. Its agent is"
                 + " disconnected and refused; the product on it is not touched. Refused during a rollout of the"
                 + " cluster. Requires the admin role.",
-        footerHeading = "%nExamples:%n",
         footer = "  rota nodes remove n3")
 public final class RemoveNodeCommand extends RemoteCommand {
     @Parameters(paramLabel = "NODE", description = "The node to remove.")

@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
         description = "Forget a node's recorded state and disconnect its agent, so that a new machine can take its"
                 + " position and zone. Run this before starting the new agent. Refused during a rollout of the"
                 + " cluster. Requires the admin role.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota nodes replace n2", "  rota nodes replace n2 n5 --zone c"})
 public final class ReplaceNodeCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "NODE", description = "The node to replace.")

@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
         header = "Show the coordinators and all clusters.",
         description = "Show the coordinator that answered, the leader, and each cluster's nodes, running versions and"
                 + " active rollout.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota status", "  rota status --output json"})
 public final class StatusCommand extends RemoteCommand {
     @Override

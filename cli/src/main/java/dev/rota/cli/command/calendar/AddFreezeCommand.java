@@ -43,7 +43,6 @@ import picocli.CommandLine.Option;
             "  2026-12-24T18:00+01:00   with its offset",
             "  now, +2h, +3d            relative to the leader's clock"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota freezes add --to +2h --reason 'incident 4711'",
             "  rota freezes add --from 2026-12-21 --to 2027-01-03 --zone Europe/Berlin \\",

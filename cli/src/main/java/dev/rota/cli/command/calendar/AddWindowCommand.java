@@ -40,7 +40,6 @@ import picocli.CommandLine.Parameters;
                     + " --daily, --weekly, --monthly or --rule makes it recur. The local start time stays the same"
                     + " across daylight saving changes; the duration is elapsed time.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota windows add sunday --weekly sun --start 02:00 --duration 4h \\",
             "      --zone Europe/Berlin",

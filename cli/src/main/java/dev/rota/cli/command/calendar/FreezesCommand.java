@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
         description = "List the current and upcoming freezes. A freeze blocks new work, even inside a window. Turns in"
                 + " progress continue until their nodes serve. A freeze blocks rollbacks and restores only if it"
                 + " names those operations.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota freezes",
             "  rota freezes add --from 2026-12-21 --to 2027-01-03 --reason 'end of the year'",
@@ -49,7 +48,6 @@ public final class FreezesCommand extends RemoteCommand {
             name = "list",
             header = "List freezes.",
             description = "List the current and upcoming freezes. Same as 'rota freezes'.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota freezes list", "  rota freezes list --output json"})
     public static final class List extends RemoteCommand {
         @Override
@@ -62,7 +60,6 @@ public final class FreezesCommand extends RemoteCommand {
             name = "remove",
             header = "Remove a freeze.",
             description = "Remove a freeze. Rollouts that were waiting only for this freeze resume immediately.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota freezes remove freeze-1")
     public static final class Remove extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The freeze's name.")

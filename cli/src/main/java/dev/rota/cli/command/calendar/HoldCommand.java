@@ -34,7 +34,6 @@ import picocli.CommandLine.Option;
                 + " every rollout of every cluster at its next safe point and blocks new ones, including"
                 + " rollbacks. Turns in progress continue until their nodes serve. To pause one rollout, use 'rota"
                 + " rollouts pause'.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota hold --all 'the storage is failing'", "  rota hold", "  rota hold --release"})
 public final class HoldCommand extends RemoteCommand {
     @ArgGroup

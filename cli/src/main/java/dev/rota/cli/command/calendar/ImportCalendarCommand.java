@@ -126,7 +126,6 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                 "On a later import, an event replaces its window, even if it was renamed or moved. An unchanged"
                         + " file changes nothing. Manually added windows are kept.",
             },
-            footerHeading = "%nExamples:%n",
             footer = {
                 "  rota windows import maintenance.ics --dry-run",
                 "  rota windows import maintenance.ics --prefix shop --cluster shop --prune",
@@ -148,7 +147,6 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                         + " yields freezes for the next 400 days, so repeat the import regularly.",
                 "On a later import, an event replaces its freezes. Manually added freezes are kept.",
             },
-            footerHeading = "%nExamples:%n",
             footer = {
                 "  rota freezes import holidays.ics --zone Europe/Berlin --dry-run",
                 "  rota freezes import sales.ics --prefix shop --cluster shop --prune"

@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
         description = "List the maintenance windows with their next openings, and the freezes. A plan bound to a"
                 + " window with --in-window starts a node's turn only while that window is open. Other plans start"
                 + " when they are applied.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota windows",
             "  rota windows add sunday --weekly sun --start 02:00 --duration 4h \\",
@@ -59,7 +58,6 @@ public final class WindowsCommand extends RemoteCommand {
             name = "list",
             header = "List windows and freezes.",
             description = "List all windows with their next openings, and the freezes. Same as 'rota windows'.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota windows list", "  rota windows list --output json"})
     public static final class List extends RemoteCommand {
         @Override
@@ -72,7 +70,6 @@ public final class WindowsCommand extends RemoteCommand {
             name = "show",
             header = "Show one window.",
             description = "Show a window's rule and next openings, in its own time zone and in UTC.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota windows show sunday")
     public static final class Show extends OneWindow {
         private static final int OPENINGS = 10;
@@ -106,7 +103,6 @@ public final class WindowsCommand extends RemoteCommand {
             description =
                     "List the next openings in the window's time zone and in UTC, with the freezes that overlap them"
                             + " and the work that waiting rollouts would do in them.",
-            footerHeading = "%nExamples:%n",
             footer = {
                 "  rota windows preview",
                 "  rota windows preview sunday --count 52",
@@ -154,7 +150,6 @@ public final class WindowsCommand extends RemoteCommand {
             name = "remove",
             header = "Remove a window.",
             description = "Remove a window. Refused while an unfinished rollout or script run is bound to it.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota windows remove sunday")
     public static final class Remove extends OneWindow {
         @Option(

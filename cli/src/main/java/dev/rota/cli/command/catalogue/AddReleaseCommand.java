@@ -33,7 +33,6 @@ import picocli.CommandLine.Parameters;
                 + " clusters may be upgraded to this release node by node, with the reason in --reason. Without"
                 + " either, the product's own procedure decides. Files given with --notes are stored as"
                 + " VERSION/NAME and read for every plan whose path includes this release.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz",
             "  rota releases add ejabberd 24.12 --package ejabberd=24.12",

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
                 + " 2000 per product. Other files are skipped; those that may be notes are put on the review list. A"
                 + " note replaces the one with the same path, so repeating an import changes nothing. Exit with code"
                 + " 4 if there are no notes or none names a release.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota releases import ejabberd docs/archive",
             "  rota releases import ejabberd docs/archive --prune --output json"

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
         header = "List, show, create and check recipes locally.",
         description = "A recipe is a YAML file that describes how to restart and upgrade a product. These commands"
                 + " use local files and need no coordinator.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota recipes list", "  rota recipes new shop", "  rota recipes lint shop.yaml"})
 public final class RecipesCommand extends CommandGroup {
     /** The option that adds a recipe directory. */
@@ -62,7 +61,6 @@ public final class RecipesCommand extends CommandGroup {
             header = "List recipes.",
             description = "List the installed recipes, each with its description and the parameters that have no"
                     + " default and must be set on every agent.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota recipes list", "  rota recipes list --recipes /etc/rota/recipes"})
     public static final class List extends Subcommand {
         @Mixin
@@ -80,7 +78,6 @@ public final class RecipesCommand extends CommandGroup {
             name = "show",
             header = "Show the text of a recipe.",
             description = "Print a recipe with its comments, to read or to copy as the basis of your own.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota recipes show mattermost", "  rota recipes show ejabberd > /etc/rota/recipes/ejabberd.yaml"
             })
     public static final class Show extends Subcommand {
@@ -116,7 +113,6 @@ public final class RecipesCommand extends CommandGroup {
             description = "Write NAME.yaml from a template that covers most products, with comments on what to change."
                     + " You can lint it as it is. An existing file is never overwritten. See write-a-recipe.md in"
                     + " the manual.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota recipes new shop", "  rota recipes new shop --to /etc/rota/recipes"})
     public static final class New extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "Name of the product: lower-case letters, digits and -.")
@@ -157,7 +153,6 @@ public final class RecipesCommand extends CommandGroup {
             description = "Load recipes as an agent would and report every error with its file, line, column and fix."
                     + " Warn about valid but risky constructs, such as a stop without a proof. Exit with code 2 on"
                     + " errors, and with --strict also on warnings.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota recipes lint shop.yaml", "  rota recipes lint --strict /etc/rota/recipes/*.yaml"})
     public static final class Lint extends Subcommand {
         @Parameters(arity = "1..*", paramLabel = "FILE", description = "The recipes.")

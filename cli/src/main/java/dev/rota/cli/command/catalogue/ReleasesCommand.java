@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
         header = "Manage releases and their release notes.",
         description = "Manage the catalogue: the releases that clusters can be upgraded to, their artifacts, and"
                 + " the release notes that decide the upgrade mode.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz", "  rota releases list"})
 public final class ReleasesCommand extends CommandGroup {
 
@@ -26,7 +25,6 @@ public final class ReleasesCommand extends CommandGroup {
             header = "List releases.",
             description = "List the releases in the catalogue, for one product or all: the release date, whether it was"
                     + " withdrawn, and how many notes cover hops to it.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota releases list", "  rota releases list ejabberd --output json"})
     public static final class List extends RemoteCommand {
         @Parameters(
@@ -54,7 +52,6 @@ public final class ReleasesCommand extends CommandGroup {
             header = "Show one release.",
             description = "Show a release's artifact with size and SHA-256, whether it allows a soft upgrade, whether"
                     + " it was withdrawn, and what the release notes say about each hop to it.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota releases show ejabberd 24.02")
     public static final class Show extends RemoteCommand {
         @Parameters(index = "0", paramLabel = "PRODUCT", description = "The product.")

@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
             "A verdict covers one hop and lapses when its notes change, except that --full-stop keeps forbidding"
                     + " a soft upgrade. Only an admin can override a definite ban or an earlier --full-stop."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota releases review ejabberd 24.02",
             "  rota releases review ejabberd 24.02 --accept",

@@ -35,7 +35,6 @@ public final class SourceCommands {
                     "Have the coordinator ask each cluster's source: the mirror, the nodes' package repositories, the"
                             + " registry of their image, or the vendor. 'rota status' then shows the result too. Exit with"
                             + " code 4 if the result is unknown for a cluster.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota releases check", "  rota releases check chat --output json"})
     public static final class Check extends RemoteCommand {
         @Parameters(
@@ -66,7 +65,6 @@ public final class SourceCommands {
             description = "Have the coordinator download and verify a release, the releases that the upgrade must pass"
                     + " through, and their notes. 'rota upgrade' does this for a release that is not in the catalogue."
                     + " Exit with code 3 if a checksum or signature is wrong, and 4 if the release cannot be fetched.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota releases fetch chat 24.12", "  rota releases fetch chat latest"})
     public static final class Fetch extends RemoteCommand {
         @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster to be upgraded.")

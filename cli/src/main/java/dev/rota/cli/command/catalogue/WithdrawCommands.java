@@ -23,7 +23,6 @@ public final class WithdrawCommands {
             header = "Withdraw a release.",
             description = "Mark a release as not installable. New and existing plans that lead to it are refused. It"
                     + " stays in the catalogue, and a rollout in progress continues.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota releases withdraw ejabberd 24.02 --reason 'loses offline messages'")
     public static final class Withdraw extends OneRelease {
         @Option(
@@ -58,7 +57,6 @@ public final class WithdrawCommands {
             description = "Remove a release from the catalogue, and its artifact unless another release shares it."
                     + " Refused while a rollout in progress needs it, or a cluster's newest plan that has not been"
                     + " fully applied. Release notes are kept.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota releases remove ejabberd 22.10")
     public static final class Remove extends OneRelease {
         @Override

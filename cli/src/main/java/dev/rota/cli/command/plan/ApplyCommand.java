@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
                 + " the rollout: a live view on a terminal, otherwise one line per change. It exits with code 7"
                 + " if the rollout needs an operator. Ctrl-C does not stop the rollout. A plan bound to a"
                 + " window waits for it to open; --wait shows the opening time and keeps following.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota apply 3f9a2c41d07e",
             "  rota apply 3f9a2c41d07e --wait",

@@ -21,7 +21,6 @@ public final class ApprovalCommands {
             description = "Approve a plan, so that it can be applied to a cluster with 'approval: required'. Review it"
                     + " first with 'rota plan show'. The approval covers exactly this plan, and lapses if your identity is"
                     + " revoked. Exits with code 8 for your own plan.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota plan approve 3f9a2c41d07e")
     public static final class Approve extends RemoteCommand {
         @Parameters(paramLabel = "PLAN", description = "The plan's id, or at least its first 6 characters.")
@@ -46,7 +45,6 @@ public final class ApprovalCommands {
             header = "Reject a plan.",
             description =
                     "Reject a plan, so that nobody can approve or apply it. This cannot be undone; make a new plan instead.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota plan reject 3f9a2c41d07e --reason 'the health gate is too short'")
     public static final class Reject extends RemoteCommand {
         @Parameters(paramLabel = "PLAN", description = "The plan's id, or at least its first 6 characters.")

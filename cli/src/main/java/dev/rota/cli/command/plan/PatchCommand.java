@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
                 + " health. The plan lists the updates available on the nodes, and exactly those versions are"
                 + " installed. Held packages are not changed. Automatic updates are suspended until all nodes"
                 + " are done. If no node has updates, the command says so and exits with code 0.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota patch chat --dry-run",
             "  rota patch chat --security-only --apply",

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
                 + " --explain shows all rules, batches, digests, rollback details and time-outs. 'rota apply'"
                 + " runs exactly this plan, and refuses it if its inputs have changed. Options that you omit take the"
                 + " cluster's defaults from the coordinator's configuration, if it has any.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota plan chat --to 24.02",
             "  rota plan chat --to 24.02 --stable 2m --max-unavailable 2 --min-serving 3",
@@ -155,7 +154,6 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
             name = "show",
             header = "Show a saved plan.",
             description = "Show the summary of a saved plan, or all its details with --explain.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota plan show 3f9a2c41d07e")
     public static final class Show extends RemoteCommand {
         @Parameters(paramLabel = "PLAN", description = "The plan's id, or at least its first 6 characters.")

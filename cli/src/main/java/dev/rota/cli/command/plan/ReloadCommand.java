@@ -30,7 +30,6 @@ import picocli.CommandLine.Parameters;
                 + " plan compares the running and installed modules on every node. One node at a time then"
                 + " loads the new files and verifies that it runs them. By default, a node that fails is rolled"
                 + " back and the rollout ends. A change that needs a restart is refused, with the reason.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota reload chat",
             "  rota reload chat --modules mod_muc,mod_ping --apply",

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
                 + " stopped, started and checked for health. Nothing is installed, and the service stays up. If"
                 + " it cannot stay up, as with a single node, the plan is refused unless you accept the outage"
                 + " with --mode full-stop.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota restart chat",
             "  rota restart chat --apply",

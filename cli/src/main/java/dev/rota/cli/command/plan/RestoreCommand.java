@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
                     + " all of them get the restored data. The plan shows what is lost; 'rota apply' runs it.",
             "To also roll back the release, use 'rota plan CLUSTER --rollback-of ROLLOUT'."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota nodes restore n2 --dry-run",
             "  rota nodes restore n2 --accept-loss",

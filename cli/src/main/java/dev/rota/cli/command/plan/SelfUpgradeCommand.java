@@ -30,7 +30,6 @@ import picocli.CommandLine.Option;
                 + " rota, also in a dry run. Each coordinator's host needs an agent. There is no rollback. If"
                 + " everything already runs that version, the command says so and exits with code 0. Needs the"
                 + " admin role.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota self-upgrade --package rota_1.0.1_amd64.deb",
             "  rota self-upgrade --package rota_1.0.1_amd64.deb \\",

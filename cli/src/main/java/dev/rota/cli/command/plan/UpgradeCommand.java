@@ -54,7 +54,6 @@ import picocli.CommandLine.Parameters;
                     + " Once the plan is applied, the exit codes are those of 'rota apply --wait', and Ctrl-C does"
                     + " not stop the rollout."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota upgrade chat --to latest",
             "  rota upgrade chat --to 24.02 --file ejabberd-24.02.tar.gz",

@@ -34,7 +34,6 @@ import picocli.CommandLine.Parameters;
             "Exits with code 0 if it passed and the plan still holds, 6 if it failed, and 3 if it was refused or"
                     + " interrupted or made the plan stale. Ctrl-C does not stop the rehearsal."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota rehearse 3f9a2c41d07e",
             "  rota rehearse 3f9a2c41d07e --node n2 --output json",
@@ -111,7 +110,6 @@ public final class RehearseCommand extends RemoteCommand {
             name = "show",
             header = "Show the report of a rehearsal.",
             description = "Show the report of a rehearsal, or its progress.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota rehearse show chat", "  rota rehearse show r-5d41402abc --wait"})
     public static final class Show extends RemoteCommand {
         @Parameters(paramLabel = "REHEARSAL", description = SUBJECT)
@@ -141,7 +139,6 @@ public final class RehearseCommand extends RemoteCommand {
             name = "cancel",
             header = "End a running rehearsal.",
             description = "End a running rehearsal without a result. The agent then removes the copy.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rehearse cancel chat")
     public static final class Cancel extends RemoteCommand {
         @Parameters(paramLabel = "REHEARSAL", description = SUBJECT)
@@ -160,7 +157,6 @@ public final class RehearseCommand extends RemoteCommand {
             header = "Allow an upgrade whose rehearsal failed.",
             description = "Let plans be applied although their rehearsal failed. A schema hazard that it found still"
                     + " rules out a soft upgrade. Admins only.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rehearse override r-5d41402abc --reason 'needs the LDAP server'")
     public static final class OverrideFailure extends RemoteCommand {
         @Parameters(

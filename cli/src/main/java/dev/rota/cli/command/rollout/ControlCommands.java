@@ -25,7 +25,6 @@ public final class ControlCommands {
             name = "pause",
             header = "Pause a rollout.",
             description = "Let the turns in progress finish, and start no others until the rollout is resumed.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rollouts pause chat")
     public static final class Pause extends Control {
         @Mixin
@@ -49,7 +48,6 @@ public final class ControlCommands {
             name = "resume",
             header = "Resume a paused rollout.",
             description = "Continue a paused rollout.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rollouts resume chat")
     public static final class Resume extends Control {
         @Mixin
@@ -75,9 +73,8 @@ public final class ControlCommands {
             description =
                     "End a rollout without starting another node's turn. Finished nodes stay upgraded. If a host has"
                             + " died in the middle of a step, --force ends the rollout at once.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts abort chat", "  rota rollouts abort chat --force --reason 'n2 has died'"})
-    public static final class Abort extends RolloutsCommand.OneRollout {
+    public static final class Abort extends Sender {
         @Option(
                 names = "--force",
                 description = "Do not wait for steps in progress, and undo nothing. Their outcomes are recorded as"
@@ -110,19 +107,15 @@ public final class ControlCommands {
         }
 
         private ExitCode abort(OperatorClient client) {
-            ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
-                    .setRequestId(context().requestId())
-                    .setRollout(name())
-                    .setControl(
-                            force ? RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT : RolloutControl.ROLLOUT_CONTROL_ABORT)
-                    .setReason(reason)
-                    .build();
             try {
-                return context()
-                        .show(
-                                client,
-                                client.call(OperatorGrpc.getControlRolloutMethod(), request),
-                                RolloutView::acknowledged);
+                return send(
+                        client,
+                        ControlRolloutRequest.newBuilder()
+                                .setControl(
+                                        force
+                                                ? RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT
+                                                : RolloutControl.ROLLOUT_CONTROL_ABORT)
+                                .setReason(reason));
             } catch (CommandFailure e) {
                 // The answer of released coordinators to a control that they do not know.
                 throw force && e.sentence().contains("a control must be given")
@@ -140,7 +133,6 @@ public final class ControlCommands {
             name = "retry",
             header = "Retry the failed step.",
             description = "Retry the step at which a rollout is held.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rollouts retry chat")
     public static final class Retry extends Control {
         public Retry() {
@@ -155,7 +147,6 @@ public final class ControlCommands {
                     + " with the same gates, then end the rollout. Nodes upgraded earlier stay upgraded unless --all"
                     + " is given. If the rollback itself is held, continue it. 'rota why' shows whether a rollback is"
                     + " possible, and its steps.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts rollback chat", "  rota rollouts rollback chat --all"})
     public static final class Rollback extends Control {
         @Option(
@@ -178,7 +169,6 @@ public final class ControlCommands {
             header = "Skip the node or step at which a rollout is held.",
             description = "Continue without the held node, if the rollout has not changed it yet, or without a failed"
                     + " announcement or cleanup. Nothing else can be skipped.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rollouts skip chat")
     public static final class Skip extends Control {
         public Skip() {
@@ -193,9 +183,8 @@ public final class ControlCommands {
                 "Confirm that manual steps are done or not needed, so that the rollout continues. 'rota why'"
                         + " shows the pending steps and their source in the release notes.",
             },
-            footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts confirm chat m1 m2", "  rota rollouts confirm chat --all"})
-    public static final class Confirm extends RolloutsCommand.OneRollout {
+    public static final class Confirm extends Sender {
         @Parameters(index = "1..*", paramLabel = "STEP", description = "Ids of manual steps, such as m1.")
         List<String> steps = new ArrayList<>();
 
@@ -214,17 +203,11 @@ public final class ControlCommands {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
-                    .setRequestId(context().requestId())
-                    .setRollout(name())
-                    .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
-                    .addAllSteps(steps)
-                    .build();
-            return context()
-                    .show(
-                            client,
-                            client.call(OperatorGrpc.getControlRolloutMethod(), request),
-                            RolloutView::acknowledged);
+            return send(
+                    client,
+                    ControlRolloutRequest.newBuilder()
+                            .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
+                            .addAllSteps(steps));
         }
     }
 
@@ -234,25 +217,18 @@ public final class ControlCommands {
             description =
                     "Record your name and reason, and continue the held rollout after the failed migration. Later"
                             + " migrations still run. A migration step whose outcome is unknown counts as finished. Rota does not check your repair. Available when 'rota why' offers it.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rollouts accept-migration files --reason 'added the column manually'")
-    public static final class AcceptMigration extends RolloutsCommand.OneRollout {
+    public static final class AcceptMigration extends Sender {
         @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "What you repaired.")
         String reason;
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
-                    .setRequestId(context().requestId())
-                    .setRollout(name())
-                    .setControl(RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION)
-                    .setReason(reason)
-                    .build();
-            return context()
-                    .show(
-                            client,
-                            client.call(OperatorGrpc.getControlRolloutMethod(), request),
-                            RolloutView::acknowledged);
+            return send(
+                    client,
+                    ControlRolloutRequest.newBuilder()
+                            .setControl(RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION)
+                            .setReason(reason));
         }
     }
 
@@ -263,7 +239,6 @@ public final class ControlCommands {
                     "A rollout keeps the recipe revision it was planned with. After you have installed a corrected"
                             + " recipe on the coordinators and the agents, this switches the rollout to it, and records your"
                             + " name and reason. A failed step is retried with the new recipe. Admins only.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota rollouts adopt-recipe chat --reason 'corrected the start command'")
     public static final class AdoptRecipe extends RolloutsCommand.OneRollout {
         @Option(
@@ -285,7 +260,15 @@ public final class ControlCommands {
         }
     }
 
-    private abstract static class Control extends RolloutsCommand.OneRollout {
+    private abstract static class Sender extends RolloutsCommand.OneRollout {
+        final ExitCode send(OperatorClient client, ControlRolloutRequest.Builder request) {
+            request.setRequestId(context().requestId()).setRollout(name());
+            var rollout = client.call(OperatorGrpc.getControlRolloutMethod(), request.build());
+            return context().show(client, rollout, RolloutView::acknowledged);
+        }
+    }
+
+    private abstract static class Control extends Sender {
         private final RolloutControl control;
 
         Control(RolloutControl control) {
@@ -298,16 +281,7 @@ public final class ControlCommands {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
-                    .setRequestId(context().requestId())
-                    .setRollout(name())
-                    .setControl(control())
-                    .build();
-            return context()
-                    .show(
-                            client,
-                            client.call(OperatorGrpc.getControlRolloutMethod(), request),
-                            RolloutView::acknowledged);
+            return send(client, ControlRolloutRequest.newBuilder().setControl(control()));
         }
     }
 }

@@ -31,7 +31,6 @@ import picocli.CommandLine.Parameters;
             "Only yes or y confirms; any other answer exits with code 3. The phase runs as a rollout of its own, which"
                     + " the command follows with the exit codes of 'rota apply --wait'."
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  rota rollouts finalize chat", "  rota rollouts finalize chat-7 --yes --output json"})
 public final class FinalizeCommand extends RemoteCommand {
     @Parameters(paramLabel = "ROLLOUT", description = "The upgrade's id or id prefix, or its cluster.")

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
         header = "Show the output of a rollout's steps.",
         description =
                 "Show the output of a rollout's steps, oldest first. Each line starts with its time, node and phase.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota logs chat", "  rota logs chat --node n2 --phase leave", "  rota logs 7c1d90 --follow"})
 public final class LogsCommand extends RemoteCommand {
     private static final Duration CHECK = Duration.ofSeconds(1);

@@ -38,7 +38,6 @@ public final class RolloutsCommand extends CommandGroup {
             name = "list",
             header = "List rollouts.",
             description = "List the rollouts of one cluster or of all clusters.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts list", "  rota rollouts list chat --active"})
     public static final class List extends RemoteCommand {
         @Parameters(
@@ -72,7 +71,6 @@ public final class RolloutsCommand extends CommandGroup {
             header = "Show one rollout.",
             description =
                     "Show a rollout: the state of each node, the duration of each phase, and the cause of any hold.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts show chat", "  rota rollouts show 7c1d90 --output json"})
     public static final class Show extends OneRollout {
         @Override
@@ -87,7 +85,6 @@ public final class RolloutsCommand extends CommandGroup {
             description = "Report a rollout's duration, the product's share of it, the outside probe's results in total"
                     + " and per batch, and the duration of each phase. For a rollout in progress, report the figures"
                     + " so far.",
-            footerHeading = "%nExamples:%n",
             footer = {
                 "  rota rollouts report chat",
                 "  rota rollouts report 7c1d90 --output json",
@@ -139,7 +136,6 @@ public final class RolloutsCommand extends CommandGroup {
                     "Follow a rollout: a live view on a terminal, otherwise one line per change. Exits with 7 if the"
                             + " rollout needs an operator, and with 6 if it failed, was aborted or was rolled back."
                             + " Interrupting the command does not affect the rollout.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts watch chat", "  rota rollouts watch 7c1d90 --output json"})
     public static final class Watch extends OneRollout {
         @Override
@@ -156,10 +152,7 @@ public final class RolloutsCommand extends CommandGroup {
 
         /** The rollout, if it is in one of these states. */
         final Optional<Rollout> inState(OperatorClient client, String... states) {
-            return Optional.of(client.call(
-                            OperatorGrpc.getGetRolloutMethod(),
-                            GetRolloutRequest.newBuilder().setRollout(name).build()))
-                    .filter(rollout -> Set.of(states).contains(rollout.getState()));
+            return Optional.of(rollout(client)).filter(rollout -> Set.of(states).contains(rollout.getState()));
         }
 
         final String name() {

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
         description = "Explain why a rollout, script run, cluster, node or unapplied plan is held or waiting: the"
                 + " cause, the next command, the evidence and the other options. For a rollout that waits for the"
                 + " calendar, also show when it resumes, its next work and its expected end.",
-        footerHeading = "%nExamples:%n",
         footer = {"  rota why chat", "  rota why n2", "  rota why 7c1d90", "  rota why 3f9a2c41d07e"})
 public final class WhyCommand extends RemoteCommand {
     @Parameters(paramLabel = "SUBJECT", description = "A rollout (id or id prefix), script run, cluster, node or plan.")

@@ -39,7 +39,6 @@ import picocli.CommandLine.Parameters;
                 + " same command resumes it there. A script has at most one run at a time: a run in progress is"
                 + " left alone.%n%nWith --wait, follow the run. Exits with 7 if it needs an operator, and with 6"
                 + " if it ended early.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  rota run sunday.yaml --check",
             "  rota run sunday.yaml --wait",
@@ -144,7 +143,6 @@ public final class RunCommand extends RemoteCommand {
             name = "list",
             header = "List script runs.",
             description = "List the stored runs, oldest first, and what the unfinished ones are waiting for.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota run list", "  rota run list sunday"})
     public static final class Runs extends RemoteCommand {
         @Parameters(
@@ -169,7 +167,6 @@ public final class RunCommand extends RemoteCommand {
             name = "show",
             header = "Show one run.",
             description = "Show a run: the result and rollout of each step, and the cause of any hold.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota run show sunday", "  rota run show sunday-3 --output json"})
     public static final class Show extends OneRun {
         @Override
@@ -185,7 +182,6 @@ public final class RunCommand extends RemoteCommand {
                     "Follow a run and its rollouts: a live view on a terminal, otherwise one line per change. Exits"
                             + " with 7 if the run needs an operator, and with 6 if it ended early. Interrupting the command"
                             + " does not affect the run.",
-            footerHeading = "%nExamples:%n",
             footer = {"  rota run watch sunday", "  rota run watch sunday-3 --output json"})
     public static final class Watch extends OneRun {
         @Override
@@ -200,7 +196,6 @@ public final class RunCommand extends RemoteCommand {
             description =
                     "Confirm that the script's manual step is done, so that the run continues. For the manual steps"
                             + " of its rollouts, use 'rota rollouts confirm'.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota run confirm sunday")
     public static final class Confirm extends Control {
         public Confirm() {
@@ -213,7 +208,6 @@ public final class RunCommand extends RemoteCommand {
             header = "Abort a run.",
             description = "End a run: no further step starts, and the rollout in progress ends at its next safe point."
                     + " Completed work is kept. A held rollout stays held until an operator resolves it.",
-            footerHeading = "%nExamples:%n",
             footer = "  rota run abort sunday")
     public static final class Abort extends Control {
         public Abort() {
