@@ -62,7 +62,7 @@ final class EmbeddedPrograms {
                 Terminal.NONE,
                 environment,
                 home,
-                new NettyClientFactory(PACER),
+                new NettyClientFactory(PACER, () -> {}),
                 Clock.systemUTC(),
                 PACER,
                 () -> UUID.randomUUID().toString(),

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -248,7 +249,9 @@ final class Holds {
                 o.voters(),
                 Optional.of(objection),
                 o.notStopped(),
-                Optional.empty());
+                Optional.empty(),
+                GroupId.NONE,
+                List.of());
     }
 
     private static String unfit(String code, String message) {

@@ -9,6 +9,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.fixture.Observations;
@@ -124,7 +125,11 @@ final class Planning {
                         List.of(),
                         NOW,
                         "ops",
-                        MonitoringInputs.none()),
+                        MonitoringInputs.none(),
+                        Map.of(),
+                        List.of(),
+                        Optional.empty(),
+                        ClusterData.UNKNOWN),
                 PlanRequests.of("prod", upgrade).request(),
                 upgrade);
         return result instanceof PlanResult.Planned p

@@ -32,11 +32,6 @@ public final class NettyClientFactory implements ClientFactory {
     private final Pacer pacer;
     private final Runnable awaitLibraries;
 
-    /** {@code pacer} waits while there is no leader. */
-    public NettyClientFactory(Pacer pacer) {
-        this(pacer, () -> {});
-    }
-
     /** {@code awaitLibraries} returns once no other thread is in {@link #loadLibraries}. */
     public NettyClientFactory(Pacer pacer, Runnable awaitLibraries) {
         this.pacer = pacer;

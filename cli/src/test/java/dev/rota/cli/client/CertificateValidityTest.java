@@ -166,7 +166,7 @@ class CertificateValidityTest {
     }
 
     private static OperatorClient open(Path identity, Address... coordinators) {
-        return new NettyClientFactory(new ManualPacer())
+        return new NettyClientFactory(new ManualPacer(), () -> {})
                 .open(new ConnectionSettings(List.of(coordinators), identity, Duration.ofSeconds(30)));
     }
 

@@ -231,7 +231,7 @@ class MutualTlsTest {
     }
 
     private OperatorClient open(Duration timeout, Address... coordinators) {
-        return new NettyClientFactory(new ManualPacer())
+        return new NettyClientFactory(new ManualPacer(), () -> {})
                 .open(new ConnectionSettings(List.of(coordinators), identity, timeout));
     }
 

@@ -217,12 +217,7 @@ public sealed interface Entry {
         }
 
         public RolloutStarted(String requestId, String rolloutId, String planId, String by, Instant at) {
-            this(requestId, rolloutId, planId, by, at, List.of());
-        }
-
-        public RolloutStarted(
-                String requestId, String rolloutId, String planId, String by, Instant at, List<BaselineProblem> known) {
-            this(requestId, rolloutId, planId, by, at, known, CalendarAdmission.FREE);
+            this(requestId, rolloutId, planId, by, at, List.of(), CalendarAdmission.FREE);
         }
 
         @Override

@@ -69,10 +69,6 @@ public sealed interface OperationRequest {
 
     /** Roll back an ended rollout, given by id, id prefix or cluster. */
     record Rollback(String rollout, DataLossPolicy loss, boolean fromBackups) implements OperationRequest {
-        /** Creates a request that restores backups only where necessary. */
-        public Rollback(String rollout, DataLossPolicy loss) {
-            this(rollout, loss, false);
-        }
 
         @Override
         public OperationKind kind() {

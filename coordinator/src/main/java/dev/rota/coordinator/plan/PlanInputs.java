@@ -68,37 +68,6 @@ public record PlanInputs(
         ClusterData data)
         implements WithPlanInputs {
 
-    /** Creates the inputs for a whole cluster without recorded state. */
-    public PlanInputs(
-            Inventory.Cluster cluster,
-            Recipe recipe,
-            Collection<Release> releases,
-            NoteSource notes,
-            String notesDigest,
-            Map<String, NodeObservation> observations,
-            Map<Phase, Duration> measured,
-            List<FailedVersion> failed,
-            Instant now,
-            String by,
-            MonitoringInputs monitoring) {
-        this(
-                cluster,
-                recipe,
-                releases,
-                notes,
-                notesDigest,
-                observations,
-                measured,
-                failed,
-                now,
-                by,
-                monitoring,
-                Map.of(),
-                List.of(),
-                Optional.empty(),
-                ClusterData.UNKNOWN);
-    }
-
     /** The names of the absent nodes. */
     public List<String> absent() {
         return absentNodes.stream().map(Inventory.Node::name).toList();

@@ -10,6 +10,7 @@ import dev.rota.coordinator.codec.domain.CalendarCodecTest;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -104,7 +105,8 @@ class EntryCodecTest {
                         "ann",
                         AT,
                         List.of(new BaselineProblem(
-                                "n3", BaselineProblem.NODE_UNHEALTHY, "n3 does not serve: no answer"))));
+                                "n3", BaselineProblem.NODE_UNHEALTHY, "n3 does not serve: no answer")),
+                        CalendarAdmission.FREE));
         all.put("look-from-outside", changed(lookedFromOutside()));
         all.put(
                 "probed",
@@ -148,7 +150,8 @@ class EntryCodecTest {
                 new Entry.Announced(
                         "q15", "chat", "it waits for n2", AT, Optional.of(new Entry.SilentAgent("chat-1", "n2"))));
         all.put("coordinator-removed", new Entry.CoordinatorDeclared("q10", "rota-1", ""));
-        Survey survey = new Survey(Installations.FACTS, List.of("2 rooms"), "", "the old packages are gone", List.of());
+        Survey survey = new Survey(
+                Installations.FACTS, List.of("2 rooms"), "", "the old packages are gone", List.of(), Optional.empty());
         all.put(
                 "plan-surveyed",
                 new Entry.PlanMade(
@@ -249,7 +252,7 @@ class EntryCodecTest {
         SortedMap<String, NodeObservation> view = new TreeMap<>();
         view.put("n1", observation("n1", true));
         view.put("n2", observation("n2", false));
-        return new Event.GateObserved("n1", purpose, 3, view, AT);
+        return new Event.GateObserved("n1", purpose, 3, view, ExternalCheckResults.none(), AT);
     }
 
     private static NodeObservation observation(String node, boolean answers) {

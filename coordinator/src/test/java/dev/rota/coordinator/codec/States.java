@@ -57,8 +57,15 @@ final class States {
                 new RolloutStatus.Stopping(true, "ann", AT),
                 new RolloutStatus.Paused("ann", AT),
                 new RolloutStatus.Held(
-                        "EXIT", "n1", Phase.STOP, "it ended with 1", List.of("line 1", "line 2"), AT, Optional.empty()),
-                new RolloutStatus.Unconfirmed(List.of("m1", "m2"), AT),
+                        "EXIT",
+                        "n1",
+                        Phase.STOP,
+                        "it ended with 1",
+                        List.of("line 1", "line 2"),
+                        AT,
+                        Optional.empty(),
+                        List.of()),
+                new RolloutStatus.Unconfirmed(List.of("m1", "m2"), AT, Optional.empty()),
                 new RolloutStatus.WaitingForCalendar("OUTSIDE_WINDOW", "window sunday is closed", Optional.of(AT), AT),
                 new RolloutStatus.Succeeded(AT),
                 new RolloutStatus.Aborted("ann", AT),
@@ -72,7 +79,16 @@ final class States {
                 new NodeState.Ready(3),
                 new NodeState.Working(2, Phase.JOIN, 4, "n2", Optional.of("n2"), AT, later),
                 new NodeState.Working(2, Phase.STOP, 1, "n1", Optional.empty(), AT, later),
-                new NodeState.Gating(5, Phase.VERIFY, GatePurpose.VERIFY, 2, AT, Optional.of(later), AT, List.of()),
+                new NodeState.Gating(
+                        5,
+                        Phase.VERIFY,
+                        GatePurpose.VERIFY,
+                        2,
+                        AT,
+                        Optional.of(later),
+                        AT,
+                        List.of(),
+                        GateTrace.none()),
                 new NodeState.Gating(
                         5, Phase.DRAIN, GatePurpose.TAKE_OUT, 1, AT, Optional.empty(), AT, List.of("no"), trace(later)),
                 new NodeState.Stuck(1, Phase.LEAVE, 2, Optional.of(GatePurpose.LEAVE)),
@@ -267,7 +283,8 @@ final class States {
                     10,
                     "it ended with 1",
                     new TreeMap<>(Map.of("backup.sha256", "b".repeat(64), "a", "1")),
-                    outcome == Outcome.FAILED));
+                    outcome == Outcome.FAILED,
+                    false));
         }
         for (GatePurpose gate : EnumSet.range(GatePurpose.TAKE_OUT, GatePurpose.VERIFY)) {
             all.add(new StepRecord(
@@ -284,6 +301,7 @@ final class States {
                     0,
                     "",
                     new TreeMap<>(),
+                    false,
                     false));
         }
         return all;

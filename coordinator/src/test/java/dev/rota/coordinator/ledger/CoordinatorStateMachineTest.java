@@ -258,7 +258,8 @@ class CoordinatorStateMachineTest {
                         false,
                         up.artifact(),
                         up.undo(),
-                        up.rollbackPath()));
+                        up.rollbackPath(),
+                        Optional.empty()));
         apply(new Entry.PlanMade("", down));
         CoordinatorStateMachine.Outcome outcome = CoordinatorStateMachine.apply(state, start("", "r1", down));
         assertThat(outcome).isInstanceOfSatisfying(Rejected.class, r -> {
@@ -299,7 +300,7 @@ class CoordinatorStateMachineTest {
                 });
         Drive leaving = Drive.of(shop()).untilWorking("n1", Phase.LEAVE);
         assertThat(PendingEffects.of(leaving.rollout()))
-                .containsExactly(
-                        new Effect.RunStep(leaving.key("n1"), "n2", Optional.of("n2"), Duration.ofSeconds(20), false));
+                .containsExactly(new Effect.RunStep(
+                        leaving.key("n1"), "n2", Optional.of("n2"), Duration.ofSeconds(20), false, false));
     }
 }

@@ -450,7 +450,9 @@ final class AdmissionTest {
                 false,
                 PlanDefaults.NONE,
                 approval,
-                review ? ReviewRule.REQUIRED : ReviewRule.OPTIONAL);
+                review ? ReviewRule.REQUIRED : ReviewRule.OPTIONAL,
+                Optional.empty(),
+                false);
         config.use(new ClusterConfig.Settings(
                 config.settings().inventory(),
                 config.recipes(),

@@ -93,7 +93,7 @@ class MissedHazardTest {
     }
 
     private Plan rollback(boolean acceptLoss) {
-        var operation = new OperationRequest.Rollback("chat", new DataLossPolicy(acceptLoss, false));
+        var operation = new OperationRequest.Rollback("chat", new DataLossPolicy(acceptLoss, false), false);
         return plan(new PlanRequest("chat", operation, chat.request().options(), false));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.ledger.Entry;
@@ -279,7 +280,17 @@ class SelfUpgradeTest {
 
     @Test
     void needsApprovalIfAnyClusterDoes() throws Exception {
-        fleet.settings.put("chat", new ClusterChecks(Optional.empty(), List.of(), false, PlanDefaults.NONE, true));
+        fleet.settings.put(
+                "chat",
+                new ClusterChecks(
+                        Optional.empty(),
+                        List.of(),
+                        false,
+                        PlanDefaults.NONE,
+                        true,
+                        ReviewRule.OPTIONAL,
+                        Optional.empty(),
+                        false));
         fleet.elect("c1");
         Plan plan = plan(request());
 

@@ -130,7 +130,7 @@ class SurveyedRolloutTest {
                         "",
                         new PlanRequest(
                                 "chat",
-                                new OperationRequest.Rollback("chat", new DataLossPolicy(true, false)),
+                                new OperationRequest.Rollback("chat", new DataLossPolicy(true, false), false),
                                 shop.request().options(),
                                 false),
                         "ann")

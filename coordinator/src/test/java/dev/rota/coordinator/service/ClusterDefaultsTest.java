@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.RolloutOptions.GateOverrides;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -55,7 +56,17 @@ final class ClusterDefaultsTest {
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         shop = new Shop(
-                directory, UnaryOperator.identity(), new ClusterChecks(Optional.empty(), List.of(), false, STORED));
+                directory,
+                UnaryOperator.identity(),
+                new ClusterChecks(
+                        Optional.empty(),
+                        List.of(),
+                        false,
+                        STORED,
+                        false,
+                        ReviewRule.OPTIONAL,
+                        Optional.empty(),
+                        false));
         api = ShopCalls.api(shop);
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.runtime.Shop;
 import dev.rota.coordinator.security.Identity;
@@ -51,7 +53,15 @@ final class FinalizeServiceTest {
         shop = new Shop(
                 directory,
                 recipe -> recipe.replace("\n  stage:", "\n  finalize: {do: [{run: [\"/bin/finalize\"]}]}\n  stage:"),
-                new ClusterChecks(Optional.empty(), List.of(), true));
+                new ClusterChecks(
+                        Optional.empty(),
+                        List.of(),
+                        true,
+                        PlanDefaults.NONE,
+                        false,
+                        ReviewRule.OPTIONAL,
+                        Optional.empty(),
+                        false));
         api = ShopCalls.api(shop);
     }
 

@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -84,7 +85,9 @@ final class Backwards {
                 List.of(new RolloutSummary.Done(
                         "r0.1", done.hops().get(0), EnumSet.allOf(Phase.class), List.of(names), saved, List.of())),
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                Set.of(),
+                Set.of());
         PlanResult result = RollbackPlanner.plan(now.inputs(), now.request(), past, new DataLossPolicy(true, false));
         if (!(result instanceof PlanResult.Planned planned)) {
             throw new AssertionError("no plan: " + result);

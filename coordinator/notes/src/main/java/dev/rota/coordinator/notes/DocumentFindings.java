@@ -145,7 +145,8 @@ final class DocumentFindings {
                         intro(blocks.get(at)).stream().map(Condition::text).toList(),
                         timings.of(blocks.get(at).unit()),
                         timings.optional(blocks.get(at).unit()),
-                        Optional.of(sql));
+                        Optional.of(sql),
+                        Optional.empty());
                 findings.add(finding);
                 verdicts.statements(finding, blocks.get(at), relation);
             }
@@ -400,6 +401,7 @@ final class DocumentFindings {
                 conditions,
                 Timings.timing(sentence.text()),
                 Timings.isOptional(sentence.text()),
+                Optional.empty(),
                 Optional.empty());
     }
 

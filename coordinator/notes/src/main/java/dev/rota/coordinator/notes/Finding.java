@@ -38,34 +38,6 @@ public record Finding(
         conditions = List.copyOf(conditions);
     }
 
-    /** A finding that is neither an action nor advice. */
-    public Finding(
-            Kind kind,
-            String file,
-            int firstLine,
-            int lastLine,
-            List<String> headings,
-            String quote,
-            String rule,
-            List<String> conditions,
-            Optional<Timing> timing,
-            boolean optional,
-            Optional<SqlBlock> sql) {
-        this(
-                kind,
-                file,
-                firstLine,
-                lastLine,
-                headings,
-                quote,
-                rule,
-                conditions,
-                timing,
-                optional,
-                sql,
-                Optional.empty());
-    }
-
     public enum Kind {
         BAN("ban"),
         CONDITIONAL_BAN("conditional-ban"),

@@ -31,10 +31,6 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         skippedFiles = List.copyOf(skippedFiles);
     }
 
-    public ParsedNotes(List<Document> documents, List<Note.Unreadable> unreadable) {
-        this(documents, unreadable, List.of());
-    }
-
     /**
      * A file or an include that was not read. It does not change the verdict, but an operator should read it.
      *

@@ -54,49 +54,6 @@ public record NodeObservation(
         problems = List.copyOf(problems);
     }
 
-    /** An observation of a product without roles and shards. */
-    public NodeObservation(
-            String node,
-            Instant at,
-            String member,
-            Optional<Version> version,
-            String artifactSha256,
-            boolean healthy,
-            String unhealthyReason,
-            Optional<List<String>> members,
-            Optional<SortedMap<String, String>> replicas,
-            long diskFreeBytes,
-            List<String> problems,
-            long productMs,
-            Optional<String> master,
-            Optional<Survey> survey,
-            Optional<List<String>> voters,
-            Optional<String> stopObjection,
-            Optional<String> notStopped,
-            Optional<SmokeReport> smoke) {
-        this(
-                node,
-                at,
-                member,
-                version,
-                artifactSha256,
-                healthy,
-                unhealthyReason,
-                members,
-                replicas,
-                diskFreeBytes,
-                problems,
-                productMs,
-                master,
-                survey,
-                voters,
-                stopObjection,
-                notStopped,
-                smoke,
-                GroupId.NONE,
-                List.of());
-    }
-
     /** An observation without a survey. */
     public NodeObservation(
             String node,
@@ -126,44 +83,13 @@ public record NodeObservation(
                 problems,
                 productMs,
                 master,
-                Optional.empty());
-    }
-
-    /** An observation without the results of the pre-stop queries and smoke tests. */
-    public NodeObservation(
-            String node,
-            Instant at,
-            String member,
-            Optional<Version> version,
-            String artifactSha256,
-            boolean healthy,
-            String unhealthyReason,
-            Optional<List<String>> members,
-            Optional<SortedMap<String, String>> replicas,
-            long diskFreeBytes,
-            List<String> problems,
-            long productMs,
-            Optional<String> master,
-            Optional<Survey> survey) {
-        this(
-                node,
-                at,
-                member,
-                version,
-                artifactSha256,
-                healthy,
-                unhealthyReason,
-                members,
-                replicas,
-                diskFreeBytes,
-                problems,
-                productMs,
-                master,
-                survey,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                GroupId.NONE,
+                List.of());
     }
 
     /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */

@@ -29,14 +29,4 @@ public record Survey(
         warnings = List.copyOf(warnings);
         rollbackVersions = List.copyOf(rollbackVersions);
     }
-
-    /** Creates the survey of a node that cannot determine its installed release. */
-    public Survey(
-            Map<String, String> facts,
-            List<String> warnings,
-            String error,
-            String rollbackObstacle,
-            List<Version> rollbackVersions) {
-        this(facts, warnings, error, rollbackObstacle, rollbackVersions, Optional.empty());
-    }
 }

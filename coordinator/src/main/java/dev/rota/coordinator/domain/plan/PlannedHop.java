@@ -39,34 +39,6 @@ public record PlannedHop(
         undo = List.copyOf(undo);
     }
 
-    /** Creates a hop that is not a rollback. */
-    public PlannedHop(
-            Version from,
-            Version to,
-            int firstBatch,
-            Mode mode,
-            FullStop strategy,
-            List<Reason> reasons,
-            List<String> migrations,
-            boolean downgrade,
-            Release.ArtifactRef artifact,
-            List<RollbackNote> undo,
-            RollbackPath wayBack) {
-        this(
-                from,
-                to,
-                firstBatch,
-                mode,
-                strategy,
-                reasons,
-                migrations,
-                downgrade,
-                artifact,
-                undo,
-                wayBack,
-                Optional.empty());
-    }
-
     /** Whether it is a rollback or restore to a release that the nodes have on disk and the catalogue lacks. */
     public boolean usesLocalRelease() {
         return rollbackOf.filter(t -> t.restores() || !from.equals(to)).isPresent()

@@ -49,7 +49,8 @@ public final class FinalizePlanner {
                 upgraded.downgrade(),
                 upgraded.artifact(),
                 List.of(new RollbackNote(false, "finalization cannot be undone", Optional.empty())),
-                RollbackPath.NONE);
+                RollbackPath.NONE,
+                Optional.empty());
         return new PlanResult.Planned(
                 new PlanBuilder(in.cluster(), in.recipe(), in::member, RolloutOptions.DEFAULT, in.now(), in.by())
                         .build(

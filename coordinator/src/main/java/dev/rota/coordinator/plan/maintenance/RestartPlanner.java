@@ -192,7 +192,8 @@ public final class RestartPlanner {
                 false,
                 artifact,
                 undo(stop),
-                new RollbackPath(back, known, true));
+                new RollbackPath(back, known, true),
+                Optional.empty());
     }
 
     /** The manual step to suspend other package updaters. It is due before the first node leaves service. */

@@ -71,32 +71,7 @@ public final class RepairPlanner {
             Instant now,
             String by,
             ClusterData data,
-            Map<String, String> failedRollbacks) {
-        /** For a cluster without a data record. */
-        public Inputs(
-                Inventory.Cluster cluster,
-                Recipe recipe,
-                Collection<Release> releases,
-                List<Compensation> leftOver,
-                Map<String, Version> untouched,
-                Map<String, Version> installed,
-                Map<String, NodeObservation> observations,
-                Instant now,
-                String by) {
-            this(
-                    cluster,
-                    recipe,
-                    releases,
-                    leftOver,
-                    untouched,
-                    installed,
-                    observations,
-                    now,
-                    by,
-                    ClusterData.UNKNOWN,
-                    Map.of());
-        }
-    }
+            Map<String, String> failedRollbacks) {}
 
     /** A compensation that stays pending, with the reason. */
     public record Kept(Compensation compensation, String why) {}
@@ -302,7 +277,8 @@ public final class RepairPlanner {
                 false,
                 artifact(proven),
                 List.of(),
-                RollbackPath.NONE);
+                RollbackPath.NONE,
+                Optional.empty());
         return new PlanBuilder(
                         in.cluster(), in.recipe(), n -> member(n, proven), RolloutOptions.DEFAULT, in.now(), in.by())
                 .topology(topology())

@@ -48,18 +48,6 @@ public record RolloutSummary(
         bypassed = Set.copyOf(bypassed);
     }
 
-    /** Creates a summary without departed or bypassed nodes. */
-    public RolloutSummary(
-            String id,
-            Plan plan,
-            Optional<String> state,
-            Optional<String> later,
-            List<Done> hops,
-            Map<String, Version> left,
-            Optional<String> halfChangedBy) {
-        this(id, plan, state, later, hops, left, halfChangedBy, Set.of(), Set.of());
-    }
-
     /**
      * The progress of one hop.
      *

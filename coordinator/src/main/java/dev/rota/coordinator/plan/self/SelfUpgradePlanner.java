@@ -160,6 +160,7 @@ public final class SelfUpgradePlanner {
                 release.artifact(),
                 List.of(new RollbackNote(false, Operation.SelfUpgrade.ONE_WAY, Optional.empty())),
                 new RollbackPath(
-                        List.of(), Optional.empty(), false, false, Operation.SelfUpgrade.ONE_WAY, false, false));
+                        List.of(), Optional.empty(), false, false, Operation.SelfUpgrade.ONE_WAY, false, false),
+                Optional.empty());
     }
 }

@@ -315,7 +315,8 @@ final class HopPlanner {
                 hop.change() == Change.DOWNGRADE,
                 target.artifact(),
                 RollbackNotes.of(in, hop, decision.mode(), read, own, obstacle, converts),
-                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, converts)));
+                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, converts),
+                Optional.empty()));
         return Optional.empty();
     }
 

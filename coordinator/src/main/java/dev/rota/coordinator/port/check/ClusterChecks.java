@@ -34,31 +34,8 @@ public record ClusterChecks(
         blockers = List.copyOf(blockers);
     }
 
-    public ClusterChecks(
-            Optional<Probe> probe,
-            List<Blocker> blockers,
-            boolean quorum,
-            PlanDefaults defaults,
-            boolean approval,
-            ReviewRule review) {
-        this(probe, blockers, quorum, defaults, approval, review, Optional.empty(), false);
-    }
-
-    public ClusterChecks(
-            Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval) {
-        this(probe, blockers, quorum, defaults, approval, ReviewRule.OPTIONAL);
-    }
-
-    public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults) {
-        this(probe, blockers, quorum, defaults, false);
-    }
-
-    public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum) {
-        this(probe, blockers, quorum, PlanDefaults.NONE);
-    }
-
     public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers) {
-        this(probe, blockers, false);
+        this(probe, blockers, false, PlanDefaults.NONE, false, ReviewRule.OPTIONAL, Optional.empty(), false);
     }
 
     public static ClusterChecks none() {

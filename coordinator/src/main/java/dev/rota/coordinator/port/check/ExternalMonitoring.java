@@ -20,13 +20,8 @@ public record ExternalMonitoring(
         commands = Map.copyOf(commands);
     }
 
-    public ExternalMonitoring(
-            ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands) {
-        this(checks, clusters, commands, ReviewRule.OPTIONAL);
-    }
-
     public ExternalMonitoring(ExternalChecks checks, Map<String, ClusterChecks> clusters) {
-        this(checks, clusters, Map.of());
+        this(checks, clusters, Map.of(), ReviewRule.OPTIONAL);
     }
 
     /** No checks or commands. */

@@ -326,7 +326,8 @@ enum StepGate implements GateStrategy {
                 0,
                 "",
                 SmokeEvaluation.passingFacts(s, g, view),
-                PendingEffects.rollsBack(s, node, g.step()));
+                PendingEffects.rollsBack(s, node, g.step()),
+                false);
     }
 
     private static boolean asksProduct(Plan plan) {

@@ -148,7 +148,8 @@ final class StepResultHandler {
     /** The hold for a step that failed, has no result, or finished too late. */
     private static Held hold(StepRecord step, StepReport r, Instant now) {
         if (step.unknown()) {
-            return new Held(r.code(), step.node(), step.phase(), r.message(), List.of(), now, Optional.empty());
+            return new Held(
+                    r.code(), step.node(), step.phase(), r.message(), List.of(), now, Optional.empty(), List.of());
         }
         if (r.outcome() == StepReport.Outcome.DONE) {
             String sentence = "the " + step.phase().label() + " step of " + step.node()

@@ -15,12 +15,7 @@ public sealed interface Effect {
      * @param undo whether the step is the compensation of its phase
      */
     record RunStep(StepKey key, String executor, Optional<String> peer, Duration within, boolean back, boolean undo)
-            implements Effect {
-        /** Creates a step that is not a compensation. */
-        public RunStep(StepKey key, String executor, Optional<String> peer, Duration within, boolean back) {
-            this(key, executor, peer, within, back, false);
-        }
-    }
+            implements Effect {}
 
     /**
      * Observes the cluster for a node's gate, no earlier than {@code notBefore}.

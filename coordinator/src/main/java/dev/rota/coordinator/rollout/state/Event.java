@@ -75,11 +75,6 @@ public sealed interface Event {
             view = Collections.unmodifiableSortedMap(new TreeMap<>(view));
         }
 
-        public GateObserved(
-                String node, GatePurpose purpose, int attempt, SortedMap<String, NodeObservation> view, Instant at) {
-            this(node, purpose, attempt, view, ExternalCheckResults.none(), at);
-        }
-
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.looked(this);

@@ -97,19 +97,6 @@ public sealed interface NodeState {
             evidence = List.copyOf(evidence);
         }
 
-        /** Creates a gate with an empty trace. */
-        public Gating(
-                int step,
-                Phase phase,
-                GatePurpose purpose,
-                int attempt,
-                Instant since,
-                Optional<Instant> passingSince,
-                Instant failingSince,
-                List<String> evidence) {
-            this(step, phase, purpose, attempt, since, passingSince, failingSince, evidence, GateTrace.none());
-        }
-
         /** Opens a gate that has not been evaluated yet. */
         static Gating begin(int step, Phase phase, GatePurpose purpose, int attempt, Instant now) {
             return new Gating(step, phase, purpose, attempt, now, Optional.empty(), now, List.of(), GateTrace.none());

@@ -98,19 +98,8 @@ public sealed interface RolloutStatus {
             faulty = List.copyOf(faulty);
         }
 
-        public Held(
-                String code,
-                String node,
-                Phase phase,
-                String sentence,
-                List<String> evidence,
-                Instant since,
-                Optional<Stopping> asked) {
-            this(code, node, phase, sentence, evidence, since, asked, List.of());
-        }
-
         public Held(HoldCode code, String node, Phase phase, String sentence, List<String> evidence, Instant since) {
-            this(code.name(), node, phase, sentence, evidence, since, Optional.empty());
+            this(code.name(), node, phase, sentence, evidence, since, Optional.empty(), List.of());
         }
 
         /** Whether it has that code. Codes are kept as text, so a hold decided by a newer leader can still be replayed. */
@@ -142,10 +131,6 @@ public sealed interface RolloutStatus {
     record Unconfirmed(List<String> open, Instant since, Optional<Stopping> asked) implements RolloutStatus {
         public Unconfirmed {
             open = List.copyOf(open);
-        }
-
-        public Unconfirmed(List<String> open, Instant since) {
-            this(open, since, Optional.empty());
         }
 
         @Override

@@ -45,40 +45,6 @@ public record StepRecord(
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     }
 
-    /** Creates the record of a gate, or of a step that is not a compensation. */
-    public StepRecord(
-            int batch,
-            String node,
-            Phase phase,
-            Optional<GatePurpose> gate,
-            int attempt,
-            String executor,
-            StepReport.Outcome outcome,
-            Instant startedAt,
-            Instant finishedAt,
-            long commandMs,
-            long waitMs,
-            String message,
-            SortedMap<String, String> facts,
-            boolean back) {
-        this(
-                batch,
-                node,
-                phase,
-                gate,
-                attempt,
-                executor,
-                outcome,
-                startedAt,
-                finishedAt,
-                commandMs,
-                waitMs,
-                message,
-                facts,
-                back,
-                false);
-    }
-
     public StepRecord withFact(String name, String value) {
         return withFacts(ImmutableSorted.with(facts, name, value));
     }

@@ -105,6 +105,7 @@ public final class MetricEvaluation {
                     observedMs,
                     "",
                     facts,
+                    false,
                     false));
         }
         return s;

@@ -262,6 +262,7 @@ public final class SmokeEvaluation {
                     0,
                     "",
                     node.equals(holder) ? facts : new TreeMap<>(),
+                    false,
                     false));
         }
         return s;

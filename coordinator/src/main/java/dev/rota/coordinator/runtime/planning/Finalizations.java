@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.planning;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -102,7 +103,11 @@ public final class Finalizations {
                 List.of(),
                 clock.now(),
                 by,
-                new MonitoringInputs(Optional.empty(), List.of(), Optional.empty()));
+                new MonitoringInputs(Optional.empty(), List.of(), Optional.empty()),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                ClusterData.UNKNOWN);
         PlanResult result = FinalizePlanner.plan(in, upgrade.id(), upgrade.hop());
         if (result instanceof PlanResult.Refused refused) {
             throw Refusal.of(refused);

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.MonitoringInputs;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -83,6 +85,10 @@ public final class NeighbourSurveys {
                         List.of(),
                         clock.now(),
                         "",
-                        MonitoringInputs.none()));
+                        MonitoringInputs.none(),
+                        Map.of(),
+                        List.of(),
+                        Optional.empty(),
+                        ClusterData.UNKNOWN));
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.quorum;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
@@ -146,6 +147,8 @@ public final class RotaObserver {
                 Optional.of(voters),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                GroupId.NONE,
+                List.of());
     }
 }

@@ -15,7 +15,8 @@ class StatusCodecTest {
     private static final Instant AT = Instant.parse("2026-01-05T22:00:00.123456Z");
 
     private static RolloutStatus held(Optional<RolloutStatus.Stopping> asked) {
-        return new RolloutStatus.Held("EXIT", "n1", Phase.STOP, "it ended with 1", List.of("line 1"), AT, asked);
+        return new RolloutStatus.Held(
+                "EXIT", "n1", Phase.STOP, "it ended with 1", List.of("line 1"), AT, asked, List.of());
     }
 
     @ParameterizedTest

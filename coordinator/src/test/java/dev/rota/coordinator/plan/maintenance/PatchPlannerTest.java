@@ -8,6 +8,7 @@ import dev.rota.coordinator.codec.domain.StoredPlans;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModule.Change;
@@ -250,7 +251,9 @@ class PatchPlannerTest {
                 Map.of(),
                 s.situation().inputs().observations(),
                 Situation.T0,
-                "ann"));
+                "ann",
+                ClusterData.UNKNOWN,
+                Map.of()));
 
         Plan plan = PlanCodec.address(result.plan().orElseThrow());
         assertThat(lines(plan)).containsExactly("n2 undo stage");

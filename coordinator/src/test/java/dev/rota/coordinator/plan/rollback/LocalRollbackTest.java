@@ -16,6 +16,7 @@ import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rollbacks to a release that was installed before Rota and is not in the catalogue. */
 class LocalRollbackTest {
-    private static final Survey KEPT = new Survey(FACTS, List.of("2 rooms"), "", "", List.of(Version.parse("23.1.0")));
+    private static final Survey KEPT =
+            new Survey(FACTS, List.of("2 rooms"), "", "", List.of(Version.parse("23.1.0")), Optional.empty());
 
     private static Situation observed(Drive d) {
         Situation s = withNote("");
@@ -181,7 +184,9 @@ class LocalRollbackTest {
                         RolloutHistory.installed(d.state(), "chat"),
                         in.observations(),
                         d.now(),
-                        "ann"))
+                        "ann",
+                        ClusterData.UNKNOWN,
+                        Map.of()))
                 .plan()
                 .orElseThrow();
         assertThat(lanes(plan)).containsExactly("n2 start verify undrain");

@@ -9,6 +9,7 @@ import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -240,8 +241,8 @@ class RecoveryTest {
     @Test
     void anAdoptedReleaseIsPreferredToTheCatalogue() {
         Drive d = upgrade("downgrade", Mode.SOFT).until(r -> r.status().ended());
-        Situation s =
-                now("downgrade", d).surveyed(new Survey(Map.of(), List.of(), "", "", List.of(Version.parse("1.0"))));
+        Situation s = now("downgrade", d)
+                .surveyed(new Survey(Map.of(), List.of(), "", "", List.of(Version.parse("1.0")), Optional.empty()));
 
         assertThat(planned(rollback(s, d, Drive.ID)).hops().get(0).usesLocalRelease())
                 .isTrue();
@@ -297,7 +298,9 @@ class RecoveryTest {
                 RolloutHistory.installed(d.state(), "chat"),
                 in.observations(),
                 d.now(),
-                "ann"));
+                "ann",
+                ClusterData.UNKNOWN,
+                Map.of()));
     }
 
     private static Situation allDown(String traits) {

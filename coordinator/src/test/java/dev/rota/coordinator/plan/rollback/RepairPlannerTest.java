@@ -10,6 +10,7 @@ import dev.rota.coordinator.codec.domain.StoredPlans;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -92,7 +93,9 @@ class RepairPlannerTest {
                 Map.of(),
                 view,
                 Situation.T0,
-                "ann"));
+                "ann",
+                ClusterData.UNKNOWN,
+                Map.of()));
     }
 
     private static List<String> steps(Plan plan) {

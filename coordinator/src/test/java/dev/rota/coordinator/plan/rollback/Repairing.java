@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan.rollback;
 
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
@@ -37,8 +38,8 @@ final class Repairing {
                     d.apply(new Entry.RolloutChanged("", id, r.revision(), done));
                     break;
                 } else if (e.getValue() instanceof Gating g) {
-                    Event looked =
-                            new Event.GateObserved(e.getKey(), g.purpose(), g.attempt(), Drive.view(r, now), now);
+                    Event looked = new Event.GateObserved(
+                            e.getKey(), g.purpose(), g.attempt(), Drive.view(r, now), ExternalCheckResults.none(), now);
                     d.apply(new Entry.RolloutChanged("", id, r.revision(), looked));
                     break;
                 }

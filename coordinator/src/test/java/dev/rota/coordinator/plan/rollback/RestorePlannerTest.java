@@ -8,6 +8,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.StoredPlans;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.Budget;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
@@ -212,7 +213,11 @@ class RestorePlannerTest {
                         in.failed(),
                         in.now(),
                         in.by(),
-                        outlook),
+                        outlook,
+                        Map.of(),
+                        List.of(),
+                        Optional.empty(),
+                        ClusterData.UNKNOWN),
                 PlanRequests.like(q)
                         .options(RolloutOptions.DEFAULT.with(new MonitoringPolicy(
                                 Optional.empty(),

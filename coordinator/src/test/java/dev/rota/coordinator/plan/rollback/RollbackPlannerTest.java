@@ -81,7 +81,9 @@ class RollbackPlannerTest {
                     Optional.empty(),
                     List.of(new RolloutSummary.Done("chat-7.1", hop, Set.copyOf(done), started, saved, List.of())),
                     Map.of(),
-                    Optional.empty());
+                    Optional.empty(),
+                    Set.of(),
+                    Set.of());
         }
 
         PlanResult back(RolloutSummary past) {
@@ -243,7 +245,9 @@ class RollbackPlannerTest {
                 Optional.empty(),
                 List.of(first.hops().get(0), last),
                 Map.of(),
-                Optional.empty()));
+                Optional.empty(),
+                Set.of(),
+                Set.of()));
 
         assertThat(plan.hops()).singleElement().satisfies(hop -> {
             assertThat(hop.from() + " to " + hop.to()).isEqualTo("1.2 to 1.0");
@@ -291,7 +295,15 @@ class RollbackPlannerTest {
 
     private static RolloutSummary left(RolloutSummary past, Map<String, Version> left) {
         return new RolloutSummary(
-                past.id(), past.plan(), past.state(), past.later(), past.hops(), left, Optional.empty());
+                past.id(),
+                past.plan(),
+                past.state(),
+                past.later(),
+                past.hops(),
+                left,
+                Optional.empty(),
+                Set.of(),
+                Set.of());
     }
 
     @Test
@@ -434,7 +446,9 @@ class RollbackPlannerTest {
                                 Optional.empty(),
                                 past.hops(),
                                 Map.of(),
-                                Optional.empty()))
+                                Optional.empty(),
+                                Set.of(),
+                                Set.of()))
                         .code())
                 .isEqualTo("NOT_ENDED");
         PlanResult.Refused old = story.refused(new RolloutSummary(
@@ -444,7 +458,9 @@ class RollbackPlannerTest {
                 Optional.of("chat-8"),
                 past.hops(),
                 Map.of(),
-                Optional.empty()));
+                Optional.empty(),
+                Set.of(),
+                Set.of()));
         assertThat(old.code()).isEqualTo("ROLLOUT_TOO_OLD");
         assertThat(old.sentence()).contains("chat-8", "roll back chat-8 first");
     }

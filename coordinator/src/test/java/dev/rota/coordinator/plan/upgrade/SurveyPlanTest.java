@@ -28,9 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SurveyPlanTest {
-    private static final Survey FAILED = new Survey(Map.of(), List.of(), "timed out", "", List.of());
+    private static final Survey FAILED = new Survey(Map.of(), List.of(), "timed out", "", List.of(), Optional.empty());
     private static final Survey NO_PACKAGES =
-            new Survey(Map.of(), List.of(), "", "the old packages are gone", List.of());
+            new Survey(Map.of(), List.of(), "", "the old packages are gone", List.of(), Optional.empty());
 
     private static Situation shop() {
         return Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3");
@@ -103,8 +103,8 @@ class SurveyPlanTest {
 
     @Test
     void aRefusalAfterAFailedDiscoveryNamesThatFirst() {
-        Survey survey =
-                new Survey(Map.of("unsupported_installation", "no unit"), List.of(), "timed out", "", List.of());
+        Survey survey = new Survey(
+                Map.of("unsupported_installation", "no unit"), List.of(), "timed out", "", List.of(), Optional.empty());
 
         assertThat(shop().surveyed("n2", survey).refused().sentence())
                 .isEqualTo("n2: timed out. If that was temporary, plan again. Otherwise: no unit");
@@ -132,7 +132,15 @@ class SurveyPlanTest {
     @Test
     void factsAndObstaclesMakeAPlanStaleAndWarningsDoNot() {
         Plan plan = shop().surveyed(storage("mnesia,mysql")).plan();
-        assertThat(change(plan, new Survey(Map.of("storage", "mysql,mnesia"), List.of("3 rooms"), "", "", List.of())))
+        assertThat(change(
+                        plan,
+                        new Survey(
+                                Map.of("storage", "mysql,mnesia"),
+                                List.of("3 rooms"),
+                                "",
+                                "",
+                                List.of(),
+                                Optional.empty())))
                 .isEmpty();
         assertThat(change(plan, storage("mysql"))).contains("storage was mnesia,mysql and is now mysql on n1");
         assertThat(change(plan, FAILED).orElseThrow()).contains("timed out");
@@ -141,7 +149,7 @@ class SurveyPlanTest {
 
     @Test
     void onlyNodesThatAreStoppedWarn() {
-        Survey rooms = new Survey(Map.of(), List.of("2 rooms"), "", "", List.of());
+        Survey rooms = new Survey(Map.of(), List.of("2 rooms"), "", "", List.of(), Optional.empty());
         assertThat(shop().runs("n1", "23.04").surveyed(rooms).plan().evidence().warnings())
                 .containsExactly(
                         "n2: 2 rooms", "n3: 2 rooms", "the migration to 23.04 has already run, and is not repeated");

@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Golden;
@@ -106,7 +107,9 @@ class EngineTableTest {
                                 .isNotNull();
                     }
                     for (GatePurpose p : GatePurpose.values()) {
-                        assertThat(Engine.next(s, new Event.GateObserved(node, p, 1, strange, at)))
+                        assertThat(Engine.next(
+                                        s,
+                                        new Event.GateObserved(node, p, 1, strange, ExternalCheckResults.none(), at)))
                                 .isNotNull();
                     }
                 }

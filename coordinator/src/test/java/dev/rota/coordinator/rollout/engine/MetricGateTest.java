@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.MetricGate;
 import dev.rota.coordinator.domain.monitoring.MetricQuery;
 import dev.rota.coordinator.domain.monitoring.MetricResult;
@@ -191,7 +192,7 @@ class MetricGateTest {
     void anObservationWithoutResultsNeverPasses() {
         Drive d = drive(shop(), Watched.ERRORS).untilObserving("n1").wait(Duration.ofHours(1));
 
-        d.send(new Event.GateObserved("n1", GatePurpose.METRICS, 1, d.view(), d.now()));
+        d.send(new Event.GateObserved("n1", GatePurpose.METRICS, 1, d.view(), ExternalCheckResults.none(), d.now()));
 
         assertThat(d.rollout().node("n1")).isInstanceOf(NodeState.Gating.class);
         assertThat(verdicts(d.rollout())).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.BlockerPlan;
@@ -82,7 +83,7 @@ class MonitoringTest {
         Drive d = Drive.at(CoordinatorState.empty(), Situation.T0);
         d.apply(new Entry.InventoryDeclared(situation.inventory()));
         d.apply(new Entry.PlanMade("", plan));
-        d.apply(new Entry.RolloutStarted("", Drive.ID, plan.id(), "ann", d.now(), known));
+        d.apply(new Entry.RolloutStarted("", Drive.ID, plan.id(), "ann", d.now(), known, CalendarAdmission.FREE));
         return d;
     }
 

@@ -6,7 +6,9 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -653,7 +655,9 @@ public final class TransitionTable {
                         Map.of(),
                         in.observations(),
                         Situation.T0,
-                        "ann"))
+                        "ann",
+                        ClusterData.UNKNOWN,
+                        Map.of()))
                 .plan()
                 .orElseThrow();
     }
@@ -752,8 +756,13 @@ public final class TransitionTable {
                 new Event.StepReported(
                         new StepKey(s.id(), "n1", phase, attempt + 1), Drive.report(Outcome.DONE, false), now));
         all.put("gate passes", new Event.GateObserved("n1", gate, look, Drive.view(s, now), Drive.sight(s, now), now));
-        all.put("gate fails", new Event.GateObserved("n1", gate, look, new TreeMap<>(), since(n).plusSeconds(2)));
-        all.put("gate fails too long", new Event.GateObserved("n1", gate, look, new TreeMap<>(), now));
+        all.put(
+                "gate fails",
+                new Event.GateObserved(
+                        "n1", gate, look, new TreeMap<>(), ExternalCheckResults.none(), since(n).plusSeconds(2)));
+        all.put(
+                "gate fails too long",
+                new Event.GateObserved("n1", gate, look, new TreeMap<>(), ExternalCheckResults.none(), now));
         all.put("time passes", new Event.TimePassed(since(n)));
         all.put(DEADLINE, new Event.TimePassed(now));
         all.put(

@@ -237,7 +237,10 @@ class StayingPlansTest {
         int before = agents.ran().size();
 
         Plan back = operations
-                .plan("back", request(new OperationRequest.Rollback(id, new DataLossPolicy(false, false))), "ann")
+                .plan(
+                        "back",
+                        request(new OperationRequest.Rollback(id, new DataLossPolicy(false, false), false)),
+                        "ann")
                 .join();
         runs(back);
 
@@ -250,7 +253,9 @@ class StayingPlansTest {
         assertThat(findings()).isEmpty();
         refused(
                 operations.plan(
-                        "more", request(new OperationRequest.Rollback(id, new DataLossPolicy(false, false))), "ann"),
+                        "more",
+                        request(new OperationRequest.Rollback(id, new DataLossPolicy(false, false), false)),
+                        "ann"),
                 "there is nothing to roll back");
     }
 
@@ -260,7 +265,10 @@ class StayingPlansTest {
         agents.cleanUp();
 
         Plan back = operations
-                .plan("back", request(new OperationRequest.Rollback(id, new DataLossPolicy(false, false))), "ann")
+                .plan(
+                        "back",
+                        request(new OperationRequest.Rollback(id, new DataLossPolicy(false, false), false)),
+                        "ann")
                 .join();
         String way =
                 coordinator.rollouts().apply("apply", back.id(), "ann").join().id();

@@ -21,6 +21,7 @@ import dev.rota.coordinator.domain.calendar.Scope;
 import dev.rota.coordinator.domain.calendar.Window;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.notes.NoteSource;
@@ -149,7 +150,8 @@ class ScriptRunnerTest {
                 new ExternalMonitoring(
                         (check, timeout, answer) -> answer.accept(answer((Check.Run) check)),
                         Map.of(),
-                        Map.of("backup", command("backup"), "full", command("full"))));
+                        Map.of("backup", command("backup"), "full", command("full")),
+                        ReviewRule.OPTIONAL));
         coordinator.start();
         if (agents == null) {
             String recipe = RecipeLoader.load(RECIPE, "shop").digest();

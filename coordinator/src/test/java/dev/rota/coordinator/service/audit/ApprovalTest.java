@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.access.Revocation;
+import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
@@ -62,7 +63,15 @@ final class ApprovalTest {
         site = new AuditedShop(
                 directory,
                 recipe -> recipe.replace("\n  stage:", "\n  finalize: {do: [{run: [\"/bin/finalize\"]}]}\n  stage:"),
-                new ClusterChecks(Optional.empty(), List.of(), false, PlanDefaults.NONE, true));
+                new ClusterChecks(
+                        Optional.empty(),
+                        List.of(),
+                        false,
+                        PlanDefaults.NONE,
+                        true,
+                        ReviewRule.OPTIONAL,
+                        Optional.empty(),
+                        false));
     }
 
     @AfterEach

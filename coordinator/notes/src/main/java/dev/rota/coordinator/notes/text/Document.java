@@ -39,23 +39,12 @@ public record Document(
 
     /** The markup format of a note. */
     public enum Format {
-        MARKDOWN("markdown"),
-        MDX("MDX"),
-        RESTRUCTURED_TEXT("reStructuredText"),
-        ASCIIDOC("AsciiDoc"),
-        HTML("HTML"),
-        DOCBOOK("DocBook"),
-        PLAIN("plain text");
-
-        private final String label;
-
-        Format(String label) {
-            this.label = label;
-        }
-
-        /** Its name in reports. */
-        public String label() {
-            return label;
-        }
+        MARKDOWN,
+        MDX,
+        RESTRUCTURED_TEXT,
+        ASCIIDOC,
+        HTML,
+        DOCBOOK,
+        PLAIN
     }
 }
