@@ -2,7 +2,6 @@ package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ArtifactSource;
-import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
@@ -105,12 +104,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     /** Starts connecting in the background. */
     public void start(JobManager steps, ContextFactory contexts, ExecutorService pool, Clock time) {
-        start(
-                steps,
-                contexts,
-                sender -> new RehearsalManager(steps, terms, RehearsalSettings.DEFAULT, sender),
-                pool,
-                time);
+        start(steps, contexts, sender -> new RehearsalManager(steps, terms, sender), pool, time);
     }
 
     /** Starts connecting with a custom rehearsal manager, whose factory receives the message sender. */

@@ -61,6 +61,10 @@ public final class RehearsalManager {
         }
     }
 
+    public RehearsalManager(JobManager jobs, TermStore terms, Consumer<AgentMessage> sender) {
+        this(jobs, terms, RehearsalSettings.DEFAULT, sender);
+    }
+
     /**
      * Deletes what earlier agent processes have left, in the background.
      *

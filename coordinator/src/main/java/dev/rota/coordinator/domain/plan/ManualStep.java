@@ -1,12 +1,12 @@
 package dev.rota.coordinator.domain.plan;
 
-import com.google.common.base.Splitter;
 import dev.rota.coordinator.notes.Citation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A task that an operator must confirm before a rollout continues.
@@ -38,7 +38,9 @@ public record ManualStep(
 
     /** The SQL statements without delimiters; empty unless all of them can be run as they are written. */
     public List<String> statements() {
-        List<String> all = Splitter.on(";\n").omitEmptyStrings().splitToList(String.join("\n", lines) + "\n");
+        List<String> all = Stream.of((String.join("\n", lines) + "\n").split(";\n", -1))
+                .filter(text -> !text.isEmpty())
+                .toList();
         // The body of a procedure has delimiters of its own.
         return sql.filter(s -> s.runnable() == all.size()).isPresent() ? all : List.of();
     }
