@@ -73,4 +73,22 @@ class EjabberdChecksIT {
                     .orThrow("the restart");
         }
     }
+
+    @Test
+    void aStoppedMemberDoesNotHoldARollbackFromBackups(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_23_01, 3)) {
+            EjabberdOperator operator = new EjabberdOperator(cluster);
+            cluster.start(Map.of());
+            operator.seed();
+            cluster.addReleases();
+            operator.run("plan", "chat", "--to", "23.04").orThrow("the upgrade");
+            cluster.sh("n3", "systemctl stop ejabberd");
+
+            operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--from-backups", "--accept-loss")
+                    .orThrow("the rollback");
+
+            operator.assertIntact("23.01");
+        }
+    }
 }

@@ -28,6 +28,9 @@ public final class Values {
     /** The mode of the hop: {@code soft} or {@code full-stop}. */
     public static final String HOP_MODE = "hop.mode";
 
+    /** {@code yes} if the hop replaces the current data with a backup; otherwise empty. */
+    public static final String HOP_RESTORE = "hop.restore";
+
     /** See {@link #HOP_BACKUP}. */
     public static final String STOPPED_BACKUP = "stopped";
 
@@ -72,6 +75,7 @@ public final class Values {
             MIGRATION_ACCEPTED,
             HOP_BACKUP,
             HOP_MODE,
+            HOP_RESTORE,
             ROLLOUT_ID,
             HOP_ID,
             ARTIFACT_FILE,

@@ -244,7 +244,7 @@ phases:
     estimate: 2s
     do:
       - title: every persistent table has a full copy on another node
-        run: [sh, "${script.node}", secure]
+        run: [sh, "${script.node}", secure, "${hop.restore}"]
       - title: finish the requests in progress
         when: {balancer: .+, http_backend: .+}
         proxy: {haproxy: "${balancer}", authorization: "${balancer_authorization}", backend: "${http_backend}", server: "${balancer_server}", do: drain}

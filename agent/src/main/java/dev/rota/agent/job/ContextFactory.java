@@ -173,6 +173,7 @@ public record ContextFactory(
         order.getValuesMap().forEach(values::putIfAbsent);
         values.putIfAbsent(Values.MIGRATION_ACCEPTED, "");
         values.putIfAbsent(Values.HOP_MODE, "soft");
+        values.putIfAbsent(Values.HOP_RESTORE, "");
         values.putIfAbsent(Values.BACKUP_SHARED, "yes");
         values.put(Values.SQL_DIR, statements().toString());
         Optional<ArtifactRef> artifact = Optional.empty();

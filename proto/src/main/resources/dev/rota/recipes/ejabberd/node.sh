@@ -132,7 +132,8 @@ case $1 in
     sh "$ROTA_DATABASE" facts
     ;;
   secure)
-    if can_drain; then tables drain; fi
+    # A restore replaces all tables and forms the cluster anew, so stopped members are no obstacle.
+    if [ -z "$2" ] && can_drain; then tables drain; fi
     add_fence
     ;;
   close | move) if can_drain; then clients "$1"; fi ;;

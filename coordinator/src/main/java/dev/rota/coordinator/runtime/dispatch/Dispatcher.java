@@ -20,6 +20,7 @@ import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.port.AgentLinks;
@@ -475,6 +476,9 @@ public final class Dispatcher {
         }
         v.put(Values.HOP_BACKUP, backup(plan, hop));
         v.put(Values.HOP_MODE, hop.mode().label());
+        v.put(
+                Values.HOP_RESTORE,
+                hop.rollbackOf().filter(RollbackSource::restores).isPresent() ? "yes" : "");
         v.put(
                 Values.BACKUP_SHARED,
                 plan.sharedBackupNode(hop).equals(Optional.of(step.key().node())) ? "yes" : "");
