@@ -54,7 +54,7 @@ final class PlanPages {
                 .setTo(visit.field("to"))
                 .setAllowDowngrade(!visit.field("allow-downgrade").isEmpty())
                 .setRollbackOf(visit.field("rollback-of"))
-                .setAcceptLoss(!visit.field("accept-loss").isEmpty())
+                .setAcceptLoss(visit.field("accept-loss").equals("on"))
                 .setCanaryCount(visit.number("canary"))
                 .setPauseAfterCanary(!visit.field("pause-after").isEmpty())
                 .setMaxUnavailable(visit.number("max-unavailable"))
