@@ -87,11 +87,16 @@ public final class RolloutHistory {
                                 .toList(),
                 left(succession.attempts().stream().reduce(state, (a, b) -> b)),
                 succession.halfChangedBy(),
-                all.clusterFacts().leftOver(state.plan().cluster()).stream()
-                        .filter(c -> c.phase() == Phase.LEAVE)
-                        .map(Compensation::node)
-                        .collect(Collectors.toSet()),
-                bypassed(state));
+                leftOver(all, state, Phase.LEAVE),
+                bypassed(state),
+                leftOver(all, state, Phase.DRAIN));
+    }
+
+    private static Set<String> leftOver(CoordinatorState all, RolloutState state, Phase phase) {
+        return all.clusterFacts().leftOver(state.plan().cluster()).stream()
+                .filter(c -> c.phase() == phase)
+                .map(Compensation::node)
+                .collect(Collectors.toSet());
     }
 
     /** Corrects a hop by the data record: replaced machines lose their backups, and an evicted rollout's finalize phase counts. */

@@ -87,6 +87,7 @@ final class Backwards {
                 Map.of(),
                 Optional.empty(),
                 Set.of(),
+                Set.of(),
                 Set.of());
         PlanResult result = RollbackPlanner.plan(now.inputs(), now.request(), past, new DataLossPolicy(true, false));
         if (!(result instanceof PlanResult.Planned planned)) {

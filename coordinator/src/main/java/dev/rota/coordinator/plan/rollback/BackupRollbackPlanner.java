@@ -155,7 +155,9 @@ public final class BackupRollbackPlanner {
                 Stream.concat(others.stream(), Stream.of(firstUp)).toList(),
                 source,
                 in.cluster().nodes().stream()
-                        .filter(n -> !intact || standing.version(n).equals(release))
+                        .filter(n -> !intact
+                                || standing.version(n).equals(release)
+                                || past.drained().contains(n.name()))
                         .map(Inventory.Node::name)
                         .toList(),
                 Set.of(),

@@ -107,7 +107,7 @@ final class RecoveryPlanBuilder {
      * Lays out the batches of a hop.
      *
      * @param order the order in which nodes leave service; the last one starts first
-     * @param arrived nodes that already have the hop's target release
+     * @param unchecked nodes that are drained, or already have the hop's target release
      * @param reverted nodes that revert a migration
      * @param source where the release to install comes from
      * @param trial the node that is rolled back alone before a full stop
@@ -116,7 +116,7 @@ final class RecoveryPlanBuilder {
             Mode mode,
             List<String> order,
             RollbackSource hop,
-            List<String> arrived,
+            List<String> unchecked,
             Set<String> reverted,
             RollbackLayout.Source source,
             Optional<String> trial) {
@@ -129,7 +129,7 @@ final class RecoveryPlanBuilder {
                 new RollbackLayout.LeftOut(
                         notRestarted(in.stopped()),
                         notRestarted(broken),
-                        Set.copyOf(arrived),
+                        Set.copyOf(unchecked),
                         Set.copyOf(hop.detached()),
                         loss.now(),
                         source));

@@ -67,7 +67,7 @@ final class RollbackLayout {
      *
      * @param stopped nodes that are proven to be stopped, so there is nothing to drain
      * @param broken nodes whose product cannot be checked, and often cannot be backed up; their backup is read before it is restored
-     * @param arrived nodes that already have the previous release, and would be checked against the other one
+     * @param unchecked nodes that would fail the check, because they are drained or already have the previous release
      * @param detached nodes that have left the cluster already
      * @param backup whether to omit all backups
      * @param source where the release comes from
@@ -75,21 +75,21 @@ final class RollbackLayout {
     record LeftOut(
             Set<String> stopped,
             Set<String> broken,
-            Set<String> arrived,
+            Set<String> unchecked,
             Set<String> detached,
             boolean backup,
             Source source) {
         LeftOut {
             stopped = Set.copyOf(stopped);
             broken = Set.copyOf(broken);
-            arrived = Set.copyOf(arrived);
+            unchecked = Set.copyOf(unchecked);
             detached = Set.copyOf(detached);
         }
 
         private boolean phase(String node, Phase phase, boolean backsUpStopped) {
             return switch (phase) {
                 case BACKUP -> backup || (broken.contains(node) && !backsUpStopped);
-                case CHECK -> broken.contains(node) || arrived.contains(node) || detached.contains(node);
+                case CHECK -> broken.contains(node) || unchecked.contains(node) || detached.contains(node);
                 case DRAIN -> stopped.contains(node);
                 case LEAVE -> detached.contains(node);
                 case STAGE -> source != Source.CATALOGUE;

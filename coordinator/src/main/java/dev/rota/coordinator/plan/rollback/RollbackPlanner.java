@@ -400,8 +400,10 @@ public final class RollbackPlanner {
         if (tight.isPresent()) {
             return tight;
         }
-        List<String> arrived =
-                first ? running(hop.from()).stream().map(Inventory.Node::name).toList() : List.of();
+        List<String> unchecked = first
+                ? Stream.concat(running(hop.from()).stream().map(Inventory.Node::name), past.drained().stream())
+                        .toList()
+                : List.of();
         List<String> taking = order;
         List<String> staying = running(hop.to()).stream()
                 .map(Inventory.Node::name)
@@ -426,7 +428,7 @@ public final class RollbackPlanner {
                 decided.mode(),
                 order,
                 takenBack,
-                arrived,
+                unchecked,
                 reverted,
                 target.source(),
                 keptInFullStop ? trial(done, order, reverted) : Optional.empty());

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
  * @param halfChangedBy the rollout whose unfinished migration or restore had left the data partly changed when this one started
  * @param departed nodes that started to leave the cluster and were not verified to have rejoined
  * @param bypassed nodes that it left out or skipped, and did not change
+ * @param drained nodes that are not back in service, and would fail a check that they serve clients
  */
 public record RolloutSummary(
         String id,
@@ -40,12 +41,14 @@ public record RolloutSummary(
         Map<String, Version> left,
         Optional<String> halfChangedBy,
         Set<String> departed,
-        Set<String> bypassed) {
+        Set<String> bypassed,
+        Set<String> drained) {
     public RolloutSummary {
         hops = List.copyOf(hops);
         left = Map.copyOf(left);
         departed = Set.copyOf(departed);
         bypassed = Set.copyOf(bypassed);
+        drained = Set.copyOf(drained);
     }
 
     /**

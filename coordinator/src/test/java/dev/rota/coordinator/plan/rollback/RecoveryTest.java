@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Rota says about a rollback, and what it then does, for each kind of recipe and each point of failure. */
 class RecoveryTest {
@@ -53,6 +54,7 @@ class RecoveryTest {
                     + "  backup: {do: [{archive: {paths: [/srv/desk], to: '${backup.dir}/d.tar.gz'}}]}\n"
                     + (traits.contains("joins") ? "  leave" + HTTP + "  join" + HTTP : "")
                     + (traits.contains("finalize") ? "  finalize" + HTTP : "")
+                    + (traits.contains("drains") ? "  drain" + HTTP + "  undrain" + HTTP : "")
                     + (traits.contains("restore") ? "rollback:\n  restore" + HTTP : "")
                     + (traits.contains("downgrade") ? "downgrade: true\n" : "")
                     + (traits.contains("shared") ? "shared_data: true\n" : "")
@@ -221,13 +223,23 @@ class RecoveryTest {
                 all.left(),
                 all.halfChangedBy(),
                 all.departed(),
-                Set.of("n3"));
+                Set.of("n3"),
+                Set.of());
         Situation s = now("downgrade", d).silent("n3");
 
         Plan plan = planned(RollbackPlanner.plan(s.inputs(), s.request(), past, new DataLossPolicy(false, false)));
 
         assertThat(plan.safeguards().absent()).containsExactly("n3");
         assertThat(batches(plan, Phase.INSTALL)).containsExactly("n2", "n1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drains downgrade", "drains restore"})
+    void aNodeThatTheRolloutLeftDrainedIsNotCheckedForServingClients(String traits) {
+        Drive d = abort(upgrade(traits, Mode.SOFT), "n2", Phase.VERIFY);
+        Situation s = now(traits, d);
+
+        assertThat(batches(planned(rollback(s, d, Drive.ID)), Phase.CHECK)).containsExactly("n1");
     }
 
     @Test

@@ -83,6 +83,7 @@ class RollbackPlannerTest {
                     Map.of(),
                     Optional.empty(),
                     Set.of(),
+                    Set.of(),
                     Set.of());
         }
 
@@ -247,6 +248,7 @@ class RollbackPlannerTest {
                 Map.of(),
                 Optional.empty(),
                 Set.of(),
+                Set.of(),
                 Set.of()));
 
         assertThat(plan.hops()).singleElement().satisfies(hop -> {
@@ -302,6 +304,7 @@ class RollbackPlannerTest {
                 past.hops(),
                 left,
                 Optional.empty(),
+                Set.of(),
                 Set.of(),
                 Set.of());
     }
@@ -448,6 +451,7 @@ class RollbackPlannerTest {
                                 Map.of(),
                                 Optional.empty(),
                                 Set.of(),
+                                Set.of(),
                                 Set.of()))
                         .code())
                 .isEqualTo("NOT_ENDED");
@@ -459,6 +463,7 @@ class RollbackPlannerTest {
                 past.hops(),
                 Map.of(),
                 Optional.empty(),
+                Set.of(),
                 Set.of(),
                 Set.of()));
         assertThat(old.code()).isEqualTo("ROLLOUT_TOO_OLD");
