@@ -73,6 +73,6 @@ END
     user: postgres
     command: [sh, /db.sh]
     volumes: [$programs./db.sh:/db.sh:ro, "db:/data"]
-    healthcheck: {test: [CMD, pg_isready, -h, db], interval: 1s}
+    healthcheck: {test: [CMD, pg_isready, -h, db], interval: 1s, start_period: 5m, start_interval: 1s}
 END
 }

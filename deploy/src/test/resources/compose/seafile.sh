@@ -39,7 +39,7 @@ services:
     restart: always
     command: [sh, -c, "[ -d /data/mysql ] || mariadb-install-db --no-defaults --skip-test-db --datadir=/data; exec mariadbd --no-defaults --user=root --datadir=/data --socket=/run/mysqld/mysqld.sock --innodb-flush-method=nosync"]
     volumes: [$programs"db:/data"]
-    healthcheck: {test: [CMD, mariadb, -e, DO 1], interval: 1s}
+    healthcheck: {test: [CMD, mariadb, -e, DO 1], interval: 1s, start_period: 5m, start_interval: 1s}
   seafile:
     image: \${SEAFILE_IMAGE:-seafileltd/seafile-mc:12.0-latest}
     restart: always
