@@ -52,7 +52,7 @@ final class PlanPages {
         q.setRequestId(Visit.requestId())
                 .setCluster(visit.segment(1))
                 .setTo(visit.field("to"))
-                .setAllowDowngrade(!visit.field("allow-downgrade").isEmpty())
+                .setAllowDowngrade(visit.field("allow-downgrade").equals("on"))
                 .setRollbackOf(visit.field("rollback-of"))
                 .setAcceptLoss(visit.field("accept-loss").equals("on"))
                 .setCanaryCount(visit.number("canary"))

@@ -272,6 +272,35 @@ final class ConsoleTest {
     }
 
     @Test
+    void onlyATickedCheckboxAcceptsLossOrAllowsADowngrade() throws Exception {
+        site = new Installation(directory, List.of("c1"), WEB);
+        ConsoleClient admin = signIn("admin");
+        String token = admin.field("/", "csrf");
+
+        for (String value : List.of("", "false", "0", "on")) {
+            admin.post(
+                    "/clusters/chat/plan",
+                    "csrf",
+                    token,
+                    "again",
+                    "given-" + value + "-twice",
+                    "accept-loss",
+                    value,
+                    "allow-downgrade",
+                    value);
+        }
+
+        assertThat(site.audit("c1"))
+                .extracting(AuditEvent::getRequest)
+                .filteredOn(request -> request.contains("given-"))
+                .hasSize(4)
+                .filteredOn(request -> request.contains("loss") || request.contains("downgrade"))
+                .singleElement()
+                .asString()
+                .contains("given-on-twice", "loss", "downgrade");
+    }
+
+    @Test
     void aSessionMovesOnceToANewLeaderAndAFollowerShowsNoData() throws Exception {
         site = new Installation(directory, List.of("c1", "c2", "c3"), WEB);
         String old = site.leader();
