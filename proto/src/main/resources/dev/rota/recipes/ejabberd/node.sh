@@ -132,7 +132,7 @@ case $1 in
     sh "$ROTA_DATABASE" facts
     ;;
   secure)
-    # A restore replaces all tables and forms the cluster anew, so stopped members are no obstacle.
+    # A restore replaces all tables and forms the cluster again, so stopped members are no obstacle.
     if [ -z "$2" ] && can_drain; then tables drain; fi
     add_fence
     ;;
