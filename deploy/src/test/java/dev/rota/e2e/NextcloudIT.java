@@ -133,7 +133,8 @@ class NextcloudIT {
         assertThat(cloud().put("kept", "1")).isTrue();
         fail("stage", "n1");
         scene.applyUntilHeld(scene.plan(NEXT), "stage");
-        fail("check", "n2");
+        // The other nodes may have passed their checks before the hold.
+        fail("check", "n1");
         scene.retryUntilHeld("check");
 
         // The column that makes the upgrade fail is there before the first backup, and in each of them.

@@ -72,7 +72,8 @@ class SeafileIT {
         assertThat(seafile().put("kept", "1")).isTrue();
         fail("stage", "n1");
         scene.applyUntilHeld(scene.plan(TARGET), "stage");
-        fail("check", "n2");
+        // The other nodes may have passed their checks before the hold.
+        fail("check", "n1");
         assertThat(scene.retryUntilHeld("check")).contains("avatars is missing");
 
         // What makes a migration fail is there before the first backup, and in each of them.
