@@ -15,4 +15,4 @@ if ! command -v shellcheck > /dev/null; then
     deploy/lib/debian.sh "$(cache_directory)/shellcheck" shellcheck
     program=("$(cache_directory)/shellcheck/run" shellcheck)
 fi
-shell_files | grep -vxFf deploy/lib/shellcheck-exempt.txt | xargs -d '\n' "${program[@]}" --external-sources --source-path=SCRIPTDIR
+shell_files | grep -vxFf deploy/lib/shellcheck-exempt.txt | xargs -d '\n' -n 20 -P "$(nproc)" "${program[@]}" --external-sources --source-path=SCRIPTDIR
