@@ -24,7 +24,6 @@ class DemoIT {
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        PACKAGED + "--to 24.12 --nodes 2, 0, " + INTACT + "mode=full-stop",
         "--product rabbitmq --to 3.13.7, 0, mode=soft lostWrites=0 disabledFeatureFlags=0",
         "--product ejabberd, 0, mode=soft reason=PROCEDURE_DEFAULT manualSteps=0 failedRequests=0",
         "--product ejabberd --operation reload, 0, failedRequests=0 disconnects=0 lostMessages=0",
@@ -57,6 +56,7 @@ class DemoIT {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         PACKAGED + "--to 23.04, 0, " + INTACT + "mode=soft failedRequests=0",
+        PACKAGED + "--to 24.12 --nodes 2, 0, " + INTACT + "mode=full-stop",
         PACKAGED + "--to 24.12 --rollback, 0, " + INTACT + "mode=full-stop rollbackLostWrites=0",
         PACKAGED + "--to 23.04 --balancer none --rollback, 0, " + INTACT + "mode=soft rollbackLostWrites=0",
         COMPOSE + "--to 24.12, 0, " + INTACT + "mode=full-stop",

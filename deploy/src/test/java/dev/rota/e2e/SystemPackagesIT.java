@@ -25,7 +25,7 @@ class SystemPackagesIT {
     Path directory;
 
     @Test
-    @Tag("soak")
+    @Tag("packages")
     void aStepAndTheProductSurviveTheUpgradeAndThePurgeOfTheDeb() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
             host.sh("apt-get -qq -y --no-install-recommends install " + host.share(RotaPackages.deb()));
