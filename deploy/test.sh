@@ -111,23 +111,19 @@ reported() {
 run_maven() {
   tags=$(echo "$chosen" | sed 's/quick/none()/; s/ /|/g')
   set -- "-Dgroups=$tags"
-  # For JVMs that are busy for minutes. With its defaults, the C2 compiler uses as much CPU time as the work itself.
-  light_c2='-XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000'
-  light_c2="$light_c2 -XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:+UseTransparentHugePages"
   # From clean, because classes that were compiled without static analysis would not be compiled again.
   # A module's formatting is checked before its tests, which can take most of an hour.
   if [ -n "$lint" ]; then
     set -- "$@" -Plint clean spotless:check
-    export MAVEN_OPTS="-XX:+UseSerialGC -Xms1g $light_c2 ${MAVEN_OPTS:-}"
+    # Error Prone gains from the C2 compiler, which with its defaults takes 40% of Maven's CPU time.
+    later='-XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000'
+    smaller='-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800'
+    export MAVEN_OPTS="-XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages $later $smaller ${MAVEN_OPTS:-}"
   else
     set -- "$@" -Dspotless.check.skip
     quick_compiler
   fi
-  if among core "$chosen"; then
-    set -- "$@" -Dcoordinator.jit= -Dcoordinator.forks=1
-  else
-    set -- "$@" "-Dcoordinator.jit=$light_c2"
-  fi
+  if among core "$chosen"; then set -- "$@" -Dcoordinator.jit= -Dcoordinator.forks=1; fi
   log=${TMPDIR:-/tmp}/rota-test-$$.log
   echo "RUN   mvn $* verify (log: $log)"
   touch "$work/started"
