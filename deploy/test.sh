@@ -45,7 +45,8 @@ esac
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
 . "$repo/deploy/lib/build.sh"
 work=$(mktemp -d "${TMPDIR:-/tmp}/rota-test.XXXXXX") || exit 1
-trap 'rm -rf "$work"' EXIT
+builder=
+trap '[ -z "$builder" ] || kill "$builder" 2> /dev/null; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 unavailable=77
 started=$(date +%s)
@@ -82,6 +83,22 @@ tools() {
     return "$unavailable"
   fi
   apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install "$@"
+}
+
+# Builds soak's largest caches on the core that the compiler leaves idle. A test that needs one waits for its lock.
+# timeout passes a signal on to all of the builder's processes.
+start_builder() {
+  timeout 2h nice -n 19 env -C "$repo/deploy" sh -ec \
+    'hosts/hosts.sh image bookworm-ejabberd; lib/released.sh; hosts/hosts.sh image trixie-docker' > "$work/built" 2>&1 &
+  builder=$!
+}
+
+# shellcheck disable=SC2317 # called through check
+await_builder() {
+  wait "$builder"
+  status=$? builder=
+  cat "$work/built"
+  return "$status"
 }
 
 # Prints one line for each test in the JUnit reports of this run: PASS, FAIL or SKIP, then its seconds, its name and any reason.
@@ -148,8 +165,10 @@ if need_jdk; then
   esac
   if among soak "$chosen"; then
     check "Chromium, for the console" tools "chromium chromedriver" chromium chromium-driver
+    [ -z "$lint" ] || start_builder
   fi
   run_maven
+  [ -z "$builder" ] || check "the images of the test hosts and the last release" await_builder
 else
   result "FAIL  there is no JDK"
 fi
