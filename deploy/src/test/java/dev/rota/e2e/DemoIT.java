@@ -24,7 +24,6 @@ class DemoIT {
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "--product rabbitmq --to 3.13.7, 0, mode=soft lostWrites=0 disabledFeatureFlags=0",
         "--product ejabberd, 0, mode=soft reason=PROCEDURE_DEFAULT manualSteps=0 failedRequests=0",
         "--product ejabberd --operation reload, 0, failedRequests=0 disconnects=0 lostMessages=0",
         "--product etcd, 0, mode=soft fewestMembersUp=2 failedRequests=0 lostWrites=0",
@@ -91,6 +90,7 @@ class DemoIT {
     @Tag("quorum")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
+        "--product rabbitmq --to 3.13.7, 0, mode=soft lostWrites=0 disabledFeatureFlags=0",
         "--product rabbitmq --to 3.13.7 --mode full-stop, 0, lostWrites=0 disabledFeatureFlags=0",
         "--product etcd --mode full-stop, 0, mode=full-stop lostWrites=0"
     })

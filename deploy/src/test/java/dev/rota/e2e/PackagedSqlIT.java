@@ -72,7 +72,7 @@ class PackagedSqlIT {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("ejabberd")
     void whenRotaAppliesTheSqlTheUpgradeIsSoftAndTheOldNodeKeepsArchiving()
             throws IOException, InterruptedException, Unavailable {
         for (String node : cluster.product().nodes()) {

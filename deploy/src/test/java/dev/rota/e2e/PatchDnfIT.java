@@ -12,7 +12,7 @@ class PatchDnfIT extends PatchDnfContract {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("packages")
     void aKernelIsInstalledBesideTheOthersAndNeedsAReboot() throws IOException, InterruptedException {
         assertKernelIsInstalledBesideTheOthers();
     }

@@ -36,7 +36,7 @@ class RabbitIT {
     }
 
     @Test
-    @Tag("quorum")
+    @Tag("soak")
     void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost() throws IOException, InterruptedException {
         try (var stage = Scene.started(directory, RabbitProduct::fromDebian)) {
             Product product = stage.product();

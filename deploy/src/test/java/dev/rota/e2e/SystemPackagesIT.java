@@ -45,7 +45,7 @@ class SystemPackagesIT {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("packages")
     void theRpmIsInstalledAndErased() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm-dnf")) {
             host.sh(RPM_INSTALL + host.share(RotaPackages.rpm()));

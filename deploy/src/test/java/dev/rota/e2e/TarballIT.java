@@ -19,7 +19,7 @@ class TarballIT {
     Path directory;
 
     @Test
-    @Tag("soak")
+    @Tag("packages")
     void theTarballRunsAnUpgrade() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
             upgrade(host, RotaPackages.tarball());
