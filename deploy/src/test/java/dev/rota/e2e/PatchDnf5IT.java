@@ -2,18 +2,10 @@ package dev.rota.e2e;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PatchDnf5IT extends PatchDnfContract {
     PatchDnf5IT(@TempDir Path directory) throws IOException {
         super(directory, "trixie-dnf5");
-    }
-
-    @Test
-    @Tag("packages")
-    void aKernelIsInstalledBesideTheOthersAndNeedsAReboot() throws IOException, InterruptedException {
-        assertKernelIsInstalledBesideTheOthers();
     }
 }

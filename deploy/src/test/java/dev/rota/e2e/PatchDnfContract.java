@@ -13,7 +13,9 @@ abstract class PatchDnfContract extends PatchContract {
         super(directory, image, "dnf");
     }
 
-    void assertKernelIsInstalledBesideTheOthers() throws IOException, InterruptedException {
+    @Test
+    @Tag("packages")
+    void aKernelIsInstalledBesideTheOthersAndNeedsAReboot() throws IOException, InterruptedException {
         sh("for v in 8 9 10 11; do build kernel $v; done; for v in 10 9 8; do rpm -i --oldpackage kernel-$v.rpm; done");
         sh("publish kernel-*; build shop 3 'kernel = 11'");
         assertThat(failure("step stage 1.0 3 shop-3*")).contains("install-only package kernel 11-1");
