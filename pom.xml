@@ -39,7 +39,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
-    <!-- deploy/test.sh overrides the last two for the long simulations, which gain from the C2 compiler and use all cores in one JVM. -->
+    <!-- deploy/test.sh overrides the last two: long simulations and very large notes need the C2 compiler, and simulations use all cores in one JVM. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <coordinator.jit>-XX:TieredStopAtLevel=1</coordinator.jit>
     <coordinator.forks>2</coordinator.forks>

@@ -9,6 +9,9 @@
   </parent>
   <artifactId>rota-notes</artifactId>
   <name>Rota release notes reader</name>
+  <properties>
+    <test.jit>${coordinator.jit}</test.jit>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.rota</groupId>
