@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The recipe's health query, evaluated by a real Erlang on stand-ins for RabbitMQ's modules. */
+/** The recipe's checks of health and of mirrored queues, evaluated by a real Erlang on stand-ins for RabbitMQ's modules. */
 @Tag("quorum")
 class RabbitHealthIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
@@ -51,6 +51,43 @@ class RabbitHealthIT {
             """)
     void onlyTheAbsenceOfThePartitionQueryIsNoProblem(String monitor, int exit, String output)
             throws IOException, InterruptedException {
+        Processes.Outcome health = query(
+                "health",
+                module("rabbit", "is_running() -> true"),
+                module("rabbit_maintenance", "is_being_drained_local_read(_) -> false"),
+                module("rabbit_alarm", "get_local_alarms() -> []"),
+                module("rabbit_vhost_sup_sup", "check() -> []"),
+                module("rabbit_node_monitor", monitor));
+
+        assertThat(health.exit()).as(health.output()).isEqualTo(exit);
+        assertThat(health.output()).contains(output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3.13.7 | []           | 0  | ''
+            3.13.7 | [orders]     | 69 | check_if_node_is_mirror_sync_critical
+            3.13.7 | exit(noproc) | 1  | does not answer
+            4.2.5  | missing:f()  | 0  | ''
+            """)
+    void theMirrorToolStartsOnlyForAQueueAtRisk(String version, String queues, int exit, String output)
+            throws IOException, InterruptedException {
+        Tools.program(directory, "rabbitmq-queues", List.of("sh", "-c", "echo \"$@\"; exit 69", "sh"));
+
+        Processes.Outcome check = query(
+                "mirrors-safe",
+                module(
+                        "rabbit",
+                        "is_running() -> ok == application:load({application, rabbit, [{vsn, \"" + version + "\"}]})"),
+                module(
+                        "rabbit_amqqueue",
+                        "list_local_mirrored_classic_without_synchronised_mirrors_for_cli() -> " + queues));
+
+        assertThat(check.exit()).as(check.output()).isEqualTo(exit);
+        assertThat(check.output()).contains(output);
+    }
+
+    private Processes.Outcome query(String command, String... modules) throws IOException, InterruptedException {
         Processes processes = new Processes(directory);
         CondaEnvironment erlang = new CondaEnvironment(
                 new Site(REPOSITORY, directory, 1, new Ports(), processes), "rabbitmq-server", RabbitIT.NEXT_SERIES);
@@ -61,11 +98,7 @@ class RabbitHealthIT {
         }
         Path bin = erlang.prefix().resolve("bin");
         List<String> compile = new ArrayList<>(List.of(bin.resolve("erlc").toString()));
-        compile.add(module("rabbit", "is_running() -> true"));
-        compile.add(module("rabbit_maintenance", "is_being_drained_local_read(_) -> false"));
-        compile.add(module("rabbit_alarm", "get_local_alarms() -> []"));
-        compile.add(module("rabbit_vhost_sup_sup", "check() -> []"));
-        compile.add(module("rabbit_node_monitor", monitor));
+        compile.addAll(List.of(modules));
         processes
                 .run(compile, Map.of(), directory, Duration.ofMinutes(1), line -> {})
                 .orThrow("erlc");
@@ -74,8 +107,8 @@ class RabbitHealthIT {
                 "rabbitmqctl",
                 List.of("sh", "-c", RABBITMQCTL, bin.resolve("erl").toString()));
 
-        Processes.Outcome health = processes.run(
-                List.of("sh", script("node"), "health"),
+        return processes.run(
+                List.of("sh", script("node"), command),
                 Map.of(
                         "ERL_FLAGS",
                         "-pa " + directory,
@@ -96,9 +129,6 @@ class RabbitHealthIT {
                 directory,
                 Duration.ofMinutes(1),
                 line -> {});
-
-        assertThat(health.exit()).as(health.output()).isEqualTo(exit);
-        assertThat(health.output()).contains(output);
     }
 
     private String module(String name, String function) throws IOException {

@@ -131,10 +131,11 @@ definitions() {
   if ! grep -q '"vhosts"' "$1" || ! tail -c 4 "$1" | grep -q '}$'; then fail "the exported definitions are incomplete"; fi
 }
 
-# Mirrored classic queues exist only before 4.0.
+# Mirrored classic queues exist only before 4.0. The tool calls the same function, but takes seconds of ok_to_stop's limit to start.
 mirrors_safe() {
-  version=$(answers)
-  case $version in 3.*) cli rabbitmq-queues check_if_node_is_mirror_sync_critical ;; esac
+  critical=$(ask '{ok, Version} = application:get_key(rabbit, vsn),
+    [yes || lists:prefix("3.", Version), rabbit_amqqueue:list_local_mirrored_classic_without_synchronised_mirrors_for_cli() =/= []]')
+  [ -z "$critical" ] || cli rabbitmq-queues check_if_node_is_mirror_sync_critical
 }
 
 # A full stop drains all nodes at once. The queues then lose their majority, and closing their connections may fail.
