@@ -18,19 +18,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Runs every case of {@code deploy/chaos.sh}. The script checks each case's outcome. */
 @Isolated("a cluster under load saturates two cores")
 class ChaosIT {
-    private static final List<String> IN_CI = List.of("split-brain");
-
-    @Test
-    @Tag("soak")
-    void aSplitClusterHoldsTheRollout(@TempDir Path directory) throws IOException, InterruptedException {
-        Scripts.check(directory, "chaos.sh --cases " + String.join(",", IN_CI), 0, "violated=0 held=1");
-    }
-
     @Test
     @Tag("chaos")
-    void theOtherCases(@TempDir Path directory) throws IOException, InterruptedException {
-        List<String> cases =
-                Hazards.names().stream().filter(name -> !IN_CI.contains(name)).toList();
+    void everyCaseHoldsOrRollsBack(@TempDir Path directory) throws IOException, InterruptedException {
+        List<String> cases = Hazards.names();
         Scripts.check(directory, "chaos.sh --cases " + String.join(",", cases), 0, "violated=0 cases=" + cases.size());
         JsonObject report = Json.parse(Files.readString(directory.resolve("report.json")));
         assumeTrue(Json.number(report, "skipped") == 0, "the cases with a full disk need root; the others passed");
