@@ -26,6 +26,8 @@ import java.util.function.LongFunction;
  * gate before a leave compares them.
  */
 public final class Clients implements AutoCloseable {
+    static final Duration ANSWER_WITHIN = Duration.ofSeconds(2);
+
     private static final String PASSWORD = "secret";
     private static final String DOMAIN = "localhost";
     /** On Mnesia, archiving a message rewrites all the user's rows, so the cost grows with the square of this rate. */
@@ -33,7 +35,6 @@ public final class Clients implements AutoCloseable {
 
     private static final Duration ASK_EVERY = Duration.ofMillis(50);
     private static final Duration WRITE_EVERY = Duration.ofMillis(100);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(2);
     private static final int ASKING = 2;
 
     private final int users;
@@ -49,15 +50,16 @@ public final class Clients implements AutoCloseable {
                 users,
                 Node.addresses(nodes.all(), Node::http),
                 Endpoints.of(balancer.c2s()),
-                Endpoints.of(balancer.http()));
+                Endpoints.of(balancer.http()),
+                ANSWER_WITHIN);
     }
 
     /** Clients of these endpoints. {@code nodes} has each node's own API, for setting up and checking the data. */
-    Clients(int users, Map<String, InetSocketAddress> nodes, Endpoints c2s, Endpoints http) {
+    Clients(int users, Map<String, InetSocketAddress> nodes, Endpoints c2s, Endpoints http, Duration answerWithin) {
         this.users = users;
         this.nodes = nodes;
         this.xmpp = new XmppLoad(c2s, DOMAIN, users, PASSWORD, CHAT_EVERY);
-        this.api = new ApiLoad(new ApiClient(http, ANSWER_WITHIN));
+        this.api = new ApiLoad(new ApiClient(http, answerWithin));
     }
 
     /** Creates the accounts, each with a vCard. */

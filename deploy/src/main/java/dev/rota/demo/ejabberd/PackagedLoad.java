@@ -23,6 +23,8 @@ final class PackagedLoad implements AutoCloseable {
     private static final int INITIAL_MESSAGES = 10;
     private static final int LOSSES_SHOWN = 30;
     private static final Duration MESSAGE_INTERVAL = Duration.ofMillis(500);
+    /** When Rota probes all nodes, three Docker daemons saturate two cores, and a replicated write takes seconds. */
+    private static final Duration COMPOSE_ANSWER_WITHIN = Duration.ofSeconds(10);
 
     private final Clients clients;
     private final MessageAudit audit;
@@ -39,7 +41,8 @@ final class PackagedLoad implements AutoCloseable {
                 new Endpoints(List.copyOf(
                         hosts.addresses(entries, PackagedNodes.C2S_PORT).values())),
                 new Endpoints(List.copyOf(
-                        hosts.addresses(entries, PackagedNodes.API_PORT).values())));
+                        hosts.addresses(entries, PackagedNodes.API_PORT).values())),
+                setup.compose() ? COMPOSE_ANSWER_WITHIN : Clients.ANSWER_WITHIN);
         this.audit = new MessageAudit(runtime, nodes, setup.postgresql());
     }
 

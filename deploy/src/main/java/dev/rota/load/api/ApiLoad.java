@@ -15,7 +15,7 @@ public final class ApiLoad implements AutoCloseable {
     /** The maximum number of distinct failure kinds to report. */
     private static final int KINDS_KEPT = 10;
 
-    private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(15);
 
     private final ApiClient client;
     private final List<Thread> threads = new ArrayList<>();
