@@ -139,6 +139,7 @@ public final class RaftJournal implements Journal {
 
         @Override
         public void appended(long index, LogRecord record) throws IOException {
+            changes.endsWithBarrier(Frame.isBarrier(record.payload()));
             if (Frame.isRoster(record.payload())) {
                 membership.appended(index, Frame.parse(record.payload()).roster());
                 changes.electorate();

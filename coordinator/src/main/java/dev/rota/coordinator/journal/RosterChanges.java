@@ -18,6 +18,7 @@ final class RosterChanges {
     private final SafeRaft raft;
     private final Membership membership;
     private boolean inProgress;
+    private boolean endsWithBarrier;
 
     RosterChanges(String name, SafeRaft raft, Membership membership) {
         this.name = name;
@@ -78,6 +79,11 @@ final class RosterChanges {
         return voters / 2 + 1;
     }
 
+    /** Called for each appended record. Requires the lock. */
+    void endsWithBarrier(boolean barrier) {
+        endsWithBarrier = barrier;
+    }
+
     /** The voters by name, then the learners. */
     List<Member> members() {
         List<Member> all = new ArrayList<>();
@@ -96,6 +102,10 @@ final class RosterChanges {
 
     private Member member(String who, Role role, Set<String> reachable) {
         long behind = raft.behind(who);
+        // A read appends a barrier, which commits before the slowest member acknowledges it.
+        if (behind > 0 && endsWithBarrier) {
+            behind--;
+        }
         return new Member(
                 who, role, reachable.contains(who), behind < 0 ? OptionalLong.empty() : OptionalLong.of(behind));
     }

@@ -115,6 +115,23 @@ class ReplicatedJournalTest {
                 .until(() -> leader.members().stream().anyMatch(m -> m.name().equals(gone) && !m.connected()));
     }
 
+    /** A listing follows its own barrier, which commits before the slower follower has acknowledged it. */
+    @Test
+    void theBarrierOfAReadLeavesNoMemberBehind() throws Exception {
+        cluster.startAll();
+        for (int i = 0; i < 50; i++) {
+            cluster.append("entry " + i);
+            RaftJournal leader = cluster.leader();
+            await().atMost(JournalCluster.patience())
+                    .until(() ->
+                            leader.members().stream().allMatch(m -> m.behind().orElse(0) == 0));
+
+            JournalCluster.answer(leader.barrier());
+
+            assertThat(leader.members()).allMatch(m -> m.behind().orElse(0) == 0);
+        }
+    }
+
     @Test
     void aLeaderThatStepsDownIsFollowedByAnother() throws Exception {
         cluster.startAll();

@@ -82,6 +82,11 @@ public final class Frame {
         return data.length >= HEADER_BYTES && data[1] == Kind.ROSTER.number;
     }
 
+    /** Whether the bytes are a barrier frame. */
+    public static boolean isBarrier(byte[] data) {
+        return data.length >= HEADER_BYTES && data[1] == Kind.BARRIER.number;
+    }
+
     public static Frame parse(byte[] data) throws IOException {
         if (data.length < HEADER_BYTES || data[0] != VERSION) {
             throw new IOException("a journal record has the format " + (data.length == 0 ? "(none)" : data[0])
