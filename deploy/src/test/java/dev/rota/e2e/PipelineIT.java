@@ -129,6 +129,20 @@ class PipelineIT {
     }
 
     @Test
+    void aRollbackHoldsOnlyWhileEveryNodeServesTheOldVersion() throws IOException, InterruptedException {
+        assertThat(changed("apply " + scene.plan("1.1") + " --wait")).isTrue();
+        String plan = "plan " + cluster + " --rollback-of " + cluster + "-1 --stable 0s";
+        String id = Json.text(document(scene.expect(DONE, run(plan)).output()), "id");
+        scene.expect(DONE, run("apply " + id + " --wait"));
+        scene.assertRuns("1.0");
+
+        refused(plan, "ROLLOUT_TOO_OLD");
+        assertThat(changed(plan)).isFalse();
+        scene.product().kill(scene.product().nodes().get(2));
+        refused(plan + " --if-needed", "REFUSED");
+    }
+
+    @Test
     void theLatestVersionHoldsOnlyWhileEveryNodeAnswers() throws IOException, InterruptedException {
         Files.writeString(
                 Files.createDirectories(directory.resolve("mirror/sample")).resolve("index.yaml"),

@@ -41,7 +41,7 @@ final class RollbackChain {
         List<RolloutState> later = new ArrayList<>();
         for (RolloutState r : after) {
             Optional<RolloutState> reverted = later.stream()
-                    .filter(earlier -> takesBack(r, earlier) && r.status() instanceof RolloutStatus.Succeeded)
+                    .filter(earlier -> takesBack(r, earlier) && complete(r))
                     .filter(earlier ->
                             state.plan().reload().isEmpty() && earlier.plan().operation() instanceof Operation.Upgrade)
                     .findFirst();
@@ -77,19 +77,37 @@ final class RollbackChain {
                                 && again.node().equals(restore.node()));
     }
 
-    /** The rollback of it that succeeded. */
+    /** Whether a rollback has returned all its nodes. It also succeeds if an operator skips some. */
+    private static boolean complete(RolloutState rollback) {
+        return rollback.status() instanceof RolloutStatus.Succeeded && !skippedTurn(rollback);
+    }
+
+    private static boolean skippedTurn(RolloutState r) {
+        return r.plan().batches().stream().flatMap(b -> b.lanes().stream()).anyMatch(lane -> r.leftOut(lane.node()));
+    }
+
+    /** What a later rollout rolls back, if that is this rollout, or another later one whose rollback is incomplete. */
+    Optional<String> target(RolloutState later) {
+        return later.plan()
+                .rollbackOf()
+                .filter(id -> complete(later)
+                        ? id.equals(state.id())
+                        : later().stream().anyMatch(r -> r.id().equals(id)));
+    }
+
+    /** Its complete rollback. */
     Optional<String> rolledBackBy() {
         return after.stream()
-                .filter(r -> takesBack(r, state) && r.status() instanceof RolloutStatus.Succeeded)
+                .filter(r -> takesBack(r, state) && complete(r))
                 .map(RolloutState::id)
                 .findFirst();
     }
 
-    /** The unsuccessful rollbacks of this rollout, and the ended rollouts that rolled those back in turn; oldest first. */
+    /** The incomplete rollbacks of this rollout, and the ended rollouts that rolled those back in turn; oldest first. */
     List<RolloutState> attempts() {
         List<RolloutState> attempts = new ArrayList<>();
         for (RolloutState r : after) {
-            boolean givenUp = takesBack(r, state) && !(r.status() instanceof RolloutStatus.Succeeded);
+            boolean givenUp = takesBack(r, state) && !complete(r);
             if (r.status().ended() && (givenUp || attempts.stream().anyMatch(a -> takesBack(r, a)))) {
                 attempts.add(r);
             }
@@ -103,7 +121,10 @@ final class RollbackChain {
         return attempts.stream()
                 .filter(a -> takesBack(a, state))
                 .filter(a -> attempts.stream().noneMatch(r -> takesBack(r, a) && !RolloutHistory.leftAllAsItWas(r)))
-                .flatMap(a -> a.plan().hops().stream().filter(hop -> a.plan().endOf(hop) <= a.batch()))
+                .flatMap(a -> a.plan().hops().stream()
+                        .filter(hop -> a.plan().endOf(hop) <= a.batch())
+                        // Turns can be skipped only in the last hop.
+                        .filter(hop -> a.plan().endOf(hop) < a.plan().batches().size() || !skippedTurn(a)))
                 .flatMap(hop -> hop.rollbackOf().stream())
                 .map(RollbackSource::hopId)
                 .collect(Collectors.toSet());

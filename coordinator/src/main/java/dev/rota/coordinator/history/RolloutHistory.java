@@ -64,13 +64,12 @@ public final class RolloutHistory {
     public static RolloutSummary of(CoordinatorState all, RolloutState state, MissedHazards missed) {
         RollbackChain succession = new RollbackChain(all, state);
         Set<String> takenBack = succession.hopsRolledBack();
-        Optional<String> later = succession.later().stream()
+        Optional<RolloutState> later = succession.later().stream()
                 .filter(r -> r.plan().operation().keepsReleaseAndData()
                         ? loadsTheSame(all, r, state)
                                 || (finalizes(r, state.plan().to())
                                         && state.plan().reload().isEmpty())
                         : !leftAllAsItWas(r))
-                .map(RolloutState::id)
                 .reduce((a, b) -> b);
         return new RolloutSummary(
                 state.id(),
@@ -78,7 +77,7 @@ public final class RolloutHistory {
                 state.status().ended()
                         ? Optional.empty()
                         : Optional.of(state.status().label()),
-                later,
+                later.map(RolloutState::id),
                 new RolloutHistory(state)
                         .hops(missed).stream()
                                 .takeWhile(done -> !takenBack.contains(done.id()))
@@ -89,7 +88,8 @@ public final class RolloutHistory {
                 succession.halfChangedBy(),
                 leftOver(all, state, Phase.LEAVE),
                 bypassed(state),
-                leftOver(all, state, Phase.DRAIN));
+                leftOver(all, state, Phase.DRAIN),
+                later.flatMap(succession::target));
     }
 
     private static Set<String> leftOver(CoordinatorState all, RolloutState state, Phase phase) {
@@ -487,6 +487,7 @@ public final class RolloutHistory {
         Optional<String> failed = new RollbackChain(all, state)
                 .attempts().stream()
                         .filter(r -> verdict.reversibility() == Reversibility.REVERSIBLE
+                                && !(r.status() instanceof RolloutStatus.Succeeded)
                                 && r.plan().to().equals(from)
                                 && r.history().stream()
                                         .anyMatch(step -> step.phase() == Phase.START

@@ -137,6 +137,21 @@ class RollbackChainTest {
         assertThat(rollbackOf("r2")).isEqualTo("done by rollout r3");
     }
 
+    @Test
+    void aRollbackThatSkippedANodeIsNotCalledDone() {
+        drive = Drive.of(
+                Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3").catalogue("23.01"));
+        finish();
+        goBack(
+                "r2",
+                "r1",
+                Situation.of("shop", "23.04", "23.01", "n1", "n2", "n3").catalogue("23.04"));
+        drive.untilWorking("n3", Phase.BACKUP).answer("n3", Outcome.FAILED).control(Control.SKIP);
+        finish();
+
+        assertThat(rollbackOf("r1")).startsWith("possible: 23.01 can run on the current data");
+    }
+
     private String rollbackOf(String id) {
         return RolloutHistory.sentence(drive.state(), drive.state().rollout(id).orElseThrow());
     }

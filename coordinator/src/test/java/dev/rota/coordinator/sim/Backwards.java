@@ -88,7 +88,8 @@ final class Backwards {
                 Optional.empty(),
                 Set.of(),
                 Set.of(),
-                Set.of());
+                Set.of(),
+                Optional.empty());
         PlanResult result = RollbackPlanner.plan(now.inputs(), now.request(), past, new DataLossPolicy(true, false));
         if (!(result instanceof PlanResult.Planned planned)) {
             throw new AssertionError("no plan: " + result);

@@ -10,8 +10,10 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -119,16 +121,27 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         try {
             return plan(client);
         } catch (CommandFailure refusal) {
-            ifNeeded.require(RefusalCode.ALREADY_THERE, refusal);
-            if (to.isEmpty()) {
-                throw refusal;
-            }
-            String version = RunningVersion.require(context(), client, request());
+            ifNeeded.require(to.isEmpty() ? RefusalCode.ROLLOUT_TOO_OLD : RefusalCode.ALREADY_THERE, refusal);
+            String version = RunningVersion.require(
+                    context(), client, to.isEmpty() ? rolledBack(client).orElseThrow(() -> refusal) : request());
             return IfNeeded.holds(
                     context(),
                     Plan.newBuilder().setCluster(cluster).setTo(version).build(),
                     refusal.sentence());
         }
+    }
+
+    /** The version that the nodes must serve, if the cluster's newest rollout is the requested rollback and has succeeded. */
+    private Optional<CreatePlanRequest.Builder> rolledBack(OperatorClient client) {
+        return Optional.of(client.call(
+                        OperatorGrpc.getGetRolloutMethod(),
+                        GetRolloutRequest.newBuilder().setRollout(cluster).build()))
+                .filter(r ->
+                        r.getRollbackOf().equals(rollback.of) && r.getState().equals("succeeded"))
+                .map(r -> CreatePlanRequest.newBuilder()
+                        .setCluster(cluster)
+                        .setTo(r.getTo())
+                        .addAllExclude(r.getScope().getExcludeList()));
     }
 
     private ExitCode plan(OperatorClient client) {

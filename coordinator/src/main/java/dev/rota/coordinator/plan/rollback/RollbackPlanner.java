@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -94,7 +95,9 @@ public final class RollbackPlanner {
      */
     public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
         PlanResult result = new RollbackPlanner(withoutAbsent(in, past), request, past, loss).plan();
-        return result instanceof Refused refused && BackupRollbackPlanner.wouldHelp(refused, in, request, past)
+        return result instanceof Refused refused
+                        && !(past.rolledBack() && allServe(in))
+                        && BackupRollbackPlanner.wouldHelp(refused, in, request, past)
                 ? new Refused(
                         refused.code(),
                         refused.sentence()
@@ -102,6 +105,10 @@ public final class RollbackPlanner {
                                 + in.cluster().name() + " --rollback-of " + past.id()
                                 + " --from-backups --accept-loss'")
                 : result;
+    }
+
+    private static boolean allServe(PlanInputs in) {
+        return in.cluster().nodeNames().stream().allMatch(node -> in.status(node) == NodeStatus.SERVING);
     }
 
     /** Nodes that the rollout left out need not be up for its rollback either. */
@@ -236,11 +243,15 @@ public final class RollbackPlanner {
 
     /** Refuses if a later rollout must be rolled back first. */
     public static Optional<Refused> tooOld(RolloutSummary past, Inventory.Cluster cluster) {
-        return past.later()
-                .map(later -> new Refused(
-                        RefusalCode.ROLLOUT_TOO_OLD,
-                        "rollout " + later + " of cluster " + cluster.name() + " ran after " + past.id()
-                                + "; roll back " + later + " first"));
+        return past.later().map(later -> {
+            String next = past.laterTarget().orElse(later);
+            return new Refused(
+                    RefusalCode.ROLLOUT_TOO_OLD,
+                    past.rolledBack()
+                            ? "rollout " + past.id() + " has already been rolled back by " + later
+                            : "rollout " + next + " of cluster " + cluster.name() + " ran after " + past.id()
+                                    + "; roll back " + next + " first");
+        });
     }
 
     private Optional<Refused> inOrder() {

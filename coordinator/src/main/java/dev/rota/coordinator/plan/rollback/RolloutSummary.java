@@ -24,13 +24,14 @@ import java.util.stream.Collectors;
  * The effects of a past rollout that are needed to plan its rollback.
  *
  * @param state its status label, if it has not ended
- * @param later a later rollout of the cluster, other than an abandoned rollback of this one
+ * @param later a later rollout of the cluster, other than an incomplete rollback of this one
  * @param hops the hops that were started and not yet rolled back, in order
  * @param left the release it has left on each node, as far as that is certain
  * @param halfChangedBy the rollout whose unfinished migration or restore had left the data partly changed when this one started
  * @param departed nodes that started to leave the cluster and were not verified to have rejoined
  * @param bypassed nodes that it left out or skipped, and did not change
  * @param drained nodes that are not back in service, and would fail a check that they serve clients
+ * @param laterTarget what {@code later} rolls back: this rollout, completely, or another later one, incompletely
  */
 public record RolloutSummary(
         String id,
@@ -42,7 +43,8 @@ public record RolloutSummary(
         Optional<String> halfChangedBy,
         Set<String> departed,
         Set<String> bypassed,
-        Set<String> drained) {
+        Set<String> drained,
+        Optional<String> laterTarget) {
     public RolloutSummary {
         hops = List.copyOf(hops);
         left = Map.copyOf(left);
@@ -97,6 +99,11 @@ public record RolloutSummary(
         public HopProgress progress() {
             return new HopProgress(phases, changed, backups.keySet(), drained);
         }
+    }
+
+    /** Whether the cluster's last change is the complete rollback of this rollout. */
+    boolean rolledBack() {
+        return laterTarget.equals(Optional.of(id));
     }
 
     /** Whether finalization has begun, in this rollout or a later one. */

@@ -224,7 +224,8 @@ class RecoveryTest {
                 all.halfChangedBy(),
                 all.departed(),
                 Set.of("n3"),
-                Set.of());
+                Set.of(),
+                Optional.empty());
         Situation s = now("downgrade", d).silent("n3");
 
         Plan plan = planned(RollbackPlanner.plan(s.inputs(), s.request(), past, new DataLossPolicy(false, false)));

@@ -84,7 +84,8 @@ class RollbackPlannerTest {
                     Optional.empty(),
                     Set.of(),
                     Set.of(),
-                    Set.of());
+                    Set.of(),
+                    Optional.empty());
         }
 
         PlanResult back(RolloutSummary past) {
@@ -249,7 +250,8 @@ class RollbackPlannerTest {
                 Optional.empty(),
                 Set.of(),
                 Set.of(),
-                Set.of()));
+                Set.of(),
+                Optional.empty()));
 
         assertThat(plan.hops()).singleElement().satisfies(hop -> {
             assertThat(hop.from() + " to " + hop.to()).isEqualTo("1.2 to 1.0");
@@ -306,7 +308,8 @@ class RollbackPlannerTest {
                 Optional.empty(),
                 Set.of(),
                 Set.of(),
-                Set.of());
+                Set.of(),
+                Optional.empty());
     }
 
     @Test
@@ -452,7 +455,8 @@ class RollbackPlannerTest {
                                 Optional.empty(),
                                 Set.of(),
                                 Set.of(),
-                                Set.of()))
+                                Set.of(),
+                                Optional.empty()))
                         .code())
                 .isEqualTo("NOT_ENDED");
         PlanResult.Refused old = story.refused(new RolloutSummary(
@@ -465,7 +469,8 @@ class RollbackPlannerTest {
                 Optional.empty(),
                 Set.of(),
                 Set.of(),
-                Set.of()));
+                Set.of(),
+                Optional.empty()));
         assertThat(old.code()).isEqualTo("ROLLOUT_TOO_OLD");
         assertThat(old.sentence()).contains("chat-8", "roll back chat-8 first");
     }

@@ -42,6 +42,66 @@ class RollbackAdviceTest {
                 settle""")).contains("shop-2 ends as rolled-back", "shop-3 ends as succeeded");
     }
 
+    /** The rollback shop-2 of shop-1, in which the operator skips the first node. */
+    private static String rollbackWithASkip(String rollout) {
+        return rollout + """
+
+                settle
+                fail backup FAILS_BEFORE_EFFECT
+                rota plan shop --rollback-of shop-1 --apply
+                settle
+                rota rollouts skip shop
+                settle
+                """;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rota upgrade shop --to 2.0", "rota upgrade shop --to 2.0 --exclude n3"})
+    void aRollbackThatSkippedANodeCanBeFinished(String upgrade) {
+        String trace = run("downgrade restore three-coordinators", rollbackWithASkip(upgrade) + """
+                leader killed
+                sleep 30
+                rota plan shop --rollback-of shop-1 --apply
+                settle""");
+
+        assertThat(trace)
+                .containsPattern("shop-2 ends as succeeded: .*runs 2")
+                .containsPattern("shop-3 ends as succeeded: n1 runs 1.*n2 runs 1.*n3 runs 1")
+                .doesNotContain("shop-3/n1.stop");
+    }
+
+    @Test
+    void anUpgradeThatIsPartlyRolledBackBlocksTheRollbackOfAnEarlierOne() {
+        assertThat(run("downgrade", """
+                rota upgrade shop --to 2.0
+                settle
+                rota upgrade shop --to 3.0
+                settle
+                fail backup FAILS_BEFORE_EFFECT
+                rota plan shop --rollback-of shop-2 --apply
+                settle
+                rota rollouts skip shop
+                settle
+                rota plan shop --rollback-of shop-1
+                rota plan shop --rollback-of shop-2 --apply
+                settle
+                rota plan shop --rollback-of shop-1 --apply
+                settle"""))
+                .containsSubsequence("roll back shop-2 first", "shop-4 ends as succeeded", "shop-5 ends as succeeded");
+    }
+
+    @Test
+    void aFinishedRollbackIsNeitherUndoneNorRepeatedFromTheBackups() {
+        assertThat(run("downgrade restore", """
+                rota upgrade shop --to 2.0
+                settle
+                rota plan shop --rollback-of shop-1 --apply
+                settle
+                rota plan shop --rollback-of shop-1"""))
+                .contains("rollout shop-1 has already been rolled back by shop-2")
+                .doesNotContain("roll back shop-2 first", "--from-backups");
+    }
+
     @Test
     void aPatchThatBreaksAServingNodeOffersNoRollback() {
         assertThat(run("", "break-on-start n1\nrota patch shop --apply\nsettle\nrota why shop"))
