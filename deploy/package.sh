@@ -36,18 +36,6 @@ fail() {
     exit 1
 }
 
-# need PROGRAM DEBIAN_PACKAGE
-need() {
-    command -v "$1" > /dev/null && return
-    if [ "$EUID" != 0 ] || ! command -v apt-get > /dev/null; then
-        echo "package: needs $1. Install it, for example: sudo apt-get install $2" >&2
-        exit 77
-    fi
-    echo "package: installing $2 with apt-get" >&2
-    apt-get -qq update >&2
-    DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install "$2" >&2
-}
-
 source_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$repo/pom.xml")
 label=$source_version formats=(deb rpm tar sbom) compile=yes class_data=yes out=''
 while [ $# -gt 0 ]; do
@@ -85,9 +73,9 @@ out=$(CDPATH='' cd "$out" && pwd -P)
 need_jdk || exit 77
 for format in "${formats[@]}"; do
     case $format in
-        deb) need dpkg-deb dpkg ;;
-        rpm) need rpmbuild rpm ;;
-        sbom) need jq jq ;;
+        deb) "$repo/deploy/lib/install.sh" dpkg-deb dpkg ;;
+        rpm) "$repo/deploy/lib/install.sh" rpmbuild rpm ;;
+        sbom) "$repo/deploy/lib/install.sh" jq jq ;;
     esac
 done
 jdk=$(readlink -f "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}javac")")

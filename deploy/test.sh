@@ -49,6 +49,7 @@ builder=
 trap '[ -z "$builder" ] || kill "$builder" 2> /dev/null; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 unavailable=77
+install=$repo/deploy/lib/install.sh
 started=$(date +%s)
 : > "$work/results"
 
@@ -67,22 +68,6 @@ check() {
       result "FAIL  $name"
       ;;
   esac
-}
-
-# tools "PROGRAM..." PACKAGE...: installs the packages unless all programs are there.
-# shellcheck disable=SC2317 # called through check
-tools() {
-  missing=
-  for program in $1; do
-    PATH=$PATH:/usr/sbin:/sbin command -v "$program" || missing=yes
-  done
-  shift
-  [ -n "$missing" ] || return 0
-  if [ "$(id -u)" != 0 ] || ! command -v apt-get; then
-    echo "some tests need them: sudo apt-get install $*"
-    return "$unavailable"
-  fi
-  apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install "$@"
 }
 
 # Builds soak's largest caches on the core that the compiler leaves idle. A test that needs one waits for its lock.
@@ -161,10 +146,10 @@ if need_jdk; then
   [ -z "$lint" ] || check "ShellCheck" "$repo/deploy/lib/shellcheck.sh"
   case $chosen in
     quick | smoke | 'quick smoke') ;;
-    *) check "bubblewrap and iproute2, for rehearsals" tools "bwrap ip" bubblewrap iproute2 ;;
+    *) check "bubblewrap and iproute2, for rehearsals" "$install" "bwrap ip" bubblewrap iproute2 ;;
   esac
   if among soak "$chosen"; then
-    check "Chromium, for the console" tools "chromium chromedriver" chromium chromium-driver
+    check "Chromium, for the console" "$install" "chromium chromedriver" chromium chromium-driver
     [ -z "$lint" ] || start_builder
   fi
   run_maven

@@ -67,11 +67,7 @@ check() {
     rmdir "$probe"
     [ -n "$killable" ] || unavailable "Linux 5.14 or newer is required"
     command -v apt-get > /dev/null || unavailable "the images are built with apt, which is not installed"
-    if ! hash debootstrap systemd-nspawn ip 2> /dev/null; then
-        echo "hosts: installing debootstrap, systemd-container and iproute2" >&2
-        apt-get -qq update >&2
-        DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install debootstrap systemd-container iproute2 >&2
-    fi
+    "$repository/deploy/lib/install.sh" "debootstrap systemd-nspawn ip" debootstrap systemd-container iproute2
 }
 
 # open_site SITE [HOST]: sets $site and $cgroups.
