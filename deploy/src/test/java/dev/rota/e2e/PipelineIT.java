@@ -5,6 +5,7 @@ import static dev.rota.e2e.Scene.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonStreamParser;
 import dev.rota.demo.Json;
@@ -116,7 +117,8 @@ class PipelineIT {
         String upgrade = "upgrade " + cluster + " --to 1.1 --yes";
         refused(upgrade, "ALREADY_THERE");
         assertThat(changed(apply)).isFalse();
-        assertThat(changed(upgrade)).isFalse();
+        assertUnchanged(upgrade + " --nodes " + scene.product().nodes().get(0));
+        assertUnchanged(upgrade);
         assertThat(changed("plan " + cluster + " --to 1:1.1-2")).isFalse();
 
         String node = scene.product().nodes().get(2);
@@ -125,7 +127,7 @@ class PipelineIT {
         scene.rota().killAgent(node);
         refused(upgrade + " --if-needed", "NODE_SILENT");
         refused(apply + " --if-needed", "NODE_SILENT");
-        assertThat(changed(upgrade + " --exclude " + node)).isFalse();
+        assertUnchanged(upgrade + " --exclude " + node, node);
     }
 
     @Test
@@ -140,6 +142,27 @@ class PipelineIT {
         assertThat(changed(plan)).isFalse();
         scene.product().kill(scene.product().nodes().get(2));
         refused(plan + " --if-needed", "REFUSED");
+    }
+
+    @Test
+    void anExcludedNodeRemainsAndARollbackHoldsAfterARestartOfTheCoordinator()
+            throws IOException, InterruptedException {
+        String node = scene.product().nodes().get(2);
+        assertThat(changed("apply " + scene.plan("1.1", "--exclude", node) + " --wait"))
+                .isTrue();
+        assertUnchanged("upgrade " + cluster + " --to 1.1 --yes --exclude " + node, node);
+
+        String plan = "plan " + cluster + " --rollback-of " + cluster + "-1 --stable 0s";
+        String apply =
+                "apply " + Json.text(document(scene.expect(DONE, run(plan)).output()), "id") + " --wait";
+        assertThat(changed(apply)).isTrue();
+        scene.assertRuns("1.0");
+        scene.rota().killCoordinator();
+        scene.rota().startCoordinator();
+        scene.rota().awaitServing();
+
+        assertThat(changed(plan)).isFalse();
+        assertThat(changed(apply)).isFalse();
     }
 
     @Test
@@ -183,6 +206,15 @@ class PipelineIT {
         JsonObject document = document(output);
         assertThat(document.has("changed")).as(output).isTrue();
         return Json.flag(document, "changed");
+    }
+
+    private void assertUnchanged(String line, String... remaining) throws IOException, InterruptedException {
+        JsonObject document =
+                document(scene.expect(DONE, run(line + " --if-needed")).output());
+        assertThat(document.get("changed").getAsBoolean()).isFalse();
+        assertThat(Json.list(document, "remaining").asList())
+                .map(JsonElement::getAsString)
+                .containsExactly(remaining);
     }
 
     private void refused(String line, String code) throws IOException, InterruptedException {

@@ -10,8 +10,10 @@ import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.Node;
 import dev.rota.wire.operator.v1.OperatorGrpc;
+import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The check behind {@code --if-needed}. {@code ALREADY_THERE} is not enough: the coordinator also says so if nodes are stopped or
@@ -51,9 +53,7 @@ public final class RunningVersion {
             if (!node.getPhase().isEmpty()) {
                 throw refused(request, "a rollout of " + request.getCluster() + " has not ended");
             }
-            if (!node.getConnected()
-                    || !node.getServing()
-                    || !Version.tryParse(node.getVersion()).equals(Optional.of(Version.parseInput(to)))) {
+            if (!node.getServing() || !runs(node, to)) {
                 throw refused(request, "node " + node.getName() + " does not serve version " + to);
             }
         }
@@ -63,15 +63,43 @@ public final class RunningVersion {
                 .orElseThrow(() -> refused(request, "no node is selected"));
     }
 
-    private static List<Node> selected(OperatorClient client, CreatePlanRequest.Builder request) {
+    /** The same check for the version and the nodes of a rollout. */
+    public static String require(CommandContext context, OperatorClient client, Rollout rollout) {
+        return require(
+                context,
+                client,
+                CreatePlanRequest.newBuilder()
+                        .setCluster(rollout.getCluster())
+                        .setTo(rollout.getTo())
+                        .addAllNodes(rollout.getScope().getNodesList())
+                        .addAllExclude(rollout.getScope().getExcludeList()));
+    }
+
+    /** The nodes that are not known to run the version. After {@link #require}, the request has left them out. */
+    public static List<String> remaining(OperatorClient client, String cluster, String version) {
+        return nodes(client, cluster)
+                .filter(node -> !runs(node, version))
+                .map(Node::getName)
+                .sorted()
+                .toList();
+    }
+
+    private static boolean runs(Node node, String version) {
+        return node.getConnected()
+                && Version.tryParse(node.getVersion()).equals(Optional.of(Version.parseInput(version)));
+    }
+
+    private static Stream<Node> nodes(OperatorClient client, String cluster) {
         return client
                 .call(
                         OperatorGrpc.getListNodesMethod(),
-                        ListNodesRequest.newBuilder()
-                                .setCluster(request.getCluster())
-                                .build())
+                        ListNodesRequest.newBuilder().setCluster(cluster).build())
                 .getNodesList()
-                .stream()
+                .stream();
+    }
+
+    private static List<Node> selected(OperatorClient client, CreatePlanRequest.Builder request) {
+        return nodes(client, request.getCluster())
                 .filter(node ->
                         request.getNodesCount() == 0 || request.getNodesList().contains(node.getName()))
                 .filter(node -> !request.getExcludeList().contains(node.getName()))

@@ -11,7 +11,6 @@ import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.rollout.RolloutView;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
-import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
@@ -102,14 +101,7 @@ public final class ApplyCommand extends RemoteCommand {
             return Optional.empty();
         }
         if (state.equals("succeeded")) {
-            RunningVersion.require(
-                    context(),
-                    client,
-                    CreatePlanRequest.newBuilder()
-                            .setCluster(saved.getCluster())
-                            .setTo(saved.getTo())
-                            .addAllNodes(saved.getScope().getNodesList())
-                            .addAllExclude(saved.getScope().getExcludeList()));
+            RunningVersion.require(context(), client, newest);
             return Optional.of(newest);
         }
         return Optional.of(newest).filter(r -> state.equals("running") || (state.equals("waiting") && !noWait));

@@ -13,6 +13,7 @@ import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Rollout;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -122,8 +123,10 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
             return plan(client);
         } catch (CommandFailure refusal) {
             ifNeeded.require(to.isEmpty() ? RefusalCode.ROLLOUT_TOO_OLD : RefusalCode.ALREADY_THERE, refusal);
-            String version = RunningVersion.require(
-                    context(), client, to.isEmpty() ? rolledBack(client).orElseThrow(() -> refusal) : request());
+            String version = to.isEmpty()
+                    ? RunningVersion.require(
+                            context(), client, finishedRollback(client).orElseThrow(() -> refusal))
+                    : RunningVersion.require(context(), client, request());
             return IfNeeded.holds(
                     context(),
                     Plan.newBuilder().setCluster(cluster).setTo(version).build(),
@@ -131,17 +134,13 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         }
     }
 
-    /** The version that the nodes must serve, if the cluster's newest rollout is the requested rollback and has succeeded. */
-    private Optional<CreatePlanRequest.Builder> rolledBack(OperatorClient client) {
+    /** The cluster's newest rollout, if it is the requested rollback and has succeeded. */
+    private Optional<Rollout> finishedRollback(OperatorClient client) {
         return Optional.of(client.call(
                         OperatorGrpc.getGetRolloutMethod(),
                         GetRolloutRequest.newBuilder().setRollout(cluster).build()))
                 .filter(r ->
-                        r.getRollbackOf().equals(rollback.of) && r.getState().equals("succeeded"))
-                .map(r -> CreatePlanRequest.newBuilder()
-                        .setCluster(cluster)
-                        .setTo(r.getTo())
-                        .addAllExclude(r.getScope().getExcludeList()));
+                        r.getRollbackOf().equals(rollback.of) && r.getState().equals("succeeded"));
     }
 
     private ExitCode plan(OperatorClient client) {

@@ -123,7 +123,11 @@ public final class UpgradeCommand extends RemoteCommand {
             String version = RunningVersion.require(context(), client, upgrade.request(cluster, to));
             return IfNeeded.holds(
                     context(),
-                    Rollout.newBuilder().setCluster(cluster).setTo(version).build(),
+                    Rollout.newBuilder()
+                            .setCluster(cluster)
+                            .setTo(version)
+                            .addAllRemaining(RunningVersion.remaining(client, cluster, version))
+                            .build(),
                     refusal.sentence());
         }
     }
