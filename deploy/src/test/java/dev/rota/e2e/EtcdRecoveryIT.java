@@ -8,15 +8,19 @@ import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Stage;
 import dev.rota.demo.etcd.EtcdProduct;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The doctor ends the outage that an aborted full stop leaves in a real etcd cluster. */
+/** Recovery of a real etcd cluster from an aborted full stop and from a held rollback. */
 @Tag("quorum")
 class EtcdRecoveryIT {
     private static final String CLUSTER = "store";
+    private static final String OLD = "3.3.15";
     private static final String NEW = "3.4.23";
 
     @Test
@@ -43,6 +47,28 @@ class EtcdRecoveryIT {
             etcd.kill("n3");
             awaitFinding(stage, "QUORUM_AT_RISK");
             assertThat(rota(stage, Scene.HELD, "doctor", CLUSTER, "--fix")).contains("n3 is not serving");
+        }
+    }
+
+    @Test
+    void aRollbackHoldsUntilAnOptionThatTheOldReleaseLacksIsRemoved(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        try (var stage = Scene.started(directory, EtcdProduct::new)) {
+            EtcdProduct etcd = stage.product();
+            rota(stage, Scene.DONE, "apply", Json.text(stage.rota().plan(NEW, "--nodes", "n1"), "id"), "--wait");
+            String rollback =
+                    Json.text(stage.rota().planWithoutDelays(List.of("plan", CLUSTER, "--rollback-of", CLUSTER)), "id");
+
+            rota(stage, Scene.HELD, "apply", rollback, "--wait");
+            assertThat(rota(stage, Scene.DONE, "why", CLUSTER))
+                    .containsIgnoringWhitespaces("would ignore", "enable-grpc-gateway");
+            assertThat(etcd.verify(Map.of("n1", NEW, "n2", OLD, "n3", OLD))).isEmpty();
+
+            Path file = etcd.member("n1").root().resolve("etcd.yaml");
+            Files.writeString(file, Files.readString(file).replace("enable-grpc-gateway: true\n", ""));
+            rota(stage, Scene.DONE, "rollouts", "retry", CLUSTER);
+            rota(stage, Scene.DONE, "rollouts", "watch", CLUSTER);
+            assertThat(etcd.verify(OLD)).isEmpty();
         }
     }
 

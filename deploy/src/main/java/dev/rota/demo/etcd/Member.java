@@ -65,7 +65,7 @@ public final class Member {
         Files.writeString(pidFile(), child.process().pid() + "\n");
     }
 
-    Path root() {
+    public Path root() {
         return site.directory().resolve(name());
     }
 
