@@ -145,18 +145,24 @@ class PipelineIT {
     }
 
     @Test
-    void anExcludedNodeRemainsAndARollbackHoldsAfterARestartOfTheCoordinator()
+    void anExcludedNodeRemainsAndItsRollbackHoldsAfterARestartOfTheCoordinator()
             throws IOException, InterruptedException {
         String node = scene.product().nodes().get(2);
         assertThat(changed("apply " + scene.plan("1.1", "--exclude", node) + " --wait"))
                 .isTrue();
         assertUnchanged("upgrade " + cluster + " --to 1.1 --yes --exclude " + node, node);
 
-        String plan = "plan " + cluster + " --rollback-of " + cluster + "-1 --stable 0s";
+        assertThat(changed("apply " + scene.plan("1.1") + " --wait")).isTrue();
+
+        String plan = "plan " + cluster + " --rollback-of " + cluster + "-2 --stable 0s";
         String apply =
                 "apply " + Json.text(document(scene.expect(DONE, run(plan)).output()), "id") + " --wait";
         assertThat(changed(apply)).isTrue();
-        scene.assertRuns("1.0");
+        assertThat(scene.product().verify(Map.of("n1", "1.1", "n2", "1.1", node, "1.0")))
+                .isEmpty();
+        assertThat(Json.list(scene.rollout(), "nodes").asList())
+                .map(n -> Json.text(n.getAsJsonObject(), "state"))
+                .containsExactlyInAnyOrder("left out", "left out", "done");
         scene.rota().killCoordinator();
         scene.rota().startCoordinator();
         scene.rota().awaitServing();

@@ -9,6 +9,7 @@ import dev.rota.contract.Version;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class RunningVersion {
                 .orElseThrow(() -> refused(request, "no node is selected"));
     }
 
-    /** The same check for the version and the nodes of a rollout. */
+    /** The same check for the version and the nodes of a rollout. A rollback leaves out nodes that had the newer release before. */
     public static String require(CommandContext context, OperatorClient client, Rollout rollout) {
         return require(
                 context,
@@ -72,7 +73,12 @@ public final class RunningVersion {
                         .setCluster(rollout.getCluster())
                         .setTo(rollout.getTo())
                         .addAllNodes(rollout.getScope().getNodesList())
-                        .addAllExclude(rollout.getScope().getExcludeList()));
+                        .addAllExclude(rollout.getScope().getExcludeList())
+                        .addAllExclude(rollout.getNodesList().stream()
+                                .filter(node -> !rollout.getRollbackOf().isEmpty()
+                                        && node.getState().equals("left out"))
+                                .map(NodeProgress::getNode)
+                                .toList()));
     }
 
     /** The nodes that are not known to run the version. After {@link #require}, the request has left them out. */

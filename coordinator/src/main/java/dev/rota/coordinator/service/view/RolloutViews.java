@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.Stall;
@@ -178,9 +179,15 @@ public final class RolloutViews {
             return "left out";
         }
         boolean last = s.hop().equals(s.plan().hopOf(s.plan().batches().size()));
-        boolean done = (last && s.facts().upgraded().contains(node))
-                || s.plan().batches().stream().noneMatch(x -> x.lane(node).isPresent());
-        return done ? "done" : "waiting";
+        if (last && s.facts().upgraded().contains(node)) {
+            return "done";
+        }
+        if (s.plan().batches().stream().anyMatch(x -> x.lane(node).isPresent())) {
+            return "waiting";
+        }
+        boolean keepsItsRelease = s.plan().operation() instanceof Operation.Rollback
+                && !s.plan().member(node).version().equals(s.plan().to());
+        return keepsItsRelease ? "left out" : "done";
     }
 
     private static Optional<Rollback> rollback(RolloutState s) {
