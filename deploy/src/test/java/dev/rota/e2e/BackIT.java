@@ -96,6 +96,26 @@ class BackIT {
 
     @Test
     @Order(4)
+    void aWriteThatAStoppedNodeMissedSurvivesARollbackFromTheBackups() throws IOException, InterruptedException {
+        scene.product().kill("n3");
+        put("missed", "written while n3 was down");
+        scene.apply(again(), Scene.DONE);
+
+        scene.apply(
+                scene.planned(
+                        "plan", scene.cluster(), "--rollback-of", scene.cluster(), "--from-backups", "--accept-loss"),
+                Scene.DONE);
+
+        scene.assertRuns("1.0");
+        assertThat(digest()).isNotEmpty();
+        assertThat(value("missed")).contains("written while n3 was down");
+        assertThat(scene.rota("nodes", "restore", "n3", "--backup", scene.cluster() + "-5.1")
+                        .output())
+                .containsIgnoringWhitespaces("n3 was down before its backup", "DATA_LOST");
+    }
+
+    @Test
+    @Order(5)
     void aBackupThatHasChangedStopsTheWayBackBeforeAnythingIsStopped() throws IOException, InterruptedException {
         scene.apply(again("--mode", "full-stop"), Scene.DONE);
         String plan = back();

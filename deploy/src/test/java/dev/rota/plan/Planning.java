@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -129,7 +130,8 @@ final class Planning {
                         Map.of(),
                         List.of(),
                         Optional.empty(),
-                        ClusterData.UNKNOWN),
+                        ClusterData.UNKNOWN,
+                        Set.of()),
                 PlanRequests.of("prod", upgrade).request(),
                 upgrade);
         return result instanceof PlanResult.Planned p

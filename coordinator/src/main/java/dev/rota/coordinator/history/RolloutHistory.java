@@ -19,6 +19,8 @@ import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.ledger.Drift;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.rollback.SavedBackup;
@@ -36,6 +38,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -129,18 +132,22 @@ public final class RolloutHistory {
                 done.converted() || mixEnded(all, state, done));
     }
 
-    /** Where the old release reads the data only while one of its nodes is a member, removing or replacing the last one ends that. */
+    /** Where the old release reads the data only while it runs on a member, that ends when the last one is removed, replaced or upgraded. */
     private static boolean mixEnded(CoordinatorState all, RolloutState state, RolloutSummary.Done done) {
         RollbackFeasibility planned = RollbackFeasibility.of(state.plan(), done.hop());
         List<String> present = all.inventory()
                 .cluster(state.plan().cluster())
                 .map(Inventory.Cluster::nodeNames)
                 .orElse(planned.holders());
+        Map<String, Version> installed =
+                DataRecords.of(all, state.plan().cluster()).installed();
         return planned.path().whileMixed()
                 && !planned.path().readsNewerData()
                 && planned.holders().stream()
                         .filter(n -> !done.changed().contains(n)
                                 && !planned.upgradedBefore().contains(n))
+                        .filter(n -> installed.getOrDefault(n, planned.from()).compareTo(planned.to()) < 0
+                                && !Drift.runsAnotherVersion(all, n))
                         .noneMatch(n -> present.contains(n)
                                 && all.registry()
                                         .inventory()
@@ -356,6 +363,17 @@ public final class RolloutHistory {
             }
         }
         return saved;
+    }
+
+    /** The backups of nodes that did not answer when their rollout was planned. Their data is older than the backup's time. */
+    public static Set<RollbackSource.Backup> staleBackups(CoordinatorState all, String cluster) {
+        return all.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(cluster))
+                .flatMap(r -> new RolloutHistory(r)
+                        .backups(r.plan().hops().get(0)).entrySet().stream()
+                                .filter(e -> r.plan().basis().containsKey(PlanBasis.stopped(e.getKey())))
+                                .map(Map.Entry::getValue))
+                .collect(Collectors.toSet());
     }
 
     /** Whether the rollout can be rolled back from its current state to its start. */

@@ -23,6 +23,7 @@ public final class Drift {
     /** Stands for a node that is down and was never observed, so that any missing member may be this one. */
     public static final String UNNAMED = "";
 
+    private static final String OTHER_VERSION = "runs another version: ";
     private static final String MORE_MEMBERS = "lists members that were not recorded: ";
     private static final String FEWER_MEMBERS = "no longer lists members: ";
 
@@ -41,7 +42,7 @@ public final class Drift {
         }
         Version runs = o.version().get();
         if (!runs.equals(recorded.version())) {
-            all.add("runs another version: expected " + recorded.version() + ", found " + runs);
+            all.add(OTHER_VERSION + "expected " + recorded.version() + ", found " + runs);
         }
         if (differ(o.artifactSha256(), recorded.artifactSha256())) {
             all.add("runs another artifact: expected " + shortDigest(recorded.artifactSha256()) + ", found "
@@ -80,6 +81,12 @@ public final class Drift {
                 .filter(what -> !what.startsWith(MORE_MEMBERS) && !what.startsWith(FEWER_MEMBERS))
                 .toList();
         return recorded.withMembers(List.of()).drifting(other, recorded.at());
+    }
+
+    /** Whether the node was last seen with another version than its record has. */
+    public static boolean runsAnotherVersion(CoordinatorState state, String node) {
+        RecordedNode recorded = state.clusterFacts().recorded().get(node);
+        return recorded != null && recorded.drift().stream().anyMatch(what -> what.startsWith(OTHER_VERSION));
     }
 
     /** An unknown (empty) value never counts as a difference. */

@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.notes.NoteSource;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -48,6 +50,7 @@ import org.immutables.value.Value;
  * @param absentNodes excluded nodes that report no version, whether stopped or unknown; {@code cluster} omits them
  * @param reviews of release notes; empty while the journal cannot store review lists
  * @param data what earlier rollouts have proven about the cluster's data
+ * @param staleBackups backups of nodes that were down, and may have missed writes before the backup
  */
 @Value.Builder
 public record PlanInputs(
@@ -65,7 +68,8 @@ public record PlanInputs(
         Map<String, Version> recorded,
         List<Inventory.Node> absentNodes,
         Optional<NotesReviews> reviews,
-        ClusterData data)
+        ClusterData data,
+        Set<RollbackSource.Backup> staleBackups)
         implements WithPlanInputs {
 
     /** The names of the absent nodes. */

@@ -19,6 +19,7 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.domain.plan.Turns;
@@ -100,9 +101,13 @@ public final class BackupRollbackPlanner {
         }
         PreviousRelease previous = new PreviousRelease(in, past.plan(), standing, release);
         SortedMap<String, RecordedBackup> usable = usable();
+        // The first backup predates all changes. A later one is better only if the upgrade left the data readable.
+        boolean avoidStale = builder.canShrink() && past.verdict().reversibility() == Reversibility.REVERSIBLE;
         Optional<RecordedBackup> first = usable.values().stream()
                 .filter(b -> b.holder() || !new RollbackData(in, past.plan()).needsHolder())
-                .min(Comparator.comparing((RecordedBackup b) -> !b.holder())
+                .min(Comparator.comparing((RecordedBackup b) ->
+                                avoidStale && in.staleBackups().contains(b.file()))
+                        .thenComparing(b -> !b.holder())
                         .thenComparing(b -> b.file().at()));
         if (first.isEmpty()) {
             return new Refused(

@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.ManualStep;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -75,17 +77,31 @@ final class RecoveryPlanBuilder {
 
     /** Refuses a restore unless the operator has accepted the loss of the overwritten data, or it is a dry run. */
     Optional<Refused> refused(List<PlannedHop> hops, String what) {
-        Optional<Instant> since = hops.stream()
+        List<Map.Entry<String, RollbackSource.Backup>> restored = hops.stream()
                 .flatMap(h -> h.rollbackOf().stream())
-                .flatMap(t -> t.restored().values().stream())
-                .map(RollbackSource.Backup::at)
-                .min(Comparator.naturalOrder());
+                .flatMap(t -> t.restored().entrySet().stream())
+                .toList();
+        Optional<Instant> since = restored.stream().map(e -> e.getValue().at()).min(Comparator.naturalOrder());
         return since.filter(at -> !loss.sinceBackup() && !request.dryRun())
                 .map(at -> new Refused(
                         RefusalCode.DATA_LOST,
                         what + " overwrites the current data: everything written to "
                                 + in.cluster().name() + " since " + at
-                                + " is lost. To accept that, add --accept-loss; --dry-run shows the plan"));
+                                + " is lost"
+                                + earlierLoss(restored).map(more -> "; " + more).orElse("")
+                                + ". To accept that, add --accept-loss; --dry-run shows the plan"));
+    }
+
+    /** The loss beyond the backups' times, if a node may have missed writes that its peers took. */
+    private Optional<String> earlierLoss(Collection<Map.Entry<String, RollbackSource.Backup>> restored) {
+        List<String> stale = restored.stream()
+                .filter(e -> in.staleBackups().contains(e.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        return stale.isEmpty() || in.recipe().dataShared() || !in.recipe().clustered()
+                ? Optional.empty()
+                : Optional.of("earlier writes may be lost too, because " + NameLists.text(stale)
+                        + (stale.size() == 1 ? " was down before its backup" : " were down before their backups"));
     }
 
     /** Whether all nodes but one can leave the cluster and rejoin the remaining one. */
@@ -163,6 +179,7 @@ final class RecoveryPlanBuilder {
                                 ? "all nodes are restored from the backup of " + node
                                 : node + " is restored from its backup"),
                 Optional.empty())));
+        earlierLoss(restored.entrySet()).ifPresent(more -> all.add(new RollbackNote(false, more, Optional.empty())));
         if (!restored.isEmpty() && in.recipe().phases().containsKey(Phase.BACKUP)) {
             all.addAll(saved());
         }

@@ -25,6 +25,7 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Starts the rollout that runs a pending finalize phase. Thread-safe. */
@@ -107,7 +108,8 @@ public final class Finalizations {
                 Map.of(),
                 List.of(),
                 Optional.empty(),
-                ClusterData.UNKNOWN);
+                ClusterData.UNKNOWN,
+                Set.of());
         PlanResult result = FinalizePlanner.plan(in, upgrade.id(), upgrade.hop());
         if (result instanceof PlanResult.Refused refused) {
             throw Refusal.of(refused);

@@ -89,6 +89,7 @@ public final class NeighbourSurveys {
                         Map.of(),
                         List.of(),
                         Optional.empty(),
-                        ClusterData.UNKNOWN));
+                        ClusterData.UNKNOWN,
+                        Set.of()));
     }
 }

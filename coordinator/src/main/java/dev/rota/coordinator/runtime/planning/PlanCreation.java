@@ -7,6 +7,7 @@ import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MeasuredDurations;
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
@@ -182,7 +183,8 @@ public final class PlanCreation {
                                 List.of(),
                                 Optional.of(s.registry().reviews())
                                         .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES),
-                                DataRecords.of(s, cluster.name())),
+                                DataRecords.of(s, cluster.name()),
+                                RolloutHistory.staleBackups(s, cluster.name())),
                         request);
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);

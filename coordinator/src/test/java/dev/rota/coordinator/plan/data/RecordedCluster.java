@@ -176,7 +176,8 @@ final class RecordedCluster {
                 Map.of(),
                 List.of(),
                 Optional.empty(),
-                data());
+                data(),
+                RolloutHistory.staleBackups(drive.state(), "chat"));
     }
 
     private PlanResult plan(Planner planner, PlanRequests request, Optional<Mode> mode, String... only) {

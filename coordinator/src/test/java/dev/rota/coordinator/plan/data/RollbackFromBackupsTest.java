@@ -49,6 +49,53 @@ class RollbackFromBackupsTest {
         assertRestored(c);
     }
 
+    /** Nodes that join, and can be backed up while they are stopped. n1 is down. */
+    private static RecordedCluster shopWithAStoppedNode(boolean migrates) {
+        RecordedCluster c = new RecordedCluster(
+                "shop",
+                t -> "while_stopped: [backup, drain]\n"
+                        + (migrates ? t : t.replaceFirst("  migrate:\n(    .*\n)+", ""))
+                                .replace("\"23.01\", \"23.04\"", "\"1.0\", \"2.10\"")
+                        + BACKUPS.substring(BACKUPS.indexOf("rollback:")),
+                "n1",
+                "n2",
+                "n3");
+        c.crash("n1");
+        return c;
+    }
+
+    private static void assertRestoresTheStaleBackup(RecordedCluster c) {
+        Plan plan = c.run(c.rollback("r1", true));
+        assertThat(nodesWith(plan, Phase.RESTORE)).containsExactly("n1");
+        assertThat(plan.hops().get(0).undo().toString())
+                .contains("earlier writes may be lost too, because n1 was down before its backup");
+    }
+
+    @Test
+    void theBackupOfANodeThatServedIsPreferredToTheEarlierOneOfAStoppedNode() {
+        RecordedCluster c = shopWithAStoppedNode(false);
+        assertThat(nodesWith(c.run(c.soft(NEW)), Phase.BACKUP)).containsExactly("n1", "n2", "n3");
+
+        Plan plan = c.run(c.rollback("r1", true));
+        assertThat(nodesWith(plan, Phase.RESTORE)).containsExactly("n2");
+        assertThat(plan.hops().get(0).undo().toString()).doesNotContain("earlier writes");
+        assertRestored(c);
+    }
+
+    @Test
+    void aPlanThatHasOnlyTheBackupOfAStoppedNodeSaysThatItLosesMore() {
+        RecordedCluster c = shopWithAStoppedNode(false);
+        c.run(c.soft(NEW, "n1"));
+        assertRestoresTheStaleBackup(c);
+    }
+
+    @Test
+    void theBackupOfAStoppedNodeIsPreferredToThoseOfMigratedData() {
+        RecordedCluster c = shopWithAStoppedNode(true);
+        c.run(c.soft(NEW));
+        assertRestoresTheStaleBackup(c);
+    }
+
     @Test
     void aSplitUpgradeIsRestoredFromTheBackupsOfAllItsParts() {
         RecordedCluster c = desk();

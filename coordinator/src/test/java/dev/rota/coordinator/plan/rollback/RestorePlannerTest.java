@@ -217,7 +217,8 @@ class RestorePlannerTest {
                         Map.of(),
                         List.of(),
                         Optional.empty(),
-                        ClusterData.UNKNOWN),
+                        ClusterData.UNKNOWN,
+                        Set.of()),
                 PlanRequests.like(q)
                         .options(RolloutOptions.DEFAULT.with(new MonitoringPolicy(
                                 Optional.empty(),

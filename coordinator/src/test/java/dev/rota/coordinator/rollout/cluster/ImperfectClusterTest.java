@@ -51,6 +51,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rollouts in which members die, the leader moves, or the recipe is corrected. */
 class ImperfectClusterTest {
@@ -368,6 +370,29 @@ class ImperfectClusterTest {
 
         assertThat(RolloutHistory.of(d.state(), d.rollout()).verdict().possible())
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theMixAlsoEndsWhenItsLastOldNodeIsUpgradedManually(boolean accepted) {
+        Situation s = Vault.of(3)
+                .recipeText(t -> t.replace("downgrade: true", "downgrade: while-mixed"))
+                .ask(Vault.excluding("n3"));
+        Drive d = finish(Drive.of(s), view -> view);
+        Plan plan = d.rollout().plan();
+        d.wait(Duration.ofMinutes(1));
+        RecordedNode old = new RecordedNode(plan.from(), "", "", List.of(), d.now(), "ann", "new recipe");
+        d.apply(new Entry.NodesRecorded(d.state().inventory(), new TreeMap<>(Map.of("n3", old))));
+        assertThat(RolloutHistory.sentence(d.state(), d.rollout())).startsWith("possible");
+
+        RecordedNode changed = accepted
+                ? new RecordedNode(plan.to(), "", "", List.of(), d.now(), "ann", "upgraded")
+                : old.drifting(List.of("runs another version: expected 1.0, found 1.1"), d.now());
+        d.apply(new Entry.NodesRecorded(d.state().inventory(), new TreeMap<>(Map.of("n3", changed))));
+
+        assertThat(RolloutHistory.of(d.state(), d.rollout()).verdict().possible())
+                .isFalse();
+        assertThat(RolloutHistory.sentence(d.state(), d.rollout())).startsWith("not possible");
     }
 
     @Test
