@@ -120,11 +120,11 @@ public final class NodeParameters {
         }
         attempted = now;
         try {
-            Map<String, String> found = new TreeMap<>();
-            new ProductQueries(context)
-                    .pairs(query.get(), Deadline.in(LIMIT, context.clock()), "the installation")
-                    .forEach(pair -> found.put(pair.getKey(), pair.getValue()));
-            found.keySet().retainAll(recipe.parameters().keySet());
+            Map<String, String> found = ask(query.get(), context);
+            if (!discovered.isEmpty() && !found.equals(discovered)) {
+                // A process that exits during the query seems to have no settings. A second query then fails.
+                found = ask(query.get(), context);
+            }
             if (!found.equals(discovered)) {
                 store(found, context.places().data());
                 use(found);
@@ -142,6 +142,16 @@ public final class NodeParameters {
             failure = Optional.of("cannot store the discovered parameters: " + e);
         }
         return failure;
+    }
+
+    private Map<String, String> ask(Recipe.Query query, StepContext context)
+            throws ActionFailure, InterruptedException {
+        Map<String, String> found = new TreeMap<>();
+        new ProductQueries(context)
+                .pairs(query, Deadline.in(LIMIT, context.clock()), "the installation")
+                .forEach(pair -> found.put(pair.getKey(), pair.getValue()));
+        found.keySet().retainAll(recipe.parameters().keySet());
+        return found;
     }
 
     private void store(Map<String, String> values, Path data) throws IOException {

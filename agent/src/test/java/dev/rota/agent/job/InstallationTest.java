@@ -101,6 +101,31 @@ class InstallationTest {
     }
 
     @Test
+    void whatIsDiscoveredWhileTheProductExitsIsNotKept() throws IOException, InterruptedException {
+        Path found = Files.writeString(root.resolve("found"), "layout=deb\n");
+        ContextFactory agent = agent(Map.of("root", root.toString()));
+        assertThat(agent.discover(true)).isEmpty();
+        Files.delete(found);
+        assertThat(new ProcessBuilder("mkfifo", found.toString()).start().waitFor())
+                .isZero();
+        // One query gets a wrong answer, and later ones fail.
+        Process exiting =
+                new ProcessBuilder("sh", "-c", "{ rm \"$0\"; echo layout=tree; } > \"$0\"", found.toString()).start();
+        try {
+            agent.discover(true);
+        } finally {
+            exiting.destroy();
+        }
+
+        assertThat(found).doesNotExist();
+        assertThat(agent.parameters().values()).containsEntry("layout", "deb");
+        assertThat(agent(Map.of("root", root.toString())).parameters().values()).containsEntry("layout", "deb");
+        Files.writeString(found, "layout=rpm\n");
+        assertThat(agent.discover(true)).isEmpty();
+        assertThat(agent.parameters().values()).containsEntry("layout", "rpm");
+    }
+
+    @Test
     void aSurveyHasFactsAndWarningsOrAnError() throws IOException, InterruptedException {
         ContextFactory agent = agent(Map.of("root", root.toString()));
         assertThat(Survey.of(agent.observation()).error()).contains("exited with code 1");
