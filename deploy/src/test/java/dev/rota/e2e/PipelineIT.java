@@ -73,7 +73,7 @@ class PipelineIT {
 
     @Test
     void aRepeatedChangeSucceedsAndADifferentOneIsRefused() throws IOException, InterruptedException {
-        int year = LocalDate.now(ZoneOffset.UTC).getYear() + 1;
+        LocalDate end = LocalDate.now(ZoneOffset.UTC).plusDays(30);
         String window = "windows add w --weekly sun,sat --zone UTC --operation upgrade,restart --duration 4h --start ";
         changesOnce(window + "02:00");
         refused(window + "02:00", "WINDOW_EXISTS");
@@ -81,9 +81,9 @@ class PipelineIT {
         changesOnce(window + "03:00 --replace");
         changesOnce("windows remove w");
 
-        changesOnce("freezes add --reason audit --to " + year + "-06-01");
+        changesOnce("freezes add --reason audit --to " + end);
         assertThat(Json.objects(scene.rota().query("freezes"), "freezes")).hasSize(1);
-        refused("freezes add --name freeze-1 --reason audit --if-needed --to " + year + "-06-02", "FREEZE_EXISTS");
+        refused("freezes add --name freeze-1 --reason audit --if-needed --to " + end.plusDays(1), "FREEZE_EXISTS");
         assertThat(run("freezes add --reason audit --for 2h --if-needed").exit())
                 .isEqualTo(2);
         changesOnce("freezes remove freeze-1");
@@ -169,6 +169,20 @@ class PipelineIT {
 
         assertThat(changed(plan)).isFalse();
         assertThat(changed(apply)).isFalse();
+    }
+
+    @Test
+    void theRunningVersionNeedNotBeInTheCatalogue() throws IOException, InterruptedException {
+        scene.expect(DONE, run("releases remove sample 1.0"));
+
+        String upgrade = "upgrade " + cluster + " --to 1.0 --yes";
+        assertUnchanged(upgrade);
+        assertThat(changed("plan " + cluster + " --to 1.0")).isFalse();
+        scene.expect(2, run("upgrade " + cluster + " --to ?! --yes --if-needed"));
+        String node = scene.product().nodes().get(2);
+        scene.product().kill(node);
+        assertThat(run(upgrade + " --if-needed").exit()).isNotZero();
+        assertUnchanged(upgrade + " --exclude " + node, node);
     }
 
     @Test

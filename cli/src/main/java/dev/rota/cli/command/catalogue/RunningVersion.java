@@ -45,7 +45,9 @@ public final class RunningVersion {
                     .setDryRun(true)
                     .build());
         } catch (CommandFailure e) {
-            if (!RefusalCode.ALREADY_THERE.matches(e.rotaCode()) && !RefusalCode.NO_RELEASE.matches(e.rotaCode())) {
+            if (RefusalCode.NO_RELEASE.matches(e.rotaCode())) {
+                observe(context, client, request);
+            } else if (!RefusalCode.ALREADY_THERE.matches(e.rotaCode())) {
                 throw e;
             }
         }
@@ -64,6 +66,24 @@ public final class RunningVersion {
                 .orElseThrow(() -> refused(request, "no node is selected"));
     }
 
+    /** An unknown release is refused before the nodes are observed. Planning a restart observes them without one. */
+    private static void observe(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request) {
+        try {
+            client.createPlan(CreatePlanRequest.newBuilder()
+                    .setRequestId(context.requestId())
+                    .setCluster(request.getCluster())
+                    .addAllNodes(request.getNodesList())
+                    .addAllExclude(request.getExcludeList())
+                    .setRestart(true)
+                    .setDryRun(true)
+                    .build());
+        } catch (CommandFailure e) {
+            if (e.exitCode() != ExitCode.REFUSED || RefusalCode.NODE_SILENT.matches(e.rotaCode())) {
+                throw e;
+            }
+        }
+    }
+
     /** The same check for the version and the nodes of a rollout. A rollback leaves out nodes that had the newer release before. */
     public static String require(CommandContext context, OperatorClient client, Rollout rollout) {
         return require(
@@ -79,6 +99,18 @@ public final class RunningVersion {
                                         && node.getState().equals("left out"))
                                 .map(NodeProgress::getNode)
                                 .toList()));
+    }
+
+    /** Whether every selected node reports the requested version, although the catalogue lacks it. It then need not be fetched. */
+    public static boolean uncatalogued(OperatorClient client, String product, CreatePlanRequest.Builder request) {
+        return !request.getTo().equals(SourceCommands.LATEST)
+                && UploadOptions.find(client, product, request.getTo()).isEmpty()
+                && reported(client, request);
+    }
+
+    /** Whether every selected node last reported the requested version, which must not be {@code latest}. */
+    public static boolean reported(OperatorClient client, CreatePlanRequest.Builder request) {
+        return selected(client, request).stream().allMatch(node -> runs(node, request.getTo()));
     }
 
     /** The nodes that are not known to run the version. After {@link #require}, the request has left them out. */

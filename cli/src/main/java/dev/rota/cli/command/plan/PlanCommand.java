@@ -4,6 +4,7 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.RunningVersion;
+import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -122,7 +123,14 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         try {
             return plan(client);
         } catch (CommandFailure refusal) {
-            ifNeeded.require(to.isEmpty() ? RefusalCode.ROLLOUT_TOO_OLD : RefusalCode.ALREADY_THERE, refusal);
+            boolean uncatalogued = ifNeeded.begin(context())
+                    && RefusalCode.NO_RELEASE.matches(refusal.rotaCode())
+                    && !to.isEmpty()
+                    && !to.equals(SourceCommands.LATEST)
+                    && RunningVersion.reported(client, request());
+            if (!uncatalogued) {
+                ifNeeded.require(to.isEmpty() ? RefusalCode.ROLLOUT_TOO_OLD : RefusalCode.ALREADY_THERE, refusal);
+            }
             String version = to.isEmpty()
                     ? RunningVersion.require(
                             context(), client, finishedRollback(client).orElseThrow(() -> refusal))
@@ -130,7 +138,7 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
             return IfNeeded.holds(
                     context(),
                     Plan.newBuilder().setCluster(cluster).setTo(version).build(),
-                    refusal.sentence());
+                    uncatalogued ? "every selected node already runs " + to : refusal.sentence());
         }
     }
 

@@ -120,20 +120,29 @@ public final class UpgradeCommand extends RemoteCommand {
             return upgrade(client);
         } catch (CommandFailure refusal) {
             ifNeeded.require(RefusalCode.ALREADY_THERE, refusal);
-            String version = RunningVersion.require(context(), client, upgrade.request(cluster, to));
-            return IfNeeded.holds(
-                    context(),
-                    Rollout.newBuilder()
-                            .setCluster(cluster)
-                            .setTo(version)
-                            .addAllRemaining(RunningVersion.remaining(client, cluster, version))
-                            .build(),
-                    refusal.sentence());
+            return nothingToDo(client, refusal.sentence());
         }
+    }
+
+    private ExitCode nothingToDo(OperatorClient client, String why) {
+        String version = RunningVersion.require(context(), client, upgrade.request(cluster, to));
+        return IfNeeded.holds(
+                context(),
+                Rollout.newBuilder()
+                        .setCluster(cluster)
+                        .setTo(version)
+                        .addAllRemaining(RunningVersion.remaining(client, cluster, version))
+                        .build(),
+                why);
     }
 
     private ExitCode upgrade(OperatorClient client) throws IOException, InterruptedException {
         String product = product(client);
+        if (source == null
+                && ifNeeded.begin(context())
+                && RunningVersion.uncatalogued(client, product, upgrade.request(cluster, to))) {
+            return nothingToDo(client, "every selected node already runs " + to);
+        }
         if (source == null) {
             Optional<ReleaseList> before = catalogue(client, product);
             to = SourceCommands.ensure(context(), client, cluster, product, to);
