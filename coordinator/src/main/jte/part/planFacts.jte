@@ -18,7 +18,7 @@
       <li>${warning}</li>
     @endfor
     @for(var broken : plan.getOversight().getAlreadyBrokenList())
-      <li>already broken: ${broken.getNode()} ${broken.getSentence()}</li>
+      <li>already broken: ${broken.getSentence()}</li>
     @endfor
   </ul>
 @endif
