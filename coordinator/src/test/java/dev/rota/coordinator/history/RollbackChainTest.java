@@ -152,6 +152,19 @@ class RollbackChainTest {
         assertThat(rollbackOf("r1")).startsWith("possible: 23.01 can run on the current data");
     }
 
+    @Test
+    void rollingBackARollbackWarnsThatItInstallsTheRejectedRelease() {
+        finish();
+        assertThat(goBack("r2", "r1", desk("2.10", "1.0")).evidence().warnings())
+                .noneMatch(w -> w.contains("was rolled back from"));
+        finish();
+
+        assertThat(goBack("r3", "r2", desk("1.0", "2.10").rolledBackFrom("2.10"))
+                        .evidence()
+                        .warnings())
+                .anySatisfy(w -> assertThat(w).contains("installs 2.10", "was rolled back from", "freeze"));
+    }
+
     private String rollbackOf(String id) {
         return RolloutHistory.sentence(drive.state(), drive.state().rollout(id).orElseThrow());
     }

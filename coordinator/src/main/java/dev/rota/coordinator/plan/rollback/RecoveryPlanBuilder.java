@@ -240,6 +240,18 @@ final class RecoveryPlanBuilder {
                 .turns(turns)
                 .evidence(Evidence.of(manual, in.survey().warnings(stopped)))
                 .basis(basis)
-                .build(operation, hops, batches);
+                .build(operation, hops, batches)
+                .withWarnings(reinstalled(hops));
+    }
+
+    /** The rollback of a rollback is an upgrade, but needs no {@code --again} and counts as a rollback for freezes. */
+    private List<String> reinstalled(List<PlannedHop> hops) {
+        return in.failed().stream()
+                .filter(f -> hops.stream()
+                        .anyMatch(
+                                hop -> hop.to().equals(f.version()) && hop.to().compareTo(hop.from()) > 0))
+                .map(f -> "this installs " + f.version() + ", which the cluster was rolled back from in rollout "
+                        + f.rollout() + "; a freeze stops it only if the freeze names rollbacks")
+                .toList();
     }
 }
