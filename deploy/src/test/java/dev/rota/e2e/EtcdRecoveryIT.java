@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,12 +65,61 @@ class EtcdRecoveryIT {
                     .containsIgnoringWhitespaces("would ignore", "enable-grpc-gateway");
             assertThat(etcd.verify(Map.of("n1", NEW, "n2", OLD, "n3", OLD))).isEmpty();
 
-            Path file = etcd.member("n1").root().resolve("etcd.yaml");
-            Files.writeString(file, Files.readString(file).replace("enable-grpc-gateway: true\n", ""));
+            removeGatewayOption(etcd);
             rota(stage, Scene.DONE, "rollouts", "retry", CLUSTER);
             rota(stage, Scene.DONE, "rollouts", "watch", CLUSTER);
             assertThat(etcd.verify(OLD)).isEmpty();
         }
+    }
+
+    @Test
+    void noMemberIsStoppedForARollbackOnceEtcdHasRemovedTheLastOldOne(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        try (var stage = new Scene<>(directory, EtcdProduct::new, 4, Optional.empty(), 1)) {
+            stage.startWithReleases();
+            EtcdProduct etcd = stage.product();
+            rota(stage, Scene.DONE, "apply", Json.text(stage.rota().plan(NEW, "--exclude", "n4"), "id"), "--wait");
+            String rollback =
+                    Json.text(stage.rota().planWithoutDelays(List.of("plan", CLUSTER, "--rollback-of", CLUSTER)), "id");
+            rota(stage, Scene.HELD, "apply", rollback, "--wait");
+            Map<String, String> old = Map.of("ID", etcd.member("n4").id());
+            // etcd refuses this until its members have been connected for five seconds.
+            await().atMost(Scene.LONG)
+                    .until(() -> etcd.member("n2")
+                            .gateway()
+                            .call("cluster/member/remove", old)
+                            .isPresent());
+            await().atMost(Scene.LONG).until(() -> etcd.member("n4").process().isEmpty());
+            List<Long> before = pids(etcd);
+
+            removeGatewayOption(etcd);
+            rota(stage, Scene.DONE, "rollouts", "retry", CLUSTER);
+            assertThat(rota(stage, Scene.HELD, "rollouts", "watch", CLUSTER)).contains("continue without n4");
+            rota(stage, Scene.DONE, "rollouts", "skip", CLUSTER);
+            rota(stage, Scene.HELD, "rollouts", "watch", CLUSTER);
+
+            assertThat(rota(stage, Scene.DONE, "why", CLUSTER)).containsIgnoringWhitespaces("3.3.15 would not start");
+            assertThat(pids(etcd)).isEqualTo(before);
+            rota(stage, Scene.DONE, "rollouts", "abort", CLUSTER);
+            await().atMost(Scene.LONG)
+                    .until(() -> Json.text(stage.rota().rollout(), "state").equals("aborted"));
+            for (String mode : List.of("soft", "full-stop")) {
+                assertThat(rota(stage, Scene.REFUSED, "plan", CLUSTER, "--rollback-of", "store-1", "--mode", mode))
+                        .contains("NO_WAY_BACK");
+            }
+        }
+    }
+
+    private static List<Long> pids(EtcdProduct etcd) {
+        return etcd.nodes().stream()
+                .flatMap(node -> etcd.member(node).process().stream())
+                .map(ProcessHandle::pid)
+                .toList();
+    }
+
+    private static void removeGatewayOption(EtcdProduct etcd) throws IOException {
+        Path file = etcd.member("n1").root().resolve("etcd.yaml");
+        Files.writeString(file, Files.readString(file).replace("enable-grpc-gateway: true\n", ""));
     }
 
     private static void awaitFinding(Stage stage, String code) {

@@ -136,6 +136,8 @@ phases:
     within: 1m
     estimate: 200ms
     do:
+      - title: the cluster version admits the release
+        run: [sh, "${script.member}", admits, "${release.version}", "${release.previous}"]
       - title: transfer the leadership to another member
         run: [sh, "${script.member}", transfer-leadership, "${state.dir}/term"]
         until: [{run: [sh, "${script.member}", transferred, "${state.dir}/term"]}]

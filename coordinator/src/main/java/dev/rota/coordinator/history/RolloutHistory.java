@@ -141,8 +141,7 @@ public final class RolloutHistory {
                 .orElse(planned.holders());
         Map<String, Version> installed =
                 DataRecords.of(all, state.plan().cluster()).installed();
-        return planned.path().whileMixed()
-                && !planned.path().readsNewerData()
+        return planned.path().needsMix()
                 && planned.holders().stream()
                         .filter(n -> !done.changed().contains(n)
                                 && !planned.upgradedBefore().contains(n))
@@ -558,7 +557,12 @@ public final class RolloutHistory {
             case REVERSIBLE ->
                 hops.stream().noneMatch(d -> d.phases().contains(Phase.START))
                         ? "possible: no node has started with another release yet"
-                        : "possible: " + state.plan().from() + " can run on the current data";
+                        : "possible: " + state.plan().from() + " can run on the current data"
+                                + (hops.stream()
+                                                .anyMatch(d ->
+                                                        d.hop().rollbackPath().needsMix())
+                                        ? ", but only while a member keeps that release"
+                                        : "");
             case WITH_RESTORE ->
                 "possible if the backups are intact"
                         + hops.stream()

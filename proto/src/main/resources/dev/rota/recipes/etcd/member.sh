@@ -142,6 +142,17 @@ round_trip() {
   [ "$(ctl get --print-value-only -- "$1")" = smoke ] || fail "$1 does not have the value that was written"
 }
 
+older_minor() { awk -v a="$1" -v b="$2" 'BEGIN { split(a, x, "."); split(b, y, "."); exit !(x[1] * 1000 + x[2] < y[1] * 1000 + y[2]) }'; }
+
+# admits VERSION PREVIOUS: etcd raises the cluster version once every member answers with a newer minor version.
+admits() {
+  older_minor "$1" "$2" && list=$(voters 2>/dev/null) || return 0
+  for url in $(echo "$list" | cut -d ' ' -f 2); do
+    older_minor "$1" "$(status "$url" 2>/dev/null | cut -d ' ' -f 2)" || return 0
+  done
+  fail "etcd $1 would not start, because every member now runs a newer minor version. Abort the rollback"
+}
+
 leads() { answers 2>/dev/null | grep -q ' true$'; }
 
 term() { answers | cut -d ' ' -f 3; }
@@ -169,6 +180,7 @@ case $1 in
   members) running ;;
   flatten) flatten "$2" etcd ;;
   preflight) preflight "$2" "$3" "$4" ;;
+  admits) admits "$2" "$3" ;;
   snapshot) snapshot "$2" ;;
   transfer-leadership) transfer_leadership "$2" ;;
   transferred) transferred "$2" ;;

@@ -32,4 +32,9 @@ public record RollbackPath(
     public RollbackPath(List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData) {
         this(steps, artifact, readsNewerData, false, "", false, false);
     }
+
+    /** Whether the data can be kept only while some member has the previous release. */
+    public boolean needsMix() {
+        return whileMixed && !readsNewerData;
+    }
 }

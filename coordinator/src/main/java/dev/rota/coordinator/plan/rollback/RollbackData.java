@@ -104,6 +104,32 @@ record RollbackData(PlanInputs in, Plan undone) {
                                         + ", and the recipe does not say that it can read that (downgrade: true). A soft rollback keeps the data; it needs two serving nodes"));
     }
 
+    /** Refuses a rollback that needs mixed versions, if the nodes do not show them. An old node that is down counts while it has a vote. */
+    Optional<Refused> unmixed(RolloutSummary.Done done) {
+        PlannedHop hop = done.hop();
+        if (!hop.rollbackPath().needsMix() || !done.progress().touchedData()) {
+            return Optional.empty();
+        }
+        List<List<String>> voters = in.observations().values().stream()
+                .flatMap(o -> o.voters().stream())
+                .toList();
+        boolean mixed = undone.members().stream()
+                .anyMatch(m -> Optional.ofNullable(in.observations().get(m.node()))
+                        .flatMap(NodeObservation::version)
+                        .map(running -> running.compareTo(hop.to()) < 0)
+                        .orElseGet(() -> !done.changed().contains(m.node())
+                                && m.version().compareTo(hop.to()) < 0
+                                && !voters.isEmpty()
+                                && voters.stream().allMatch(list -> list.contains(m.member()))));
+        return mixed
+                ? Optional.empty()
+                : Optional.of(new Refused(
+                        RefusalCode.NO_WAY_BACK,
+                        hop.from()
+                                + " can run on the current data only while a member keeps that release, and no node is seen"
+                                + " to. If such a member is only stopped, start it and plan again"));
+    }
+
     private boolean hasRelease(String node, Version release) {
         return Optional.ofNullable(in.observations().get(node))
                 .flatMap(NodeObservation::version)

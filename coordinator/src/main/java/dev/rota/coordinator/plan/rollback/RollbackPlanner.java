@@ -336,9 +336,11 @@ public final class RollbackPlanner {
     private Optional<Refused> add(RolloutSummary.Done done, Reversibility way) {
         PlannedHop hop = done.hop();
         PreviousRelease target = new PreviousRelease(in, past.plan(), standing, hop.from());
-        Optional<Refused> missing = target.missing();
-        if (missing.isPresent()) {
-            return missing;
+        RollbackData data = new RollbackData(in, past.plan());
+        Optional<Refused> refused =
+                target.missing().or(() -> way == Reversibility.REVERSIBLE ? data.unmixed(done) : Optional.empty());
+        if (refused.isPresent()) {
+            return refused;
         }
         Decided decided = decide(done, way);
         if (decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE) {
@@ -375,7 +377,6 @@ public final class RollbackPlanner {
         order = order.stream()
                 .sorted(Comparator.comparing(n -> !detached.contains(n)))
                 .toList();
-        RollbackData data = new RollbackData(in, past.plan());
         SortedMap<String, RollbackSource.Backup> restored = new TreeMap<>();
         if (way == Reversibility.WITH_RESTORE) {
             restored.putAll(data.restored(done, order, putBack.canShrink()));
