@@ -48,6 +48,23 @@ class EjabberdSilentNodeTest {
     }
 
     @Test
+    void aStartThatTakesLongSaysWhatItWaitsFor() throws IOException {
+        // Each query takes ten seconds, and the tenth is answered.
+        ejabberd.text("common", """
+                ROTA_UNIT= ROTA_CLUSTER_ERL=
+                : >queries
+                date() { echo $((10 * $(wc -l <queries))); }
+                status() { echo >>queries; [ "$(date)" -ge 100 ] || { echo "error: no tables" >&2; return 1; }; }
+                vm_pid() { [ -e running ]; }
+                evaluate_offline() { echo member; }
+                in_compose() { true; }
+                compose() { case $1 in start) : >running ;; logs) echo "end of the log" ;; esac; }
+                """);
+        assertThat(run("node start").lines())
+                .containsExactly("waiting for ejabberd: no tables", "end of the log", "exit 0");
+    }
+
+    @Test
     void aDrainReportsWhatItSkipsAndLetsARollbackContinue() throws IOException {
         assertThat(run("node close")).contains("warning: cannot", "no answer").endsWith("exit 0");
     }

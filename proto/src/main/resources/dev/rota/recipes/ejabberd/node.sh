@@ -88,17 +88,21 @@ start() {
     fi
   elif in_compose; then
     runs || compose start
-    until serves; do compose alive && sleep 0.2 || exit 1; done
   elif ! runs; then
     # shellcheck disable=SC3045 # every Linux shell has it
     [ -z "$ROTA_OPEN_FILES" ] || ulimit -S -n "$ROTA_OPEN_FILES" 2>/dev/null || ulimit -n "$ROTA_OPEN_FILES" || true
     (launcher=own_scope && ctl start)
   fi
   # ejabberdctl returns before the VM has read its configuration.
-  absent=0
-  until serves; do
-    runs || absent=$((absent + 1))
+  absent=0 report_at=$(($(date +%s) + 60))
+  until cause=$(status version 2>&1); do
+    if in_compose; then compose alive || exit 1; else runs || absent=$((absent + 1)); fi
     [ "$absent" -lt 15 ] || fail "ejabberd exited during startup"
+    if [ "$(date +%s)" -ge "$report_at" ]; then
+      echo "waiting for ejabberd: ${cause#error: }"
+      if in_compose; then compose logs || true; fi
+      report_at=$((report_at + 300))
+    fi
     sleep 0.2
   done
   problem=$(unit_problem)

@@ -1,5 +1,17 @@
 %% Questions to the running node. Bound: Command, C2s (host:port that must accept connections, or "").
-Serves(node()) orelse Fail("the Erlang VM ~s runs, but ejabberd is not started in it", [node()]),
+MnesiaState = fun() ->
+    case mnesia:system_info(is_running) of
+        yes ->
+            case [Table || Table <- mnesia:system_info(local_tables), mnesia:table_info(Table, where_to_read) =:= nowhere] of
+                [] -> "has loaded its tables";
+                Tables -> io_lib:format("waits for ~b tables; members that are not connected: ~0p",
+                    [length(Tables), mnesia:system_info(db_nodes) -- [node() | nodes()]])
+            end;
+        no -> "is stopped";
+        Changing -> ["is ", atom_to_list(Changing)]
+    end
+end,
+Serves(node()) orelse Fail("the Erlang VM ~s runs, but ejabberd is not started in it; Mnesia ~s", [node(), MnesiaState()]),
 Drained = persistent_term:get(rota_drained, false),
 Listening = fun() ->
     Open = [Endpoint || {Endpoint, Pid, _, _} <- supervisor:which_children(ejabberd_listener), is_pid(Pid)],

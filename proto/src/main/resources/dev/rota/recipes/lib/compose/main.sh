@@ -20,6 +20,7 @@ case $command in
     id=$(containers "$service")
     [ -n "$id" ] || require_running "$service"
     ;;
+  logs) id=$(container "$service" --all) && docker logs --tail 20 "$id" 2>&1 ;;
   running) require_service_running ;;
   volumes)
     all=$(configuration)
