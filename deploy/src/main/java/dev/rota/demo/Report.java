@@ -68,7 +68,9 @@ public final class Report {
             all.add(load.failedRequests() + " requests failed");
         }
         if (load.lostWrites() > 0 && !stillStopped(fields)) {
-            all.add(load.lostWrites() + " accepted writes were lost");
+            String finding =
+                    unfinished(fields) ? "could not be verified, because the full stop has not ended" : "were lost";
+            all.add(load.lostWrites() + " accepted writes " + finding);
         }
         fields.put("wrong", all);
         return new Report(fields, all);
@@ -77,6 +79,11 @@ public final class Report {
     /** Whether a held full stop may have left no node running to verify the writes. */
     private static boolean stillStopped(Map<String, Object> fields) {
         return FULL_STOP.equals(fields.get("mode")) && "held".equals(fields.get("state"));
+    }
+
+    /** Whether the demo was interrupted during a full stop. */
+    private static boolean unfinished(Map<String, Object> fields) {
+        return FULL_STOP.equals(fields.get("mode")) && "running".equals(fields.get("state"));
     }
 
     public List<String> wrong() {
@@ -114,7 +121,9 @@ public final class Report {
                         downtime(),
                         figure("failedRequests"),
                         figure("requests"),
-                        stillStopped(fields) ? "writes unreadable during the hold" : "lost writes",
+                        stillStopped(fields)
+                                ? "writes unreadable during the hold"
+                                : unfinished(fields) ? "unverified writes" : "lost writes",
                         figure("lostWrites")));
         wrong.forEach(line -> lines.add("problem: " + line));
         return lines;
@@ -145,7 +154,9 @@ public final class Report {
                         figure("requests"),
                         figure("failedRequests"),
                         figure("lostWrites"),
-                        stillStopped(fields) ? "unreadable during the hold" : "lost",
+                        stillStopped(fields)
+                                ? "unreadable during the hold"
+                                : unfinished(fields) ? "unverified" : "lost",
                         figure("maxGapMs")));
         if (fields.get("probe") instanceof Map<?, ?> p) {
             lines.add("outside probe: %s probes, %s failed, unavailable for %s ms, longest gap %s ms, uncertainty %s ms"

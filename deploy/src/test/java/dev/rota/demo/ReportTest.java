@@ -64,6 +64,15 @@ class ReportTest {
     }
 
     @Test
+    void writesThatAnUnfinishedFullStopCannotReadAreNotCalledLost() {
+        JsonObject rollout = rollout("full-stop");
+        rollout.addProperty("state", "running");
+        assertThat(Report.of(rollout, new LoadFigures(9, 0, 5, 40), Map.of(), List.of())
+                        .wrong())
+                .containsExactly("5 accepted writes could not be verified, because the full stop has not ended");
+    }
+
+    @Test
     void aHeldRolloutTookUntilItWasHeld() {
         JsonObject rollout = rollout("soft");
         rollout.remove("endedAt");
