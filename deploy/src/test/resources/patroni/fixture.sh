@@ -74,8 +74,12 @@ build_broken() {
     local server=/tmp/broken/usr/lib/postgresql/15/bin/postgres
     dpkg-deb --raw-extract /srv/mirror/bookworm/postgresql-15_*.deb /tmp/broken
     mv "$server" "$server.real"
-    # shellcheck disable=SC2016 # expanded by the wrapper
-    printf '#!/bin/sh\nexec "$0.real" "$@" $([ "$1" != -D ] || echo -c removed_setting=on)\n' > "$server"
+    # About 60 lines follow the error as soon as Patroni tries again. Print as many at once, so that the test does not depend on timing.
+    cat > "$server" << 'END'
+#!/bin/sh
+[ "$1" = -D ] || exec "$0.real" "$@"
+"$0.real" "$@" -c removed_setting=on || { seq 60; exit 1; }
+END
     chmod 755 "$server"
     sed -i "s/^Version: .*/Version: $1-1/" /tmp/broken/DEBIAN/control
     rm -r /tmp/broken/DEBIAN/md5sums /tmp/broken/usr/lib/postgresql/15/lib/bitcode /tmp/broken/usr/share/locale

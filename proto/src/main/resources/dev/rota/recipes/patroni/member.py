@@ -34,7 +34,8 @@ def enabled(value):
 
 def units():
     """The properties of the configured unit, or of all that the package offers."""
-    shown = output('systemctl', 'show', '--property=Id,MainPID,ActiveState', '--', *([UNIT] if UNIT else ['patroni', 'patroni@*']))
+    shown = output('systemctl', 'show', '--property=Id,MainPID,ActiveState,InvocationID', '--',
+                   *([UNIT] if UNIT else ['patroni', 'patroni@*']))
     return [dict(line.split('=', 1) for line in unit.splitlines()) for unit in shown.split('\n\n') if unit]
 
 
@@ -274,20 +275,29 @@ def stopped():
 
 def starting():
     """Patroni keeps running, and tries again, when PostgreSQL does not start."""
-    log = output('journalctl', '--no-pager', '--output=cat', '--lines=20', '--unit', UNIT)
-    try:
-        patroni = Patroni()
-    except Problem:
-        print(log, flush=True)
-        raise
-    try:
-        state = patroni.get('/patroni')['state']
-    except Problem:
-        return
-    if state == 'start failed':
-        print(log, flush=True)
-        causes = re.findall(r'(?:FATAL:|PANIC:|error while loading).*', log) or ['see its log']
-        raise Problem(f'PostgreSQL does not start: {causes[-1]}')
+    unit = units()[0]
+    # The errors of an earlier start are not the cause.
+    scope = f'--unit={UNIT}' if unit['MainPID'] == '0' else f"_SYSTEMD_INVOCATION_ID={unit['InvocationID']}"
+    # Started before Patroni() drops the privileges, but reads only on request, when the failure is already in the journal.
+    with subprocess.Popen(['sh', '-c', 'read -r _ && exec journalctl --no-pager --output=cat --lines=1000 "$0"', scope],
+                          stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, errors='replace') as journal:
+        def show_log():
+            log = journal.communicate('\n')[0]
+            print(*log.splitlines()[-20:], sep='\n', flush=True)
+            return log
+
+        try:
+            patroni = Patroni()
+        except Problem:
+            show_log()
+            raise
+        try:
+            state = patroni.get('/patroni')['state']
+        except Problem:
+            return
+        if state == 'start failed':
+            causes = re.findall(r'(?:FATAL:|PANIC:|error while loading).*', show_log()) or ['see its log']
+            raise Problem(f'PostgreSQL does not start: {causes[-1]}')
 
 
 def smoke():
