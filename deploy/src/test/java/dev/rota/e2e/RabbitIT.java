@@ -23,6 +23,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Real RabbitMQ nodes, with the recipe that the guide writes and with the built-in one. */
 class RabbitIT {
@@ -63,6 +65,8 @@ class RabbitIT {
 
     @Test
     @Tag("quorum")
+    @ResourceLock(Resources.GLOBAL) // isolated, because its queries start Erlang VMs that starve the agents of a second
+    // cluster
     void anUpgradeWaitsForCriticalQueuesAndEnablesFeatureFlagsOnlyInFinalize()
             throws IOException, InterruptedException {
         try (var stage = Scene.started(directory, RabbitProduct::fromTarballs)) {

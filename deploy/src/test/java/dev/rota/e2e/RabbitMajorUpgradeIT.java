@@ -31,9 +31,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Real RabbitMQ from 3.13 to 4.2, which lacks two things that the cluster uses. */
 @Tag("quorum")
+@Isolated("each query starts an Erlang VM, which starves the agents of a second cluster on two cores")
 class RabbitMajorUpgradeIT {
     private static final String OLD = "3.13.7";
     private static final String NEW = "4.2.5";
