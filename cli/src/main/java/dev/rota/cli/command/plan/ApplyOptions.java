@@ -2,6 +2,7 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
@@ -30,15 +31,10 @@ final class ApplyOptions {
     @Option(names = "--wait", hidden = true, description = "Implied by --apply.")
     boolean wait;
 
-    /** The first usage error, or an empty string. */
-    String problem() {
-        if (dryRun && apply) {
-            return "use either --dry-run or --apply, not both";
-        }
-        if (noWait && !apply) {
-            return "--no-wait needs --apply";
-        }
-        return wait && !apply ? "--wait needs --apply" : "";
+    void validate(OptionValidator options) {
+        options.require(!(dryRun && apply), "dry-run", "use either --dry-run or --apply, not both");
+        options.require(!noWait || apply, "no-wait", "--no-wait needs --apply");
+        options.require(!wait || apply, "wait", "--wait needs --apply");
     }
 
     /** Creates and shows the plan, and applies it if requested. */

@@ -1,6 +1,7 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.command.option.Choices;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.HashSet;
 import java.util.List;
@@ -29,20 +30,22 @@ final class CanaryOptions {
     @Option(names = "--no-canary", description = "Plan without the cluster's default canaries.")
     boolean none;
 
-    /** The first usage error, or an empty string. */
-    String problem() {
-        if (none && !canary.isEmpty()) {
-            return "use either --canary or --no-canary, not both";
+    void validate(OptionValidator options) {
+        options.require(!none || canary.isEmpty(), "canary", "use either --canary or --no-canary, not both");
+        if (counted()) {
+            options.require(
+                    count() >= 1 && count() <= MAX_CANARIES,
+                    "canary",
+                    "--canary must be node names or a number from 1 to " + MAX_CANARIES + ", found " + canary.get(0));
         }
-        if (counted() && (count() < 1 || count() > MAX_CANARIES)) {
-            return "--canary must be node names or a number from 1 to " + MAX_CANARIES + ", found " + canary.get(0);
-        }
-        if (canary.size() > MAX_CANARIES || new HashSet<>(canary).size() < canary.size()) {
-            return "--canary takes up to " + MAX_CANARIES + " distinct node names";
-        }
-        return pauseAfter != null && canary.isEmpty()
-                ? "--pause-after canary needs --canary with a count or node names"
-                : "";
+        options.require(
+                canary.size() <= MAX_CANARIES && new HashSet<>(canary).size() == canary.size(),
+                "canary",
+                "--canary takes up to " + MAX_CANARIES + " distinct node names");
+        options.require(
+                pauseAfter == null || !canary.isEmpty(),
+                "pause-after",
+                "--pause-after canary needs --canary with a count or node names");
     }
 
     void into(CreatePlanRequest.Builder request) {

@@ -1,6 +1,7 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.command.option.Choices;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -35,14 +36,17 @@ final class FailureOptions {
             description = "Delay before the first retry. It doubles each time, up to 10m. Default: 10s.")
     @Nullable Duration backoff;
 
-    /** The first usage error, or an empty string. */
-    String problem() {
-        if (retries != null && (retries < 0 || retries > MAX_RETRIES)) {
-            return "--retries must be from 0 to " + MAX_RETRIES + ", found " + retries;
+    void validate(OptionValidator options) {
+        options.require(
+                retries == null || (retries >= 0 && retries <= MAX_RETRIES),
+                "retries",
+                "--retries must be from 0 to " + MAX_RETRIES + ", found " + retries);
+        if (backoff != null) {
+            options.require(
+                    !backoff.isZero() && backoff.compareTo(LONGEST_BACKOFF) <= 0,
+                    "retry-backoff",
+                    "--retry-backoff must be more than 0 and at most 10m, found " + Units.elapsed(backoff));
         }
-        return backoff != null && (backoff.isZero() || backoff.compareTo(LONGEST_BACKOFF) > 0)
-                ? "--retry-backoff must be more than 0 and at most 10m, found " + Units.elapsed(backoff)
-                : "";
     }
 
     void into(CreatePlanRequest.Builder request) {

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.view.layout.Units;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +17,12 @@ final class MixedVersionOption {
                     + " Default: 24h.")
     @Nullable Duration limit;
 
-    /** The usage error, or an empty string. */
-    String problem() {
-        return limit != null && limit.compareTo(SHORTEST) < 0
-                ? "--mixed-limit must be at least 1m, found " + Units.elapsed(limit)
-                : "";
+    void validate(OptionValidator options) {
+        if (limit != null) {
+            options.require(
+                    limit.compareTo(SHORTEST) >= 0,
+                    "mixed-limit",
+                    "--mixed-limit must be at least 1m, found " + Units.elapsed(limit));
+        }
     }
 }

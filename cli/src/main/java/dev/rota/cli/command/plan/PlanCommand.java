@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.RunningVersion;
 import dev.rota.cli.command.catalogue.SourceCommands;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -93,7 +94,7 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
                 !(rollback.loss.accept || rollback.loss.noBackup) || !rollback.of.isEmpty(),
                 (rollback.loss.accept ? "--accept-loss" : "--no-backup") + " needs --rollback-of");
         require(!rollback.fromBackups || !rollback.of.isEmpty(), "--from-backups needs --rollback-of");
-        require(upgrade.problem().isEmpty(), upgrade.problem());
+        upgrade.validate(new OptionValidator("plan"));
         require(
                 upgrade.turns.canaries.canary.isEmpty() || rollback.of.isEmpty(),
                 "--canary cannot be used with --rollback-of");

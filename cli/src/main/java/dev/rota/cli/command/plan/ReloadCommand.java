@@ -3,7 +3,7 @@ package dev.rota.cli.command.plan;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
-import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -11,7 +11,6 @@ import dev.rota.wire.operator.v1.ModuleChoice;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,17 +89,16 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
 
     @Override
     public void validate() throws IOException {
-        String names = !modules.isEmpty() && allChanged
-                ? "use either --modules or --all-changed, not both"
-                : modules.size() > MAX_MODULES || new HashSet<>(modules).size() < modules.size()
-                        ? "--modules takes up to " + MAX_MODULES + " distinct names"
-                        : "";
-        Stream.of(names, selection.problem(), canaries.problem(), binding.problem(), carryOut.problem())
-                .filter(problem -> !problem.isEmpty())
-                .findFirst()
-                .ifPresent(problem -> {
-                    throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help reload");
-                });
+        var options = new OptionValidator("reload");
+        options.require(modules.isEmpty() || !allChanged, "modules", "use either --modules or --all-changed, not both");
+        options.require(
+                modules.size() <= MAX_MODULES && new HashSet<>(modules).size() == modules.size(),
+                "modules",
+                "--modules takes up to " + MAX_MODULES + " distinct names");
+        selection.validate(options);
+        canaries.validate(options);
+        binding.validate(options);
+        carryOut.validate(options);
         source = ModuleSource.of(from);
     }
 

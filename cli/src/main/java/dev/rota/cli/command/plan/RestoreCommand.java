@@ -2,7 +2,7 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
-import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import picocli.CommandLine.Command;
@@ -54,9 +54,7 @@ public final class RestoreCommand extends RemoteCommand {
 
     @Override
     public void validate() {
-        if (!binding.problem().isEmpty()) {
-            throw CommandFailure.of(ExitCode.USAGE, binding.problem(), "see rota help nodes restore");
-        }
+        binding.validate(new OptionValidator("nodes restore"));
     }
 
     @Override

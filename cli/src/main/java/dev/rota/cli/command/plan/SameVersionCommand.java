@@ -4,10 +4,9 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
-import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,12 +50,12 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
 
     @Override
     public void validate() {
-        Stream.of(selection.problem(), turns.problem(), failure.problem(), binding.problem(), carryOut.problem())
-                .filter(problem -> !problem.isEmpty())
-                .findFirst()
-                .ifPresent(problem -> {
-                    throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help " + verb());
-                });
+        var options = new OptionValidator(verb());
+        selection.validate(options);
+        turns.validate(options);
+        failure.validate(options);
+        binding.validate(options);
+        carryOut.validate(options);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.HashSet;
 import java.util.List;
@@ -28,20 +29,16 @@ final class SelectionOptions {
         return nodes != null || exclude != null;
     }
 
-    /** The first usage error, or an empty string. */
-    String problem() {
-        String problem = problem("--nodes", nodes);
-        return problem.isEmpty() ? problem("--exclude", exclude) : problem;
+    void validate(OptionValidator options) {
+        requireDistinct(options, "nodes", nodes);
+        requireDistinct(options, "exclude", exclude);
     }
 
-    private static String problem(String option, @Nullable List<String> given) {
+    private static void requireDistinct(OptionValidator options, String option, @Nullable List<String> given) {
         Set<String> seen = new HashSet<>();
         for (String name : names(given)) {
-            if (!seen.add(name)) {
-                return option + " names " + name + " twice";
-            }
+            options.require(seen.add(name), option, "--" + option + " names " + name + " twice");
         }
-        return "";
     }
 
     void into(CreatePlanRequest.Builder request) {

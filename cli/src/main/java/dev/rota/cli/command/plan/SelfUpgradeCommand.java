@@ -3,6 +3,7 @@ package dev.rota.cli.command.plan;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.SelfUpgradePackages;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.OperationKind;
@@ -14,7 +15,6 @@ import dev.rota.wire.operator.v1.SelfUpgradeChoice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,16 +63,11 @@ public final class SelfUpgradeCommand extends RemoteCommand {
 
     @Override
     public void validate() throws IOException {
-        Stream.of(
-                        files.isEmpty() == to.isBlank() ? "give either --package FILE or --to VERSION" : "",
-                        parallel != null && parallel < 1 ? "--parallel must be at least 1" : "",
-                        selection.problem(),
-                        carryOut.problem())
-                .filter(problem -> !problem.isEmpty())
-                .findFirst()
-                .ifPresent(problem -> {
-                    throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help self-upgrade");
-                });
+        var options = new OptionValidator("self-upgrade");
+        options.require(files.isEmpty() != to.isBlank(), "package", "give either --package FILE or --to VERSION");
+        options.require(parallel == null || parallel >= 1, "parallel", "--parallel must be at least 1");
+        selection.validate(options);
+        carryOut.validate(options);
         packages = files.isEmpty()
                 ? null
                 : SelfUpgradePackages.read(files.stream().map(UserPaths::of).toList());

@@ -1,6 +1,7 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.command.option.NodeCount;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -28,15 +29,14 @@ final class TurnOptions {
     @Mixin
     CanaryOptions canaries = new CanaryOptions();
 
-    /** The first usage error, or an empty string. */
-    String problem() {
-        if (maxUnavailable != null && maxUnavailable.count() < 1) {
-            return "--max-unavailable must be at least 1";
-        }
-        if (minServing != null && minServing.count() < 1) {
-            return "--min-serving must be at least 1";
-        }
-        return canaries.problem();
+    void validate(OptionValidator options) {
+        options.require(
+                maxUnavailable == null || maxUnavailable.count() >= 1,
+                "max-unavailable",
+                "--max-unavailable must be at least 1");
+        options.require(
+                minServing == null || minServing.count() >= 1, "min-serving", "--min-serving must be at least 1");
+        canaries.validate(options);
     }
 
     void into(CreatePlanRequest.Builder request) {

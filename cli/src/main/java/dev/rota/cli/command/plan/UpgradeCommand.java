@@ -9,6 +9,7 @@ import dev.rota.cli.command.catalogue.RunningVersion;
 import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -94,10 +95,7 @@ public final class UpgradeCommand extends RemoteCommand {
 
     @Override
     public void validate() throws IOException {
-        String problem = upgrade.problem();
-        if (!problem.isEmpty()) {
-            throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help upgrade");
-        }
+        upgrade.validate(new OptionValidator("upgrade"));
         if (!yes && context().json()) {
             throw CommandFailure.of(ExitCode.USAGE, "--output json needs --yes");
         }

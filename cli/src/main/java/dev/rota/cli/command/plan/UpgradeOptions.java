@@ -2,10 +2,10 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,20 +75,16 @@ final class UpgradeOptions {
     @Mixin
     WindowOptions binding = new WindowOptions();
 
-    /** The first usage error, or an empty string. */
-    String problem() {
-        return Stream.of(
-                        selection.problem(),
-                        turns.problem(),
-                        failure.problem(),
-                        mixed.problem(),
-                        oversight.failedProbes != null && oversight.failedProbes < 0
-                                ? "--failed-probes must be at least 0"
-                                : "",
-                        binding.problem())
-                .filter(problem -> !problem.isEmpty())
-                .findFirst()
-                .orElse("");
+    void validate(OptionValidator options) {
+        selection.validate(options);
+        turns.validate(options);
+        failure.validate(options);
+        mixed.validate(options);
+        options.require(
+                oversight.failedProbes == null || oversight.failedProbes >= 0,
+                "failed-probes",
+                "--failed-probes must be at least 0");
+        binding.validate(options);
     }
 
     /** The plan request, without a request id. */

@@ -1,6 +1,7 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.command.option.Choices;
+import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -26,9 +27,8 @@ final class WindowOptions {
                     + " operator.")
     Choices.@Nullable AtClose atClose;
 
-    /** The usage error, or an empty string. */
-    String problem() {
-        return atClose != null && window.isEmpty() ? "--at-close needs --in-window" : "";
+    void validate(OptionValidator options) {
+        options.require(atClose == null || !window.isEmpty(), "at-close", "--at-close needs --in-window");
     }
 
     void into(CreatePlanRequest.Builder request) {

@@ -20,9 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -99,7 +97,7 @@ final class OperationReader {
         if (!cluster.isEmpty()) {
             errors.addAll(EmptyValues.errors(parsed));
         }
-        errors.forEach(e -> problem(map, String.valueOf(e.getMessage()), e));
+        errors.forEach(e -> problem(map, key(e), String.valueOf(e.getMessage())));
         CreatePlanRequest.Builder request = ((PlanRequestSource) command.getCommand()).request();
         if (errors.isEmpty() && !cluster.isEmpty()) {
             validate(command.getCommand(), map);
@@ -161,18 +159,20 @@ final class OperationReader {
         try {
             command.validate();
         } catch (CommandFailure failure) {
-            problem(map, failure.sentence(), failure);
+            problem(map, failure.option(), failure.sentence());
         } catch (IOException e) {
             throw new IllegalStateException("unexpected file access while building a plan request", e);
         }
     }
 
-    /** Records a problem at the key that the message refers to. */
-    private static void problem(YamlMap map, String sentence, Exception why) {
-        Matcher named = OPTION.matcher(sentence);
-        String key = why instanceof ParameterException p && p.getArgSpec() instanceof OptionSpec option
+    private static String key(Exception parseError) {
+        return parseError instanceof ParameterException p && p.getArgSpec() instanceof OptionSpec option
                 ? option.longestName().substring(2)
-                : named.find() ? Objects.requireNonNull(named.group(1)) : "";
+                : "";
+    }
+
+    /** Records a problem at a key, and spells the options in its text as keys. */
+    private static void problem(YamlMap map, String key, String sentence) {
         String what = OPTION.matcher(INVALID.matcher(sentence).replaceFirst("")).replaceAll("$1");
         map.problems().add(map.at(key), key.isEmpty() || what.startsWith(key) ? what : key + ": " + what);
     }

@@ -180,6 +180,32 @@ class RunTest {
     }
 
     @Test
+    void anInvalidOptionIsReportedAtItsKey() throws IOException {
+        rota.operator.scriptAnswer(ScriptAnswer.getDefaultInstance());
+
+        Result result = run("""
+                name: sunday
+                steps:
+                  - upgrade: {cluster: chat, to: 2.0, nodes: [a, a]}
+                  - upgrade: {cluster: chat, to: 2.0, mixed-limit: 1s}
+                  - upgrade: {cluster: chat, to: 2.0, failed-probes: -1}
+                  - restart: {cluster: chat, exclude: [a, a]}
+                  - restart: {cluster: chat, min-serving: 0}
+                  - restart: {cluster: chat, no-canary: true, canary: 1}
+                  - restart: {cluster: chat, canary: 0}
+                  - restart: {cluster: chat, canary: [a, a]}
+                  - restart: {cluster: chat, pause-after: canary}
+                  - patch: {cluster: chat, retries: 99}
+                  - patch: {cluster: chat, retry-backoff: 1h}
+                  - reload: {cluster: chat, modules: [a, a]}
+                  - restart: {cluster: chat, mode: fast}
+                """);
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        Golden.check("run-option-problems", told(result));
+    }
+
+    @Test
     void whatIsNoYamlIsSaidWithItsPlaceAndNobodyIsAsked() throws IOException {
         Result result = run("name: [sunday");
 
