@@ -63,10 +63,10 @@ class RabbitIT {
         }
     }
 
+    // Runs alone, because its queries start Erlang VMs that starve the agents of a second cluster.
     @Test
     @Tag("quorum")
-    @ResourceLock(Resources.GLOBAL) // isolated, because its queries start Erlang VMs that starve the agents of a second
-    // cluster
+    @ResourceLock(Resources.GLOBAL)
     void anUpgradeWaitsForCriticalQueuesAndEnablesFeatureFlagsOnlyInFinalize()
             throws IOException, InterruptedException {
         try (var stage = Scene.started(directory, RabbitProduct::fromTarballs)) {
