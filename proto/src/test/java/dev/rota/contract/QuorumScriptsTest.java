@@ -94,6 +94,27 @@ class QuorumScriptsTest {
         assertThat(etcd.script("member", "survey").output()).endsWith("authentication=" + fact + "\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'echo url, 2b, 3.4.23, 20 kB, false, 2', true",
+        "'echo url, 2b, 3.5.32, 20 kB, false, 2', false",
+        "false, false"
+    })
+    void etcdAdmitsARollbackOnlyIfAMemberAnswersWithTheOldRelease(String otherMember, boolean admitted)
+            throws IOException, InterruptedException {
+        RecipeRun etcd = upgrade("etcd", "3.5.32", "3.4.23");
+        etcd.executable("current/etcdctl", """
+                case $* in
+                  *url-of-n2*status) %s ;;
+                  *status) echo url, 1a, 3.5.32, 20 kB, true, 2 ;;
+                  *'member list') echo 1a, started, n1, peer, url-of-n1, false; echo 2b, started, n2, peer, url-of-n2, false ;;
+                esac""".formatted(otherMember));
+
+        Ended ended = etcd.run(Phase.DRAIN, "the cluster version admits the release");
+
+        assertThat(ended.asWanted()).as(ended.output()).isEqualTo(admitted);
+    }
+
     private RecipeRun upgrade(String recipe, String from, String to) throws IOException {
         return new RecipeRun(recipe, top)
                 .with("root", top.toString())

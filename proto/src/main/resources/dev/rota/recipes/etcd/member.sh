@@ -145,11 +145,15 @@ round_trip() {
 older_minor() { awk -v a="$1" -v b="$2" 'BEGIN { split(a, x, "."); split(b, y, "."); exit !(x[1] * 1000 + x[2] < y[1] * 1000 + y[2]) }'; }
 
 # admits VERSION PREVIOUS: etcd raises the cluster version once every member answers with a newer minor version.
+# Only an answer proves an old member. If this one does not answer, stopping it costs nothing.
 admits() {
   older_minor "$1" "$2" && list=$(voters 2>/dev/null) || return 0
   for url in $(echo "$list" | cut -d ' ' -f 2); do
-    older_minor "$1" "$(status "$url" 2>/dev/null | cut -d ' ' -f 2)" || return 0
+    found=$(status "$url" 2>/dev/null | cut -d ' ' -f 2)
+    [ -n "$found" ] || silent=$url
+    [ -z "$found" ] || older_minor "$1" "$found" || return 0
   done
+  [ -z "${silent:-}" ] || fail "etcd $1 may not start, because $silent does not answer and the others run a newer minor version"
   fail "etcd $1 would not start, because every member now runs a newer minor version. Abort the rollback"
 }
 
