@@ -37,6 +37,11 @@ class DoctorIT {
                 undo:
                   - run: [rm, -f, "${root}/held"]
             """;
+    private static final String SLOW_CHECK = """
+                  - title: a slow check
+                    run: [sleep, "35"]
+                    unless: [{run: [test, "!", -e, "${root}/slow-check"]}]
+            """;
     private static final String ANNOUNCE = """
               announce:
                 within: 30s
@@ -56,7 +61,8 @@ class DoctorIT {
 
     /** Packages are held while a rollout is under way, and a maintenance page is shown. */
     private static String undone(String recipe) {
-        return recipe.replace(CHECK, CHECK + HOLD)
+        return recipe.replace(CHECK, CHECK + SLOW_CHECK + HOLD)
+                .replace("doctor: [", "doctor: [a slow check, ")
                 .replaceFirst("(?m)^(?=  backup:$)", Matcher.quoteReplacement(ANNOUNCE));
     }
 
@@ -130,6 +136,14 @@ class DoctorIT {
         assertThat(doctor()).isEmpty();
         scene.apply(scene.plan("1.2"), Scene.DONE);
         scene.assertRuns("1.2");
+    }
+
+    @Test
+    @Order(3)
+    void aCheckMayTakeLongerThanASurvey() throws IOException, InterruptedException {
+        Files.createFile(scene.product().home("n2").resolve("slow-check"));
+
+        assertThat(doctor()).isEmpty();
     }
 
     private List<String> sideEffects() {

@@ -300,6 +300,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                                 message.getObserve().getOkToStop(),
                                 message.getObserve().getSmoke(),
                                 message.getObserve().getChecks(),
+                                message.getObserve().getExtraMinutes(),
                                 message.getObserve().getPatches(),
                                 message.getObserve().getInstalls()));
             }

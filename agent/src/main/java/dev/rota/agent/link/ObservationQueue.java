@@ -38,7 +38,7 @@ final class ObservationQueue {
     private static final int MAX_STALE = 100;
     private static final int MAX_PROBLEMS = 20;
     private static final int MAX_ERROR = 500;
-    /** The doctor's checks may use what is left of the 25 s that the coordinator waits for a survey. */
+    /** The coordinator waits 25 s for a survey, and any extra minutes for the doctor's checks. */
     private static final Duration CHECKS_END = Duration.ofSeconds(23);
 
     private final StaleModules stale;
@@ -73,9 +73,10 @@ final class ObservationQueue {
             boolean okToStop,
             boolean smoke,
             boolean checks,
+            int extraMinutes,
             boolean patches,
             boolean installs) {
-        static final Questions NONE = new Questions(false, false, false, false, false, false, false, false, false);
+        static final Questions NONE = new Questions(false, false, false, false, false, false, false, 0, false, false);
     }
 
     /** Sets the revision of the recipe for all observations that begin after this call. */
@@ -142,7 +143,7 @@ final class ObservationQueue {
 
     private Observation observe(ContextFactory contexts, Questions also)
             throws InterruptedException, ExecutionException {
-        Deadline checksEnd = Deadline.in(CHECKS_END, clock);
+        Deadline checksEnd = Deadline.in(CHECKS_END.plusMinutes(also.extraMinutes()), clock);
         Optional<String> undiscovered = contexts.discover(also.survey());
         StepContext context = contexts.observation();
         Optional<Future<Survey>> pending =
@@ -157,14 +158,13 @@ final class ObservationQueue {
         if (also.smoke()) {
             boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
             String version = b.getRunningVersion();
-            Future<List<String>> checks = pool.submit(() -> also.checks() && !version.isEmpty()
-                    ? EarlyChecks.failures(contexts.earlyCheck(version), pool, checksEnd)
-                    : List.of());
             SmokeRun smoke = SmokeRun.of(context, pool, answers);
-            b.getSmokeBuilder()
-                    .addAllTests(smoke.tests())
-                    .putAllFailures(smoke.failures())
-                    .addAllFailedChecks(checks.get());
+            b.getSmokeBuilder().addAllTests(smoke.tests()).putAllFailures(smoke.failures());
+            // Beside the smoke tests, their load could make those miss their shorter limit.
+            if (also.checks() && !version.isEmpty()) {
+                b.getSmokeBuilder()
+                        .addAllFailedChecks(EarlyChecks.failures(contexts.earlyCheck(version), pool, checksEnd));
+            }
         }
         if (voters.isPresent()) {
             StopChecks.Voters found = voters.get().get();

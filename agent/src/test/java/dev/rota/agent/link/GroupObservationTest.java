@@ -116,7 +116,7 @@ class GroupObservationTest {
                     .request(
                             1,
                             new ObservationQueue.Questions(
-                                    false, true, false, false, true, false, false, false, false));
+                                    false, true, false, false, true, false, false, 0, false, false));
             return sent.get(1, TimeUnit.MINUTES);
         } finally {
             pool.shutdownNow();

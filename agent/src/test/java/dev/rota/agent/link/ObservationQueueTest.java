@@ -63,7 +63,7 @@ class ObservationQueueTest {
                     .request(
                             1,
                             new ObservationQueue.Questions(
-                                    false, false, true, false, false, false, false, false, false));
+                                    false, false, true, false, false, false, false, 0, false, false));
 
             assertThat(sent.get(1, TimeUnit.MINUTES).getSurveyError())
                     .contains("cannot query the installation", "timed out");

@@ -54,6 +54,9 @@ public final class OperatorClient implements AutoCloseable {
      */
     private static final Duration AGENTS_ASKED = Duration.ofSeconds(20);
 
+    /** The coordinator gives the doctor's checks the whole minutes that the deadline leaves after its survey. */
+    private static final Duration CHECKS_RUN = AGENTS_ASKED.plusMinutes(2);
+
     private final Endpoints endpoints;
     private final Duration timeout;
     private final Runnable afterClose;
@@ -124,12 +127,12 @@ public final class OperatorClient implements AutoCloseable {
 
     /** Lists the problems that need an operator. */
     public Diagnosis diagnose(DiagnoseRequest request) {
-        return call(timeout.plus(AGENTS_ASKED), stub -> stub.diagnose(request));
+        return call(timeout.plus(CHECKS_RUN), stub -> stub.diagnose(request));
     }
 
     /** Undoes the leftovers of ended rollouts. */
     public RepairResult repair(RepairRequest request) {
-        return call(timeout.plus(AGENTS_ASKED), stub -> stub.repair(request));
+        return call(timeout.plus(CHECKS_RUN), stub -> stub.repair(request));
     }
 
     /** Records the current state of nodes as their expected state. */

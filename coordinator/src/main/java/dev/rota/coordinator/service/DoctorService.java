@@ -33,6 +33,7 @@ import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.RepairRequest;
 import dev.rota.wire.operator.v1.RepairResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,9 +94,9 @@ public final class DoctorService {
         this.clock = clock;
     }
 
-    /** Lists the problems of one cluster or of the installation. */
-    public CompletableFuture<Diagnosis> diagnose(Identity caller, DiagnoseRequest q) {
-        return gate.read(caller, q::getCluster).thenCompose(this::examine);
+    /** Lists the problems of one cluster or of the installation. The longer the caller waits, the longer checks may take. */
+    public CompletableFuture<Diagnosis> diagnose(Identity caller, DiagnoseRequest q, Duration callerWaits) {
+        return gate.read(caller, q::getCluster).thenCompose(cluster -> examine(cluster, callerWaits));
     }
 
     /** Lists the problems without querying the nodes, for pages that refresh automatically. */
@@ -108,9 +109,9 @@ public final class DoctorService {
     }
 
     /** Surveys first, so that the other findings rest on fresh observations too. */
-    private CompletableFuture<Diagnosis> examine(String cluster) {
+    private CompletableFuture<Diagnosis> examine(String cluster, Duration callerWaits) {
         List<CompletableFuture<ServiceDoctor.Result>> surveys = Futures.unchecked(() -> clusters(cluster)).stream()
-                .map(service::examine)
+                .map(c -> service.examine(c, callerWaits))
                 .toList();
         return gate.respond(CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new)), done -> {
             Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
@@ -144,7 +145,7 @@ public final class DoctorService {
     }
 
     /** Starts a repair, or records a manual one. */
-    public CompletableFuture<RepairResult> repair(Identity caller, RepairRequest q) {
+    public CompletableFuture<RepairResult> repair(Identity caller, RepairRequest q, Duration callerWaits) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             if (q.getIdsCount() > MAX_IDS || q.getIdsList().stream().anyMatch(id -> id.length() > MAX_ID)) {
@@ -154,8 +155,8 @@ public final class DoctorService {
                 return byHand(q, by);
             }
             return repairs.repair(q.getRequestId(), q.getCluster(), q.getIdsList(), by)
-                    .thenCompose(
-                            done -> examine(q.getCluster()).thenApply(found -> result(q.getCluster(), done, found)));
+                    .thenCompose(done -> examine(q.getCluster(), callerWaits)
+                            .thenApply(found -> result(q.getCluster(), done, found)));
         });
     }
 

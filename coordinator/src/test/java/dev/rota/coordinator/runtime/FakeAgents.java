@@ -45,6 +45,7 @@ public final class FakeAgents implements AgentLinks {
     private Function<RunStep, StepOutcome> outcome = s -> StepOutcome.STEP_OUTCOME_DONE;
     private Set<String> artifactVersions = Set.of("2.0");
     private Observation survey = Observation.getDefaultInstance();
+    private int extraMinutes = -1;
     private volatile Coordinator coordinator;
 
     public FakeAgents(
@@ -59,6 +60,10 @@ public final class FakeAgents implements AgentLinks {
     /** From now on steps end as this says; {@code UNSPECIFIED}: no answer at all. */
     public synchronized void answer(Function<RunStep, StepOutcome> with) {
         outcome = with;
+    }
+
+    synchronized int extraMinutes() {
+        return extraMinutes;
     }
 
     /** From now on the agents add these fields when they are asked for a survey. */
@@ -133,6 +138,9 @@ public final class FakeAgents implements AgentLinks {
             return false;
         }
         if (m.hasObserve()) {
+            if (m.getObserve().getChecks()) {
+                extraMinutes = m.getObserve().getExtraMinutes();
+            }
             Observation seen = observe(node, m.getObserve().getRequestId());
             coordinator
                     .agentEvents()

@@ -172,7 +172,7 @@ class SelfUpgradeTest {
                 .contains("self-upgrade held");
         assertThat(fleet.api()
                         .doctor()
-                        .diagnose(ADMIN, DiagnoseRequest.getDefaultInstance())
+                        .diagnose(ADMIN, DiagnoseRequest.getDefaultInstance(), Duration.ZERO)
                         .join()
                         .getProblemsList())
                 .anyMatch(problem -> problem.getSentence().startsWith("rollout self-upgrade-1 is held"));

@@ -228,4 +228,9 @@ public final class Shop implements AutoCloseable {
     public void survey(Observation.Builder fields) {
         agents.survey(fields.build());
     }
+
+    /** The extra time in the last request for the doctor's checks. */
+    public int extraMinutes() {
+        return agents.extraMinutes();
+    }
 }

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DoctorServiceTest {
     private final ShopCalls calls;
@@ -130,6 +132,17 @@ class DoctorServiceTest {
                 .filteredOn(p -> p.getNode().equals("n2"))
                 .extracting(Problem::getCode)
                 .containsExactly("SMOKE_FAILED", "CHECK_FAILED");
+    }
+
+    /** The released command line waits 30 s, and must still get its answer. */
+    @ParameterizedTest
+    @CsvSource({"30, 0", "200, 2", "86400, 10"})
+    void checksGetTheMinutesThatTheCallerWaitsBeyondTheSurvey(int deadlineSeconds, int extraMinutes) {
+        var unused = calls.stub()
+                .withDeadlineAfter(Duration.ofSeconds(deadlineSeconds))
+                .diagnose(DiagnoseRequest.getDefaultInstance());
+
+        assertThat(calls.shop().extraMinutes()).isEqualTo(extraMinutes);
     }
 
     @Test

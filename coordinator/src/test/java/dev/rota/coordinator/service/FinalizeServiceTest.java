@@ -30,6 +30,7 @@ import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -176,7 +177,7 @@ final class FinalizeServiceTest {
         return api
                 .doctor()
                 .diagnose(
-                        VIEWER, DiagnoseRequest.newBuilder().setCluster("chat").build())
+                        VIEWER, DiagnoseRequest.newBuilder().setCluster("chat").build(), Duration.ZERO)
                 .join()
                 .getProblemsList()
                 .stream()

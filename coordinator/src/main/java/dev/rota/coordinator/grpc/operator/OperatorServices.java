@@ -80,8 +80,12 @@ public final class OperatorServices {
                         .unary(OperatorGrpc.getReleaseAllMethod(), api.calendar()::releaseAll)
                         .unary(OperatorGrpc.getListNotificationsMethod(), api.notifications()::list)
                         .unary(OperatorGrpc.getTestNotificationMethod(), api.notifications()::test)
-                        .unary(OperatorGrpc.getDiagnoseMethod(), api.doctor()::diagnose)
-                        .unary(OperatorGrpc.getRepairMethod(), api.doctor()::repair)
+                        .unary(
+                                OperatorGrpc.getDiagnoseMethod(),
+                                (by, q) -> api.doctor().diagnose(by, q, Callers.timeLeft()))
+                        .unary(
+                                OperatorGrpc.getRepairMethod(),
+                                (by, q) -> api.doctor().repair(by, q, Callers.timeLeft()))
                         .unary(OperatorGrpc.getAcceptNodesMethod(), api.doctor()::accept);
     }
 

@@ -2,10 +2,13 @@ package dev.rota.coordinator.grpc.transport;
 
 import dev.rota.coordinator.security.Identity;
 import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Provides and authorizes the current caller's identity. Valid only on the thread serving the call. */
 public final class Callers {
@@ -24,6 +27,12 @@ public final class Callers {
     /** The caller; empty outside of a call. */
     public static Optional<Identity> current() {
         return Optional.ofNullable(IDENTITY.get());
+    }
+
+    /** The time until the call's deadline; zero if it has none. */
+    public static Duration timeLeft() {
+        Deadline deadline = Context.current().getDeadline();
+        return Duration.ofSeconds(deadline == null ? 0 : Math.max(0, deadline.timeRemaining(TimeUnit.SECONDS)));
     }
 
     /**

@@ -41,12 +41,7 @@ public final class ClusterObserver {
 
     /** Probes the cluster's service, then surveys its nodes as planning requires. */
     public CompletableFuture<Report> survey(Inventory.Cluster cluster) {
-        return survey(cluster, false);
-    }
-
-    /** Surveys the cluster, optionally with the recipe's doctor checks. */
-    public CompletableFuture<Report> survey(Inventory.Cluster cluster, boolean withChecks) {
-        return survey(cluster, Observe.newBuilder().setChecks(withChecks).build());
+        return survey(cluster, Observe.getDefaultInstance());
     }
 
     /** Surveys the cluster with the additional queries in {@code also}. */

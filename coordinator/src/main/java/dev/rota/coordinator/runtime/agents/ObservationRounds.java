@@ -101,7 +101,9 @@ public final class ObservationRounds {
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
                 .setObserve(what.setRequestId(id))
                 .build();
-        Duration limit = what.getSurvey() || what.getSmoke() ? SURVEY_TIMEOUT : ANSWER_TIMEOUT;
+        Duration limit = what.getSurvey() || what.getSmoke()
+                ? SURVEY_TIMEOUT.plusMinutes(what.getExtraMinutes())
+                : ANSWER_TIMEOUT;
         ScheduledFuture<?> timeout = loop.schedule(() -> finish(id), limit.toMillis(), TimeUnit.MILLISECONDS);
         Round round = new Round(nodes, done, timeout);
         open.put(id, round);

@@ -13,6 +13,8 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.wire.agent.v1.Observe;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** Diagnoses a cluster from a fresh survey, with its smoke tests and its probe. {@link Doctor} reports the nodes that are down. */
 public final class ServiceDoctor {
+    /** The time of a survey, and of the probe or the repair before it. */
+    private static final Duration WITHOUT_CHECKS = Duration.ofSeconds(45);
+
+    private static final int MAX_EXTRA_MINUTES = 10;
+
     private final StateReader state;
     private final AgentRegistry agents;
     private final ClusterObserver observer;
@@ -34,7 +41,7 @@ public final class ServiceDoctor {
     public record Result(List<Doctor.Finding> findings, List<String> warnings) {}
 
     /** The gates of a running rollout check its cluster, and a survey would report their work as problems. */
-    public CompletableFuture<Result> examine(Inventory.Cluster cluster) {
+    public CompletableFuture<Result> examine(Inventory.Cluster cluster, Duration callerWaits) {
         return state.get()
                 .active(cluster.name())
                 .filter(r -> r.status().waitsSince().isEmpty() && !Doctor.blockedBeforeTurn(r))
@@ -42,13 +49,20 @@ public final class ServiceDoctor {
                         List.of(),
                         List.of("the nodes of " + cluster.name() + " were not checked, because rollout " + r.id()
                                 + " is running"))))
-                .orElseGet(() -> observer.survey(
-                                cluster,
-                                state.get()
-                                        .active(cluster.name())
-                                        .filter(r -> !FirstChange.ahead(r))
-                                        .isEmpty())
+                .orElseGet(() -> observer.survey(cluster, checks(cluster, callerWaits))
                         .thenApply(report -> new Examination(cluster, report).result()));
+    }
+
+    private Observe checks(Inventory.Cluster cluster, Duration callerWaits) {
+        boolean changing = state.get()
+                .active(cluster.name())
+                .filter(r -> !FirstChange.ahead(r))
+                .isPresent();
+        int spare = (int) Math.min(callerWaits.minus(WITHOUT_CHECKS).toMinutes(), MAX_EXTRA_MINUTES);
+        return Observe.newBuilder()
+                .setChecks(!changing)
+                .setExtraMinutes(changing ? 0 : Math.max(0, spare))
+                .build();
     }
 
     private final class Examination {
@@ -127,7 +141,7 @@ public final class ServiceDoctor {
                             node,
                             DiagnosticCode.CHECK_FAILED,
                             node + " did not pass the upgrade check " + check,
-                            "fix the cause before the next upgrade"));
+                            "fix the cause before the next upgrade; --timeout gives a slow check more time"));
             o.survey().ifPresent(survey -> {
                 survey.warnings().forEach(warning -> warnings.add(node + ": " + warning));
                 if (!survey.rollbackObstacle().isEmpty()) {

@@ -30,6 +30,7 @@ import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptProblem;
 import dev.rota.wire.operator.v1.ScriptStep;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -155,11 +156,13 @@ final class Commands {
                                 "Repair",
                                 (s, id) -> s.api()
                                         .doctor()
-                                        .repair(ADMIN, repair.setRequestId(id).build()))
+                                        .repair(ADMIN, repair.setRequestId(id).build(), Duration.ZERO))
                         .getLeftList()
                 : client.call(
                                 "Diagnose",
-                                (s, id) -> s.api().doctor().diagnose(ADMIN, DiagnoseRequest.getDefaultInstance()))
+                                (s, id) -> s.api()
+                                        .doctor()
+                                        .diagnose(ADMIN, DiagnoseRequest.getDefaultInstance(), Duration.ZERO))
                         .getProblemsList();
         return problems.stream()
                 .map(p -> p.getSentence() + "\n" + p.getAdvice())
