@@ -13,6 +13,7 @@ import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.Welcome;
@@ -290,19 +291,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                         message.getObserve().getRole());
                 looks.use(steps.subjects()
                         .of(identity.recipe(), message.getObserve().getRecipeDigest()));
-                looks.request(
-                        message.getObserve().getRequestId(),
-                        new ObservationQueue.Questions(
-                                message.getObserve().getReplicas(),
-                                message.getObserve().getMaster(),
-                                message.getObserve().getSurvey(),
-                                message.getObserve().getVoters(),
-                                message.getObserve().getOkToStop(),
-                                message.getObserve().getSmoke(),
-                                message.getObserve().getChecks(),
-                                message.getObserve().getExtraMinutes(),
-                                message.getObserve().getPatches(),
-                                message.getObserve().getInstalls()));
+                looks.request(message.getObserve());
             }
             case LIST_BACKUPS -> {
                 long requestId = message.getListBackups().getRequestId();
@@ -349,10 +338,10 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         every(
                 Math.min(heartbeatMs, SilenceTimeout.LOOK_EVERY.toMillis()),
                 () -> patience.lost().ifPresent(why -> giveUp(from, why)));
-        every(observeMs, () -> looks.request(0, ObservationQueue.Questions.NONE));
+        every(observeMs, () -> looks.request(Observe.getDefaultInstance()));
         every(RESEND_EVERY.toMillis(), () -> resend(steps));
         resend(steps);
-        looks.request(0, ObservationQueue.Questions.NONE);
+        looks.request(Observe.getDefaultInstance());
     }
 
     private interface Listing {

@@ -12,6 +12,7 @@ import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.Observe;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ final class ObservationQueue {
     private final Executor linkThread;
     private final Consumer<Observation> send;
     private final Clock clock;
-    private final Map<Questions, Lane> lanes = new HashMap<>();
+    private final Map<Observe, Lane> lanes = new HashMap<>();
     private ContextFactory revision;
 
     ObservationQueue(
@@ -64,37 +65,27 @@ final class ObservationQueue {
         this.clock = clock;
     }
 
-    /** The optional queries of an observation. */
-    record Questions(
-            boolean replicas,
-            boolean master,
-            boolean survey,
-            boolean voters,
-            boolean okToStop,
-            boolean smoke,
-            boolean checks,
-            int extraMinutes,
-            boolean patches,
-            boolean installs) {
-        static final Questions NONE = new Questions(false, false, false, false, false, false, false, 0, false, false);
-    }
-
     /** Sets the revision of the recipe for all observations that begin after this call. */
     void use(ContextFactory contexts) {
         revision = contexts;
     }
 
     /** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
-    void request(long requestId, Questions also) {
-        lanes.computeIfAbsent(also, Lane::new).request(requestId);
+    void request(Observe request) {
+        Observe queries = request.toBuilder()
+                .clearRequestId()
+                .clearRecipeDigest()
+                .clearRole()
+                .build();
+        lanes.computeIfAbsent(queries, Lane::new).request(request.getRequestId());
     }
 
     private final class Lane {
-        private final Questions also;
+        private final Observe also;
         private final List<Long> waiting = new ArrayList<>();
         private boolean looking;
 
-        Lane(Questions also) {
+        Lane(Observe also) {
             this.also = also;
         }
 
@@ -141,27 +132,27 @@ final class ObservationQueue {
         }
     }
 
-    private Observation observe(ContextFactory contexts, Questions also)
-            throws InterruptedException, ExecutionException {
-        Deadline checksEnd = Deadline.in(CHECKS_END.plusMinutes(also.extraMinutes()), clock);
-        Optional<String> undiscovered = contexts.discover(also.survey());
+    private Observation observe(ContextFactory contexts, Observe also) throws InterruptedException, ExecutionException {
+        Deadline checksEnd = Deadline.in(CHECKS_END.plusMinutes(also.getExtraMinutes()), clock);
+        Optional<String> undiscovered = contexts.discover(also.getSurvey());
         StepContext context = contexts.observation();
         Optional<Future<Survey>> pending =
-                also.survey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
+                also.getSurvey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
         Optional<Future<RollbackSurvey>> rollback =
-                also.survey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
+                also.getSurvey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
         Optional<Future<StopChecks.Voters>> voters =
-                also.voters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
+                also.getVoters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
         Optional<Future<StopChecks.Objection>> objection =
-                also.okToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
-        Observation.Builder b = encode(new ProductObserver(context, pool).observe(also.replicas(), also.master()));
-        if (also.smoke()) {
+                also.getOkToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
+        Observation.Builder b =
+                encode(new ProductObserver(context, pool).observe(also.getReplicas(), also.getMaster()));
+        if (also.getSmoke()) {
             boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
             String version = b.getRunningVersion();
             SmokeRun smoke = SmokeRun.of(context, pool, answers);
             b.getSmokeBuilder().addAllTests(smoke.tests()).putAllFailures(smoke.failures());
             // Beside the smoke tests, their load could make those miss their shorter limit.
-            if (also.checks() && !version.isEmpty()) {
+            if (also.getChecks() && !version.isEmpty()) {
                 b.getSmokeBuilder()
                         .addAllFailedChecks(EarlyChecks.failures(contexts.earlyCheck(version), pool, checksEnd));
             }
@@ -176,7 +167,7 @@ final class ObservationQueue {
             b.setStopObjection(found.text()).addAllStopCauses(found.causes());
         }
         if (b.getStopObjection().isEmpty()
-                && (also.patches() || (also.installs() && StopChecks.installsPackages(context)))) {
+                && (also.getPatches() || (also.getInstalls() && StopChecks.installsPackages(context)))) {
             StopChecks.packageLock().ifPresent(b::setStopObjection);
         }
         if (pending.isPresent()) {

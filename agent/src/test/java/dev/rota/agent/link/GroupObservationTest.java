@@ -13,6 +13,7 @@ import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
@@ -113,10 +114,11 @@ class GroupObservationTest {
             public void progress(StepProgress progress) {}
         })) {
             new ObservationQueue(contexts, jobs.stale(), pool, Runnable::run, sent::complete, clock)
-                    .request(
-                            1,
-                            new ObservationQueue.Questions(
-                                    false, true, false, false, true, false, false, 0, false, false));
+                    .request(Observe.newBuilder()
+                            .setRequestId(1)
+                            .setMaster(true)
+                            .setOkToStop(true)
+                            .build());
             return sent.get(1, TimeUnit.MINUTES);
         } finally {
             pool.shutdownNow();

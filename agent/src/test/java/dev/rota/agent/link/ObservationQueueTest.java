@@ -12,6 +12,7 @@ import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
@@ -61,9 +62,7 @@ class ObservationQueueTest {
         })) {
             new ObservationQueue(contexts, jobs.stale(), pool, Runnable::run, sent::complete, clock)
                     .request(
-                            1,
-                            new ObservationQueue.Questions(
-                                    false, false, true, false, false, false, false, 0, false, false));
+                            Observe.newBuilder().setRequestId(1).setSurvey(true).build());
 
             assertThat(sent.get(1, TimeUnit.MINUTES).getSurveyError())
                     .contains("cannot query the installation", "timed out");
