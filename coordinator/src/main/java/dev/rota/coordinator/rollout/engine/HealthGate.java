@@ -16,6 +16,7 @@ import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.rollout.cluster.ExternalCheckGate;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.FinishedNodes;
 import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.rollout.state.Event;
@@ -194,6 +195,7 @@ final class HealthGate {
         membersAgree(!healthy(node), elsewhere, membersOf(elsewhere));
         replicasAlike(false);
         versionsKnown();
+        problems.addAll(FinishedNodes.wrongVersions(state, view));
         groupsUnchanged();
         productAgrees();
         if (gate.phase() != Phase.DRAIN) {

@@ -99,6 +99,9 @@ public final class NodeRollbackSteps {
         if (state.plan().operation().oneWay().isPresent()) {
             return state.plan().operation().oneWay();
         }
+        if (state.currentBatch().isEmpty()) {
+            return Optional.of("every step of the rollout has run; abort, and plan a rollback");
+        }
         if (undoesSomething()) {
             return Optional.of(node + " has finished its turn; this step undoes a change from before the turn");
         }

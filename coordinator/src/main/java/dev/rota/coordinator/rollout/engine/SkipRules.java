@@ -35,6 +35,9 @@ public final class SkipRules {
         if (s.rollbacks().containsKey(node)) {
             return Optional.of(node + " is rolling back, and rollback steps cannot be skipped");
         }
+        if (TurnGates.holds(stuck) && s.status() instanceof Held h && h.is(HoldCode.VERSION_WRONG)) {
+            return Optional.of("the rollout cannot succeed while a finished node runs another version");
+        }
         if (stepOnly(s, node, stuck)) {
             return Optional.empty();
         }
@@ -71,12 +74,7 @@ public final class SkipRules {
                 && s.status() instanceof Held h
                 && h.faulty().isEmpty()
                 && !h.is(HoldCode.NOT_OK_TO_STOP);
-        boolean moreTurns = s
-                .plan()
-                .batches()
-                .subList(s.batch() + 1, s.plan().batches().size())
-                .stream()
-                .anyMatch(b -> b.has(Phase.VERIFY));
+        boolean moreTurns = s.plan().batches().stream().skip(s.batch() + 1L).anyMatch(b -> b.has(Phase.VERIFY));
         return obstacle(s, node, stuck).isEmpty() && !(clusterWide && moreTurns);
     }
 

@@ -15,6 +15,7 @@ import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +52,7 @@ final class StepScheduler {
             }
             Optional<Batch> batch = s.currentBatch();
             if (batch.isEmpty()) {
-                return s.with(new RolloutStatus.Succeeded(now));
+                return end(s, now);
             }
             Optional<RolloutStatus.WaitingForCalendar> bar = CalendarGate.batchObstacle(s, onward, now);
             if (bar.isPresent()) {
@@ -96,6 +97,18 @@ final class StepScheduler {
             }
         }
         return s;
+    }
+
+    /** Succeeds, unless the last smoke gate no longer says how the nodes are. Then it is repeated first. */
+    private static RolloutState end(RolloutState s, Instant now) {
+        Optional<String> holder = TurnGates.pending(s)
+                .filter(node -> !(s.node(node) instanceof NodeState.Waiting) || SmokeEvaluation.outdated(s, now));
+        if (holder.isEmpty()) {
+            return s.with(new RolloutStatus.Succeeded(now));
+        }
+        return s.status() instanceof RolloutStatus.Stopping st && st.abort()
+                ? abort(s, st.by(), now)
+                : TurnGates.open(s, holder.get(), now);
     }
 
     /** During a hold no new turn starts, but turns in progress continue until their nodes serve. */
@@ -241,8 +254,9 @@ final class StepScheduler {
 
     /** Ends the rollout early, after running its compensation batch. */
     static RolloutState abort(RolloutState s, String by, Instant now) {
-        boolean tried = s.currentBatch().filter(Plan.Batch::undoes).isPresent()
-                && s.nodes().values().stream().anyMatch(NodeState.Stuck.class::isInstance);
+        boolean tried = s.currentBatch()
+                .map(b -> b.undoes() && s.nodes().values().stream().anyMatch(NodeState.Stuck.class::isInstance))
+                .orElse(true);
         Set<String> busy = s.nodes().values().stream()
                 .flatMap(n -> n instanceof NodeState.Working w ? Stream.of(w.executor()) : Stream.empty())
                 .collect(Collectors.toSet());

@@ -300,7 +300,8 @@ public record RolloutState(
     public boolean hasAhead(String node, Phase phase) {
         return Stream.concat(
                         lane(node).stream(),
-                        plan.batches().subList(batch + 1, plan.endOf(hop())).stream()
+                        plan.batches().subList(0, plan.endOf(hop())).stream()
+                                .skip(batch + 1L)
                                 .filter(b -> !rollbacks.containsKey(node))
                                 .flatMap(b -> b.lane(node).stream())
                                 .flatMap(l -> l.steps().stream()))

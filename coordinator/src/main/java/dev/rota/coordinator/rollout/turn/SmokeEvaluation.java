@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.cluster.FinishedNodes;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.GateTrace;
@@ -46,6 +47,7 @@ public final class SmokeEvaluation {
     private final Map<String, NodeObservation> view;
     private final List<BaselineProblem> failures = new ArrayList<>();
     private final List<GateProblem> untested = new ArrayList<>();
+    private final List<GateProblem> wrongVersions;
 
     /** Evaluates observations for which the smoke tests were requested. */
     public SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view) {
@@ -56,10 +58,17 @@ public final class SmokeEvaluation {
         this.state = state;
         this.view = view;
         Predicate<BaselineProblem> tolerated = tolerated(state);
+        // No take-out gate follows that would notice a finished node's failure.
+        boolean last = !judged.isEmpty()
+                && state.plan().batches().subList(0, state.plan().endOf(state.hop())).stream()
+                        .skip(state.batch() + 1L)
+                        .noneMatch(later -> later.has(Phase.VERIFY));
+        this.wrongVersions = last ? FinishedNodes.wrongVersions(state, view) : List.of();
         for (Plan.Member member : state.plan().members()) {
             String node = member.node();
             NodeObservation o = view.get(node);
-            if (!judged.contains(node) && (trial(state) || notServing(node))) {
+            boolean finished = last && FinishedNodes.includes(state, node);
+            if (!judged.contains(node) && !finished && (trial(state) || notServing(node))) {
                 continue;
             }
             if (o == null) {
@@ -70,6 +79,10 @@ public final class SmokeEvaluation {
                         HoldCode.NODE_UNHEALTHY, node + " does not answer (" + o.unhealthyReason() + ")", node));
             } else {
                 BaselineProblem.smoke(o).stream().filter(tolerated.negate()).forEach(failures::add);
+                if (finished && !o.healthy()) {
+                    untested.add(new GateProblem(
+                            HoldCode.NODE_UNHEALTHY, node + " is not serving (" + o.unhealthyReason() + ")", node));
+                }
             }
         }
     }
@@ -79,6 +92,11 @@ public final class SmokeEvaluation {
         if (s.plan().operation().recovers() || !s.rollbacks().isEmpty()) {
             return false;
         }
+        return outdated(s, gate.since()) || !gate.trace().changes().stream().allMatch(GateTrace.Change::holds);
+    }
+
+    /** Whether the last verdict, or the baseline, is too old, or was followed by anything but steps. */
+    public static boolean outdated(RolloutState s, Instant now) {
         List<StepRecord> history = s.history();
         int next = history.size();
         while (next > 0 && !history.get(next - 1).gate().equals(Optional.of(GatePurpose.SMOKE))) {
@@ -93,9 +111,7 @@ public final class SmokeEvaluation {
                 busyUntil = r.finishedAt();
             }
         }
-        return gate.since().isAfter(busyUntil)
-                || gate.since().isAfter(tested.plus(FRESH))
-                || !gate.trace().changes().stream().allMatch(GateTrace.Change::holds);
+        return now.isAfter(busyUntil) || now.isAfter(tested.plus(FRESH));
     }
 
     /** For a take-out gate, which has its own rules for nodes that do not answer. */
@@ -123,11 +139,18 @@ public final class SmokeEvaluation {
         return s.historyOf(node).stream().reduce((earlier, later) -> later);
     }
 
-    /** The nodes whose turn is judged at the end of the current batch. A recovery is judged only at its end, so that it is not delayed. */
+    /** The nodes whose turn is judged at the end of the current batch. A recovery is judged only at its end, so that it is not delayed.
+     * After the last batch, the holder of the last verdict stands for the whole rollout. */
     static List<String> judged(RolloutState s) {
         Plan plan = s.plan();
         if (!plan.oversight().runsSmokeTests()) {
             return List.of();
+        } else if (s.currentBatch().isEmpty()) {
+            return s.history().stream()
+                    .filter(r -> r.gate().equals(Optional.of(GatePurpose.SMOKE)))
+                    .reduce((earlier, later) -> later)
+                    .map(r -> List.of(r.node()))
+                    .orElse(List.of());
         } else if (!plan.operation().recovers()) {
             return MetricCheckpoint.turn(plan, s.batch(), s::leftOut);
         } else if (trial(s)) {
@@ -195,9 +218,9 @@ public final class SmokeEvaluation {
                 || (expected && (o == null || !o.healthy()));
     }
 
-    /** The new failures, then the nodes that could not be tested. Empty if the gate passes. */
+    /** The wrong versions, the new failures, then the nodes that could not be tested. Empty if the gate passes. */
     public List<GateProblem> problems() {
-        List<GateProblem> all = new ArrayList<>();
+        List<GateProblem> all = new ArrayList<>(wrongVersions);
         failures.forEach(f -> all.add(new GateProblem(HoldCode.SMOKE_FAILED, f.sentence(), f.node())));
         all.addAll(untested);
         return all;
@@ -225,9 +248,12 @@ public final class SmokeEvaluation {
                     + state.id() + "', then 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
                     + " --from-backups --accept-loss'");
         }
-        String when = gate.purpose().followsTurn()
-                ? "after the turn of " + NameLists.text(judged(state))
-                : "before the turn of " + holder;
+        String when = "before the turn of " + holder;
+        if (state.currentBatch().isEmpty()) {
+            when = "at the end of the rollout";
+        } else if (gate.purpose().followsTurn()) {
+            when = "after the turn of " + NameLists.text(judged(state));
+        }
         return new Held(first.code(), holder, gate.phase(), when + ": " + first.sentence(), evidence, now);
     }
 

@@ -54,8 +54,6 @@ final class Events {
             case "break" ->
                 world.active()
                         .filter(r -> r.status().waitsSince().isPresent() && s.runs() && s.brokenIn.isEmpty())
-                        // After the last turn, nothing is tested any more.
-                        .filter(r -> r.plan().batches().stream().skip(r.batch()).anyMatch(b -> b.has(Phase.VERIFY)))
                         .ifPresent(r -> s.brokenIn = r.id());
             case "lock" -> s.locked = true;
             case "mute" -> s.mute = s.runs();
