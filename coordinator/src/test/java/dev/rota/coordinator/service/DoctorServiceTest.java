@@ -71,6 +71,19 @@ class DoctorServiceTest {
     }
 
     @Test
+    void aHoldDoesNotHideAnotherNodeThatIsDown() {
+        calls.shop().stepsEnd("install", StepOutcome.STEP_OUTCOME_FAILED);
+        upgrade();
+        await().until(() -> !problems().isEmpty());
+
+        calls.shop().disconnect("n3");
+
+        assertThat(problems())
+                .extracting(p -> p.getNode() + " " + p.getCode())
+                .containsExactly("n1 STEP_FAILED", "n3 AGENT_SILENT");
+    }
+
+    @Test
     void anAgentThatDoesNotComeBackIsFoundAndInTheStatus() {
         Shop shop = calls.shop();
         shop.stepsEnd("install", StepOutcome.STEP_OUTCOME_UNSPECIFIED);

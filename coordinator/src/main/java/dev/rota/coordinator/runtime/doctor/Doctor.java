@@ -119,10 +119,11 @@ public final class Doctor {
             all.addAll(data(cluster));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
         }
-        // A rollout that waits for the calendar or at a gate is no finding, and must not hide a node that is down.
-        if (active.filter(r -> !(r.status() instanceof RolloutStatus.WaitingForCalendar) && !blockedBeforeTurn(r))
+        // A rollout that waits must not hide a node that should serve and is down.
+        if (active.filter(r -> r.status().waitsSince().isEmpty() && !blockedBeforeTurn(r))
                 .isEmpty()) {
             cluster.nodeNames().stream()
+                    .filter(n -> active.filter(r -> !r.facts().serving(n)).isEmpty())
                     .filter(n ->
                             all.stream().noneMatch(f -> f.node().equals(n) && !RefusalCode.DRIFT.matches(f.code())))
                     .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
