@@ -233,7 +233,7 @@ public final class CalendarSamples {
                         .setCommand("rota rollouts pause chat-7"))
                 .addAnswers(Answer.newBuilder()
                         .setName("abort")
-                        .setEffect("end the rollout here; every node is in service")
+                        .setEffect("end the rollout here; it keeps no node out of service")
                         .setCommand("rota rollouts abort chat-7"))
                 .build();
     }

@@ -54,7 +54,7 @@ public final class TurnSamples {
                         .setCode("PAUSED_AFTER_CANARY")
                         .setSince(since)
                         .setSentence("the canary n2 has had its turn, and the plan pauses here")
-                        .addEvidence("n2 runs 24.02 and has been healthy since 2026-03-01T12:01:00Z")
+                        .addEvidence("n2 passed its health gate with 24.02 at 2026-03-01T12:01:00Z")
                         .addEvidence("next: n3, n1")
                         .addAnswers(Answer.newBuilder()
                                 .setName("resume")

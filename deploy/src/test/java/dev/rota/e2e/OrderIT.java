@@ -81,7 +81,7 @@ class OrderIT {
         Outcome held = scene.apply(plan, Scene.HELD);
         assertThat(held.output()).contains("PAUSED_AFTER_CANARY", "rota rollouts resume");
         assertThat(scene.why())
-                .contains("PAUSED_AFTER_CANARY", "n2 runs 1.1 and has been healthy since", "next: n4, n5");
+                .contains("PAUSED_AFTER_CANARY", "n2 passed its health gate with 1.1 at", "next: n4, n5");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rota.e2e;
 import static dev.rota.e2e.Scene.DONE;
 import static dev.rota.e2e.Scene.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.gson.JsonElement;
@@ -18,6 +19,7 @@ import dev.rota.demo.standin.CondaEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
@@ -128,6 +130,24 @@ class PipelineIT {
         refused(upgrade + " --if-needed", "NODE_SILENT");
         refused(apply + " --if-needed", "NODE_SILENT");
         assertUnchanged(upgrade + " --exclude " + node, node);
+    }
+
+    @Test
+    void aPauseDuringTheLastTurnsHoldCanBeRepeatedAndDoesNotHideADeadNode() throws IOException, InterruptedException {
+        scene.product().injectFault("start", "n3", "1.1");
+        scene.apply(scene.plan("1.1"), Scene.HELD);
+        changesOnce("rollouts pause " + cluster);
+        scene.product().heal();
+        scene.expect(DONE, run("rollouts retry " + cluster));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> Json.text(scene.rollout(), "state").equals("paused"));
+
+        scene.product().kill("n1");
+        assertThat(run("doctor " + cluster).output()).contains("NODE_UNHEALTHY");
+        scene.expect(DONE, run("rollouts resume " + cluster));
+
+        scene.expect(Scene.HELD, run("rollouts watch " + cluster));
+        assertThat(scene.why()).contains("NODE_UNHEALTHY", "at the end of the rollout: n1");
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.rollout.engine.CanaryPause;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Instant;
@@ -76,7 +75,7 @@ public final class RolloutDescriptions {
 
     private static String out(RolloutState r) {
         return r.facts().outOfService().isEmpty()
-                ? CanaryPause.inService(r)
+                ? "it left no node out of service"
                 : "out of service: " + NameLists.text(r.facts().outOfService());
     }
 

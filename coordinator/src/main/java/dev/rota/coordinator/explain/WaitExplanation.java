@@ -242,7 +242,7 @@ public record WaitExplanation(
         } else if (s.status() instanceof RolloutStatus.WaitingForCalendar) {
             return List.of(
                     new Answer("pause", "stay paused until an operator resumes the rollout", pause.command()),
-                    abort(s, "end the rollout here; " + CanaryPause.inService(s)));
+                    abort(s, CanaryPause.abortEffect(s)));
         } else if (s.status() instanceof RolloutStatus.Running) {
             return List.of(pause, abort(s, "end the rollout at the next safe point"));
         } else if (s.status() instanceof RolloutStatus.Stopping st) {

@@ -12,6 +12,8 @@ import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RolloutControl;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +40,9 @@ public final class ControlCommands {
         protected ExitCode run(OperatorClient client) {
             return ifNeeded.unlessFound(
                     context(),
-                    () -> inState(client, "paused", "pausing"),
+                    () -> Optional.of(rollout(client))
+                            .filter(r -> r.getPauseRequested()
+                                    || Set.of("paused", "pausing").contains(r.getState())),
                     "the rollout is paused or pausing",
                     () -> super.run(client));
         }

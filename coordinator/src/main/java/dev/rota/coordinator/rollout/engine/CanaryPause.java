@@ -42,13 +42,13 @@ public record CanaryPause(Instant since, List<String> canaries) {
                 + ", and the plan pauses here";
     }
 
-    /** The state of each canary, and the nodes that follow. */
+    /** When each canary was last checked, and the nodes that follow. */
     public List<String> evidence(RolloutState s) {
         List<String> lines = new ArrayList<>();
         canaries.forEach(n -> lines.add(s.history().stream()
                 .filter(r -> r.node().equals(n) && r.gate().equals(Optional.of(GatePurpose.VERIFY)))
                 .reduce((a, b) -> b)
-                .map(r -> n + " runs " + hop(s).to() + " and has been healthy since " + r.finishedAt())
+                .map(r -> n + " passed its health gate with " + hop(s).to() + " at " + r.finishedAt())
                 .orElse(n + " was not changed")));
         List<String> rest = s.plan().batches().subList(s.batch(), s.plan().endOf(hop(s))).stream()
                 .flatMap(b -> b.lanes().stream())
@@ -61,17 +61,12 @@ public record CanaryPause(Instant since, List<String> canaries) {
         return lines;
     }
 
-    /** Describes the cluster while the rollout has no node out of service. */
-    public static String inService(RolloutState s) {
-        List<String> absent = s.plan().safeguards().absent();
-        return "every node " + (absent.isEmpty() ? "" : "except " + NameLists.text(absent) + " ") + "is in service";
-    }
-
     /** Describes the effect of aborting the rollout here. */
     public static String abortEffect(RolloutState s) {
-        return of(s).isEmpty()
-                ? "end the rollout here; " + inService(s)
-                : "end the rollout here; " + inService(s) + ", and 'rota plan "
-                        + s.plan().cluster() + " --rollback-of " + s.id() + "' rolls the canaries back";
+        return "end the rollout here; it keeps no node out of service"
+                + (of(s).isEmpty()
+                        ? ""
+                        : ", and 'rota plan " + s.plan().cluster() + " --rollback-of " + s.id()
+                                + "' rolls the canaries back");
     }
 }

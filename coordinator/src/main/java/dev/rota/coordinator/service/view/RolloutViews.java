@@ -101,6 +101,8 @@ public final class RolloutViews {
                     .setSince(TimeCodec.timestamp(u.since()))
                     .addAllAnswers(answers(WaitExplanation.answers(s))));
         }
+        b.setPauseRequested(
+                b.hasHold() && s.status().asked().filter(st -> !st.abort()).isPresent());
         MonitoringViews.report(s, now).ifPresent(b::setProbe);
         b.addAllAlreadyBroken(MonitoringViews.wire(s.monitoring().known()));
         CanaryPause.of(s)

@@ -199,7 +199,7 @@ class ParallelTurnRulesTest {
         WaitExplanation why = WaitExplanation.explain(d.rollout(), n -> true, d.now());
         assertThat(why.code()).isEqualTo("PAUSED_AFTER_CANARY");
         assertThat(why.waitingFor()).contains("the canary n1 has finished its turn, and the plan pauses here");
-        assertThat(why.evidence()).anyMatch(e -> e.startsWith("n1 runs 23.04 and has been healthy since"));
+        assertThat(why.evidence()).anyMatch(e -> e.startsWith("n1 passed its health gate with 23.04 at"));
         assertThat(why.evidence()).contains("next: n2, n3");
         assertThat(why.answers().stream().map(WaitExplanation.Answer::name)).containsExactly("resume", "abort");
 
