@@ -39,8 +39,9 @@ class FinishedNodesTest {
 
         SortedMap<String, NodeObservation> apply(SortedMap<String, NodeObservation> view) {
             if (this == STOPPED) {
-                List<String> others =
-                        List.of(view.get("n2").member(), view.get("n3").member());
+                List<String> others = view.tailMap("n2").values().stream()
+                        .map(NodeObservation::member)
+                        .toList();
                 view.replaceAll((n, o) -> Observations.tested(Observations.members(o, others)));
             }
             view.computeIfPresent("n1", (n, o) -> switch (this) {
