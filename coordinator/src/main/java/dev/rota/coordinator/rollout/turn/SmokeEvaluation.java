@@ -31,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Safety rule 24: compares the smoke tests of all serving nodes with the rollout's baseline. */
 public final class SmokeEvaluation {
@@ -254,7 +255,19 @@ public final class SmokeEvaluation {
         } else if (gate.purpose().followsTurn()) {
             when = "after the turn of " + NameLists.text(judged(state));
         }
-        return new Held(first.code(), holder, gate.phase(), when + ": " + first.sentence(), evidence, now);
+        List<String> faulty = Stream.concat(wrongVersions.stream(), untested.stream())
+                .map(GateProblem::node)
+                .distinct()
+                .toList();
+        return new Held(
+                first.code().name(),
+                holder,
+                gate.phase(),
+                when + ": " + first.sentence(),
+                evidence,
+                now,
+                Optional.empty(),
+                faulty);
     }
 
     /** The failures, as facts of a gate's record. */
