@@ -118,6 +118,7 @@ class FinishedNodesTest {
         assertThat(d.held().sentence())
                 .startsWith("at the end of the rollout: ")
                 .contains("n1");
+        assertThat(d.held().faulty()).containsExactly("n1");
         assertThat(lasting(d.control(Control.RETRY), "n3", fault::apply).held().code())
                 .isEqualTo(fault.code);
         assertThat(outcome(d.control(Control.RETRY))).isEqualTo("succeeded");
