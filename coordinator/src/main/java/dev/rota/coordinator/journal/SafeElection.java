@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
+import org.jgroups.MergeView;
 import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
@@ -39,6 +40,9 @@ final class SafeElection extends ELECTION {
     /** Consecutive leaderless checks, one voting round apart, before an election is requested. */
     private static final int LOOKS = 2;
 
+    /** How long a member that joins a majority waits for its leader, whose first message may need a retransmission. */
+    private static final long JOINING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     static {
         ClassConfigurator.addProtocol(ID, SafeElection.class);
     }
@@ -47,6 +51,7 @@ final class SafeElection extends ELECTION {
     private final Map<Address, Ballot> ballots = new HashMap<>();
     private @Nullable Future<?> looking;
     private volatile boolean stopped;
+    private volatile long quietUntil = System.nanoTime();
     private int leaderless;
 
     SafeElection(SafeRaft safe) {
@@ -80,6 +85,19 @@ final class SafeElection extends ELECTION {
         super.runVotingProcess();
     }
 
+    /** A member that joins a majority does not depose its leader, as the library would. If it has none, its members ask for an election. */
+    @Override
+    protected void handleView(View next) {
+        if (!isMajorityAvailable()
+                && next instanceof MergeView merged
+                && merged.getSubgroups().stream().anyMatch(group -> group.size() >= safe.majority())) {
+            quietUntil = System.nanoTime() + JOINING_NANOS;
+            view = next;
+        } else {
+            super.handleView(next);
+        }
+    }
+
     /** Checks for a leader. Never runs concurrently with itself. */
     private void look() {
         View now = view;
@@ -87,7 +105,7 @@ final class SafeElection extends ELECTION {
         boolean known = leader != null && now != null && now.containsMember(leader);
         if (stopped || known || !isMajorityAvailable() || isVotingThreadRunning()) {
             leaderless = 0;
-        } else if (++leaderless >= LOOKS) {
+        } else if (++leaderless >= LOOKS && System.nanoTime() - quietUntil >= 0) {
             leaderless = 0;
             safe.leaderless();
         }

@@ -83,6 +83,14 @@ final class JournalCluster implements AutoCloseable {
         return start(name, addresses);
     }
 
+    /** Starts a member whose search for peers fails, as on a busy host. It forms its own view, and the views merge. */
+    RaftJournal startApart(String name) throws IOException, JournalException {
+        SortedMap<String, InetSocketAddress> unused = new TreeMap<>(addresses);
+        unused.replaceAll((peer, address) ->
+                peer.equals(name) ? address : new InetSocketAddress(InetAddress.getLoopbackAddress(), port()));
+        return start(name, unused);
+    }
+
     RaftJournal start(String name, SortedMap<String, InetSocketAddress> configured)
             throws IOException, JournalException {
         Path tls = directory.resolve("tls-" + name);

@@ -208,6 +208,26 @@ class ReplicatedJournalTest {
     }
 
     @Test
+    void aFollowerThatReturnsThroughAMergeCausesNoElection() throws Exception {
+        cluster.startAll();
+        List<String> entries = new ArrayList<>(List.of("one"));
+        cluster.append("one");
+        cluster.awaitEntries(entries, THREE);
+        long term = cluster.leader().term();
+
+        // Random addresses decide which member is the first of a merged view.
+        for (int round = 0; round < 12; round++) {
+            String follower = cluster.followers().get(round % 2);
+            cluster.stop(follower);
+            cluster.startApart(follower);
+            entries.add("round " + round);
+            cluster.append("round " + round);
+            cluster.awaitEntries(entries, THREE);
+        }
+        assertThat(cluster.leader().term()).isEqualTo(term);
+    }
+
+    @Test
     void aNewMemberListensUntilItIsAddedAndAnOldOneMayGo() throws Exception {
         cluster.startAll();
         cluster.append("one");
