@@ -145,8 +145,15 @@ class SelfUpgradeIT {
         rota("rollouts watch self-upgrade").orThrow("watch");
 
         assertUpgraded(version, order, List.of("h3", "n1"));
-        assertThat(hosts().sh(order.get(2), "journalctl -u rota-coordinator"))
-                .contains("stepping down, because rollout self-upgrade-2");
+        // An election during the rollout can change who has to step down.
+        for (String host : coordinators) {
+            String log = hosts().sh(host, "journalctl -u rota-coordinator");
+            assertThat(log).contains("Stopping rota-coordinator");
+            String running = log.substring(0, log.indexOf("Stopping rota-coordinator"));
+            assertThat(running.lastIndexOf("this coordinator is the leader"))
+                    .as("%s was stopped as the leader:%n%s", host, log)
+                    .isLessThanOrEqualTo(running.lastIndexOf("this coordinator is not the leader"));
+        }
         for (Map.Entry<String, JsonObject> before : stored.entrySet()) {
             assertKept(before.getKey(), before.getValue(), json(before.getKey()));
         }
