@@ -8,6 +8,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Safety rule 28: a node can stop, or get another release, after it has passed its health gate. */
@@ -24,19 +25,20 @@ public final class FinishedNodes {
                                 && !s.hasAhead(node, Phase.VERIFY)));
     }
 
-    /** The finished nodes that report another version than the target. They never delay the rollback of a turn. */
+    /** The finished nodes that answer without reporting the target. They never delay the rollback of a turn. */
     public static List<GateProblem> wrongVersions(RolloutState s, Map<String, NodeObservation> view) {
         Version target = s.hop().to();
         return s.nodes().keySet().stream()
                 .flatMap(node -> Stream.ofNullable(view.get(node)))
-                .flatMap(o -> o
-                        .version()
-                        .filter(v -> !v.equals(target) && s.rollbacks().isEmpty() && includes(s, o.node()))
-                        .map(v -> new GateProblem(
-                                HoldCode.VERSION_WRONG,
-                                o.node() + " no longer runs " + target + ", but " + v,
-                                o.node()))
-                        .stream())
+                .filter(o -> o.answers() && !o.version().equals(Optional.of(target)))
+                .filter(o -> s.rollbacks().isEmpty() && includes(s, o.node()))
+                .map(o -> new GateProblem(
+                        HoldCode.VERSION_WRONG,
+                        o.node()
+                                + o.version()
+                                        .map(v -> " no longer runs " + target + ", but " + v)
+                                        .orElse(" reports no version"),
+                        o.node()))
                 .toList();
     }
 }

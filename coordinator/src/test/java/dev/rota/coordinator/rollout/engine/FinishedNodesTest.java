@@ -29,7 +29,8 @@ class FinishedNodesTest {
         STOPPED("NODE_UNHEALTHY"),
         UNHEALTHY("NODE_UNHEALTHY"),
         SILENT("AGENT_SILENT"),
-        REVERTED("VERSION_WRONG");
+        REVERTED("VERSION_WRONG"),
+        NO_VERSION("VERSION_WRONG");
 
         final String code;
 
@@ -49,6 +50,7 @@ class FinishedNodesTest {
                 case UNHEALTHY -> Observations.tested(Observations.unhealthy(o));
                 case SILENT -> null;
                 case REVERTED -> Observations.tested(Observations.runs(o, "23.01", ""));
+                case NO_VERSION -> Observations.tested(Observations.runs(o, "", ""));
             });
             return view;
         }
