@@ -102,7 +102,7 @@
   </section>
   <div id="undo" data-live>
     @if(rollout.getRollbackPlannable())
-      @template.part.rollback(frame = frame, cluster = rollout.getCluster(), rollout = rollout.getId(), modes = RollbackOffer.MODES, loses = rollout.getReversibility().equals("with-restore"))
+      @template.part.rollback(frame = frame, cluster = rollout.getCluster(), rollout = rollout.getId(), modes = RollbackOffer.modes(context.plan(), context.restorable()), loses = rollout.getReversibility().equals("with-restore"))
     @endif
   </div>
   <div id="metrics" data-live>

@@ -351,6 +351,9 @@ class ConsoleIT {
     private void planARollbackFromTheHistory() {
         admin.follow("nav [href='/history']");
         admin.follow("[id^=undo-]");
+        assertThat(admin.count("#undo option"))
+                .as("the modes, with from-backups")
+                .isEqualTo(3);
         admin.type("#undo [name=stable]", "0s");
         assertSound(admin);
         admin.follow("#plan-rollback");

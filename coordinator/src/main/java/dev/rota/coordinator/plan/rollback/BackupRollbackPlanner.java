@@ -8,6 +8,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.data.RecordedBackup;
@@ -83,6 +84,12 @@ public final class BackupRollbackPlanner {
     /** The plan, or a refusal that says what is missing. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
         return new BackupRollbackPlanner(in, request, past, loss).plan();
+    }
+
+    /** Whether a backup from before the plan is recorded, and the recipe can restore it. A plan also depends on the nodes. */
+    public static boolean applies(Recipe recipe, ClusterData data, Plan undone) {
+        return recipe.rollback().containsKey(Phase.RESTORE)
+                && data.backups().stream().anyMatch(b -> b.release().equals(undone.from()));
     }
 
     /** Whether this planner has a plan where an ordinary rollback was refused. */

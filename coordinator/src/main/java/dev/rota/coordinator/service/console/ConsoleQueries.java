@@ -6,9 +6,11 @@ import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RemainingTime;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.SourceText;
 import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.rollback.BackupRollbackPlanner;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
@@ -62,7 +64,8 @@ public final class ConsoleQueries {
     }
 
     /** What a rollout's page needs beside the rollout. Only the newest plans are kept apart from their rollouts. */
-    public record RolloutContext(dev.rota.wire.operator.v1.Plan plan, boolean planKept, Optional<Duration> timeLeft) {}
+    public record RolloutContext(
+            dev.rota.wire.operator.v1.Plan plan, boolean planKept, Optional<Duration> timeLeft, boolean restorable) {}
 
     /** Completes if a majority confirms that this coordinator leads. */
     public CompletableFuture<Boolean> confirmLeadership(Identity caller) {
@@ -132,7 +135,15 @@ public final class ConsoleQueries {
             return new RolloutContext(
                     PlanViews.plan(r.plan(), false),
                     state.get().plans().containsKey(r.plan().id()),
-                    RemainingTime.of(r, clock.now()));
+                    RemainingTime.of(r, clock.now()),
+                    r.status().ended()
+                            && config.recipes()
+                                    .find(r.plan().product())
+                                    .filter(recipe -> BackupRollbackPlanner.applies(
+                                            recipe,
+                                            DataRecords.of(state.get(), r.plan().cluster()),
+                                            r.plan()))
+                                    .isPresent());
         });
     }
 

@@ -11,6 +11,15 @@ public record RollbackOffer(String mode, Plan plan, String stable) {
     /** The empty mode follows the evidence. */
     public static final List<String> MODES = List.of("", "full-stop", FROM_BACKUPS);
 
+    /** The modes that are not certain to be refused. */
+    public static List<String> modes(Plan undone, boolean restorable) {
+        return undone.getOperation().equals("reload")
+                ? List.of("")
+                : MODES.stream()
+                        .filter(m -> restorable || !m.equals(FROM_BACKUPS))
+                        .toList();
+    }
+
     public boolean loses() {
         return PlanSummary.hops(plan).stream()
                 .flatMap(hop -> hop.getUndoList().stream())
