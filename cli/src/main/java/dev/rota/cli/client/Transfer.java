@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A client-streaming call with flow control. The caller's thread sends the messages; gRPC's thread only wakes it. */
-final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
+final class Transfer<Q, A> implements ClientResponseObserver<Q, A>, AutoCloseable {
     /** The API's maximum chunk size, in bytes. */
     static final int PIECE = 262_144;
 
@@ -90,8 +90,12 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
         }
     }
 
-    void cancel() {
-        call().cancel("upload cancelled", null);
+    /** Cancels the call unless it has been answered. */
+    @Override
+    public void close() {
+        if (answer == null) {
+            call().cancel("upload cancelled", null);
+        }
     }
 
     private ClientCallStreamObserver<Q> call() {

@@ -55,18 +55,11 @@ final class Upload {
     private static <Q, A> A file(
             Transfer<Q, A> transfer, Q header, Function<ByteString, Q> message, Path file, TransferListener listener)
             throws IOException, InterruptedException {
-        boolean complete = false;
-        try {
+        try (transfer) {
             transfer.begin(header);
             listener.sent(0);
             send(file, listener, piece -> transfer.put(message.apply(piece)));
-            A answer = transfer.finish();
-            complete = true;
-            return answer;
-        } finally {
-            if (!complete) {
-                transfer.cancel();
-            }
+            return transfer.finish();
         }
     }
 
@@ -74,8 +67,7 @@ final class Upload {
     static NotesImport notes(
             Transfer<ImportNotesRequest, NotesImport> transfer, NotesHeader header, List<LocalNote> notes)
             throws IOException, InterruptedException {
-        boolean complete = false;
-        try {
+        try (transfer) {
             transfer.begin(ImportNotesRequest.newBuilder().setHeader(header).build());
             boolean open = true;
             for (LocalNote note : notes) {
@@ -92,13 +84,7 @@ final class Upload {
                                         .setData(piece)
                                         .build()));
             }
-            NotesImport answer = transfer.finish();
-            complete = true;
-            return answer;
-        } finally {
-            if (!complete) {
-                transfer.cancel();
-            }
+            return transfer.finish();
         }
     }
 

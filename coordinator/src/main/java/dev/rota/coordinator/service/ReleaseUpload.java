@@ -1,17 +1,17 @@
 package dev.rota.coordinator.service;
 
+import com.google.protobuf.ByteString;
 import dev.rota.contract.Recipes;
-import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.port.ArtifactStore;
+import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
-import dev.rota.coordinator.service.stream.Upload;
 import dev.rota.coordinator.service.validation.ReleaseCheck;
 import dev.rota.coordinator.service.view.ReleaseViews;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
@@ -22,16 +22,12 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
-/** Receives a release as a header followed by bytes, and stores and verifies it before committing it. */
-final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> {
-    private ArtifactStore.@Nullable Upload upload;
-    private @Nullable ReleaseHeader header;
+/** Receives a release, and commits it to the catalogue. */
+final class ReleaseUpload extends ArtifactUpload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> {
+    private ReleaseHeader header = ReleaseHeader.getDefaultInstance();
 
     private final RequestGate gate;
-    private final ArtifactStore store;
-    private final Catalogue catalogue;
     private final Recipes recipes;
     private final Instant now;
     private final Identity caller;
@@ -45,9 +41,8 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
             Instant now,
             Identity caller,
             String by) {
+        super(store, catalogue, "the artifact was not stored");
         this.gate = gate;
-        this.store = store;
-        this.catalogue = catalogue;
         this.recipes = recipes;
         this.now = now;
         this.caller = caller;
@@ -55,30 +50,15 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
     }
 
     @Override
-    public void accept(AddReleaseRequest message) throws Refusal {
-
-        try {
-            if (message.hasHeader()) {
-                begin(message.getHeader());
-            } else if (upload == null) {
-                throw Requests.usage("the header must come before the data");
-            } else {
-                upload.write(message.getData().asReadOnlyByteBuffer());
-            }
-        } catch (IOException e) {
-            throw notStored(e);
-        } catch (IllegalArgumentException e) {
-            throw Requests.usage(String.valueOf(e.getMessage()));
-        }
+    Optional<ByteString> data(AddReleaseRequest message) {
+        return message.hasHeader() ? Optional.empty() : Optional.of(message.getData());
     }
 
-    private void begin(ReleaseHeader h) throws Refusal, IOException {
-        if (header != null) {
-            throw Requests.usage("the upload contains more than one header");
-        }
-        check(h);
-        header = h;
-        upload = store.begin(h.getSizeBytes(), h.getSha256());
+    @Override
+    StoredArtifact begin(AddReleaseRequest message) throws Refusal {
+        header = message.getHeader();
+        check(header);
+        return new StoredArtifact(header.getSha256(), header.getSizeBytes());
     }
 
     private void check(ReleaseHeader h) throws Refusal {
@@ -110,56 +90,25 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
     }
 
     @Override
-    public CompletableFuture<dev.rota.wire.operator.v1.Release> finish() throws Refusal {
-
-        ReleaseHeader h = header;
-        ArtifactStore.Upload u = upload;
-        if (h == null || u == null) {
-            throw Requests.usage("the upload is empty");
-        }
-        try {
-            ArtifactStore.StoredArtifact stored = u.finish();
-            Optional<String> problem = problem(h, stored.sha256());
-            if (problem.isPresent()) {
-                catalogue.forget(stored.sha256());
-                throw new Refusal(
-                        Refusal.Kind.REFUSED,
-                        RefusalCode.BAD_ARTIFACT,
-                        problem.get() + "; " + h.getProduct() + " " + h.getVersion() + " was not added");
-            }
-            Release release = new Release(
-                            h.getProduct(),
-                            Version.parseInput(h.getVersion()),
-                            new ArtifactRef(stored.sha256(), stored.sizeBytes(), h.getFileName()),
-                            h.hasSoft() ? Optional.of(h.getSoft()) : Optional.empty(),
-                            h.getReason(),
-                            Version.tryParse(Version.upstream(h.getFollows())),
-                            now,
-                            by)
-                    .released(day(h.getReleased()));
-            return gate.respond(
-                    catalogue.add(h.getRequestId(), release), r -> ReleaseViews.whole(r, catalogue.index(r.product())));
-        } catch (IOException e) {
-            throw notStored(e);
-        } catch (IllegalArgumentException e) {
-            throw Requests.usage(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private Optional<String> problem(ReleaseHeader h, String sha256) throws IOException {
-        try (ArtifactStore.Content content = store.open(sha256)) {
-            return ReleaseCheck.problem(recipes.find(h.getProduct()).orElseThrow(), h.getFileName(), content);
-        }
-    }
-
-    private static Refusal notStored(IOException e) {
-        return new Refusal(Refusal.Kind.REFUSED, "the artifact was not stored: " + e.getMessage());
+    Optional<String> problem(ArtifactStore.Content content) throws IOException {
+        return ReleaseCheck.problem(recipes.find(header.getProduct()).orElseThrow(), header.getFileName(), content)
+                .map(why -> why + "; " + header.getProduct() + " " + header.getVersion() + " was not added");
     }
 
     @Override
-    public void abort() {
-        if (upload != null) {
-            upload.close();
-        }
+    CompletableFuture<dev.rota.wire.operator.v1.Release> respond(StoredArtifact stored) throws Refusal {
+        Release release = new Release(
+                        header.getProduct(),
+                        Version.parseInput(header.getVersion()),
+                        new ArtifactRef(stored.sha256(), stored.sizeBytes(), header.getFileName()),
+                        header.hasSoft() ? Optional.of(header.getSoft()) : Optional.empty(),
+                        header.getReason(),
+                        Version.tryParse(Version.upstream(header.getFollows())),
+                        now,
+                        by)
+                .released(day(header.getReleased()));
+        return gate.respond(
+                catalogue.add(header.getRequestId(), release),
+                r -> ReleaseViews.whole(r, catalogue.index(r.product())));
     }
 }
