@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.notes.NoteSource;
@@ -133,7 +134,8 @@ final class Planning {
                         ClusterData.UNKNOWN,
                         Set.of()),
                 PlanRequests.of("prod", upgrade).request(),
-                upgrade);
+                upgrade,
+                Rehearsals.NONE);
         return result instanceof PlanResult.Planned p
                 ? stable(PlanView.text(PlanViews.plan(PlanCodec.address(p.plan()), false), PAGE, explain))
                 : refused((PlanResult.Refused) result);

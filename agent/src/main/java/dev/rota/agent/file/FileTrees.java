@@ -240,4 +240,12 @@ public final class FileTrees {
     public interface Progress {
         void before(long bytes) throws IOException;
     }
+
+    /** Resolves the links in as much of a path as exists. */
+    public static Path realPath(Path path) throws IOException {
+        Path parent = path.toAbsolutePath().getParent();
+        return parent == null || Files.exists(path)
+                ? path.toRealPath()
+                : realPath(parent).resolve(path.getFileName()).normalize();
+    }
 }

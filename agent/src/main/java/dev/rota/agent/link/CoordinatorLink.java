@@ -103,12 +103,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         return artifacts;
     }
 
-    /** Starts connecting in the background. */
-    public void start(JobManager steps, ContextFactory contexts, ExecutorService pool, Clock time) {
-        start(steps, contexts, sender -> new RehearsalManager(steps, terms, sender), pool, time);
-    }
-
-    /** Starts connecting with a custom rehearsal manager, whose factory receives the message sender. */
+    /** Starts connecting in the background. The factory of the rehearsal manager receives the message sender. */
     public void start(
             JobManager steps,
             ContextFactory contexts,

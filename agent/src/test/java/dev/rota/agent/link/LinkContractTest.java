@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.agent.TestRecipes;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;
+import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.wire.agent.v1.AgentMessage;
@@ -103,7 +105,12 @@ class LinkContractTest {
                 Clock.systemUTC());
         JobManager jobs = new JobManager(contexts, terms, 10, link);
         jobs.resume();
-        link.start(jobs, contexts, pool, Clock.systemUTC());
+        link.start(
+                jobs,
+                contexts,
+                sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
+                pool,
+                Clock.systemUTC());
         open.add(link);
         open.add(jobs);
     }

@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.StepTargets;
+import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
@@ -59,7 +61,12 @@ class RecipeRevisionsTest {
                 new SplittableRandom(1));
         StepTargets subjects = new StepTargets(contexts(CURRENT), Optional.empty(), List.of(contexts(EARLIER)));
         jobs = new JobManager(subjects, terms, 10, new BackupStore(new DataLayout(data), 1), link);
-        link.start(jobs, subjects.product(), pool, Clock.systemUTC());
+        link.start(
+                jobs,
+                subjects.product(),
+                sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
+                pool,
+                Clock.systemUTC());
         await().until(() -> coordinator.count(AgentMessage::hasObservation) > 0);
     }
 

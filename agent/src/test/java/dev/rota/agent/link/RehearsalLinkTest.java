@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.agent.RehearsalSite;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;
+import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipe;
@@ -87,7 +89,12 @@ class RehearsalLinkTest {
                 0,
                 Clock.systemUTC());
         jobs = new JobManager(contexts, terms, 10, link);
-        link.start(jobs, contexts, pool, Clock.systemUTC());
+        link.start(
+                jobs,
+                contexts,
+                sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
+                pool,
+                Clock.systemUTC());
     }
 
     @AfterEach

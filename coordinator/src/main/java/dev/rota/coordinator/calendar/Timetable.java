@@ -6,7 +6,6 @@ import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.plan.Plan;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -74,21 +73,6 @@ public final class Timetable {
                 .filter(edge -> !edge.equals(Instant.MAX))
                 .filter(edge -> !admission(plan, edge).equals(before))
                 .findFirst();
-    }
-
-    /**
-     * The plan's next openings that end after {@code from}, in order, with freezes subtracted. For a plan without a window, these are the
-     * gaps between freezes for two years.
-     */
-    public List<Opening> openings(Plan plan, Instant from, int count) {
-        Instant end = from.plus(AHEAD);
-        LookaheadIterator<Opening> open = free(ApplicableWindows.of(calendar, plan), plan, from);
-        List<Opening> found = new ArrayList<>();
-        while (found.size() < count && open.hasNext()) {
-            Opening next = open.next();
-            found.add(next.to().equals(Instant.MAX) ? new Opening(next.from(), end) : next);
-        }
-        return List.copyOf(found);
     }
 
     /** Predicts when the plan's segments run, starting at a batch. */

@@ -72,11 +72,6 @@ public final class JournalState {
         return new JournalState(state, FeatureLevel.INITIAL, 0, Optional.of(legacy));
     }
 
-    /** The record that raises the feature level to {@link FeatureLevel#SUPPORTED}. */
-    public static byte[] activation() {
-        return activation(FeatureLevel.SUPPORTED);
-    }
-
     /** The record that raises the feature level, to at least {@link FeatureLevel#OUTCOMES}. */
     public static byte[] activation(int level) {
         return OutcomeRecord.newBuilder()

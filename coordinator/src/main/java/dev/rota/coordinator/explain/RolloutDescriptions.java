@@ -49,7 +49,7 @@ public final class RolloutDescriptions {
             return node + " was rolled back and is serving with " + HoldAnswers.before(was, node);
         }
         PlannedHop hop = was.hop();
-        long turns = was.plan().batches().subList(hop.firstBatch(), was.plan().endOf(hop)).stream()
+        long turns = was.plan().batchesOf(hop).stream()
                 .flatMap(b -> b.lanes().stream())
                 .filter(l -> l.steps().stream().anyMatch(s -> s.phase() == Phase.VERIFY))
                 .map(Plan.Lane::node)

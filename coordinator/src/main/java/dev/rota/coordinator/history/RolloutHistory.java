@@ -515,11 +515,6 @@ public final class RolloutHistory {
         return new Outlook(verdict.reversibility(), failed.orElse(statement) + conditions, failed.isEmpty());
     }
 
-    /** The sentence of the {@link #outlook}. */
-    public static String sentence(CoordinatorState all, RolloutState state) {
-        return outlook(all, state, MissedHazards.NONE).sentence();
-    }
-
     /** Whether it can be rolled back, judging by the rollout alone. */
     public static String sentence(RolloutState state) {
         return sentence(state, MissedHazards.NONE);

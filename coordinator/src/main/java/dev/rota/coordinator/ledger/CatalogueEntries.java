@@ -160,7 +160,7 @@ final class CatalogueEntries {
                 .filter(p ->
                         installs(r, p) && s.inventory().cluster(p.cluster()).isPresent() && !applied(s, p))
                 .findFirst()
-                .map(p -> "plan " + p.id().substring(0, Math.min(12, p.id().length())) + " of cluster " + p.cluster()
+                .map(p -> "plan " + p.shortId() + " of cluster " + p.cluster()
                         + " installs it and has not been completed; apply it, or make another plan for the cluster");
     }
 

@@ -244,7 +244,7 @@ public final class CoordinatorStateMachine {
         if (same.isPresent()) {
             return new Outcome.Rejected(
                     RefusalCode.PLAN_APPLIED,
-                    "plan " + shortId(plan) + " was already applied as rollout "
+                    "plan " + plan.shortId() + " was already applied as rollout "
                             + same.get().id() + " (" + same.get().status().label() + ")");
         }
         Optional<Outcome> withdrawn =
@@ -269,7 +269,7 @@ public final class CoordinatorStateMachine {
         if (!inventoryHolds(s, plan)) {
             return new Outcome.Rejected(
                     RefusalCode.STALE_PLAN,
-                    "the nodes of cluster " + plan.cluster() + " have changed since plan " + shortId(plan)
+                    "the nodes of cluster " + plan.cluster() + " have changed since plan " + plan.shortId()
                             + " was made; plan again");
         }
         RolloutState first = RolloutState.start(e.rolloutId(), plan, e.by(), e.at(), e.known())
@@ -287,7 +287,7 @@ public final class CoordinatorStateMachine {
                         e.rolloutId())
                 : new Outcome.Rejected(
                         RefusalCode.NOT_STARTED,
-                        "plan " + shortId(plan) + " cannot start: " + ((Transition.Rejected) t).reason());
+                        "plan " + plan.shortId() + " cannot start: " + ((Transition.Rejected) t).reason());
     }
 
     /** Whether the inventory still has exactly the plan's nodes, product and zones. */
@@ -308,10 +308,6 @@ public final class CoordinatorStateMachine {
                                 .toList()
                                 .equals(planned))
                 .isPresent();
-    }
-
-    private static String shortId(Plan plan) {
-        return plan.id().substring(0, Math.min(12, plan.id().length()));
     }
 
     private static Outcome change(CoordinatorState s, Entry.RolloutChanged e) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.app.common.Ownership;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.SnapshotCodec;
 import dev.rota.coordinator.config.CoordinatorConfig;
@@ -307,7 +308,7 @@ class RecoveryCommandsTest {
             roster = roster.with(voter, voter);
         }
         MemberIdentity.open(files, "c1", "c1", "journal").begun(roster).store(files);
-        List<byte[]> entries = new ArrayList<>(List.of(JournalState.activation()));
+        List<byte[]> entries = new ArrayList<>(List.of(JournalState.activation(FeatureLevel.SUPPORTED)));
         JournalState state = JournalState.empty().apply(entries.get(0)).next();
         for (String path : List.of("committed.md", "uncommitted.md")) {
             NoteRef note = new NoteRef(path, Digest.sha256(NOTE), NOTE.length);

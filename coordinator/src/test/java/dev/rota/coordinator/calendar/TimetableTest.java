@@ -190,8 +190,9 @@ class TimetableTest {
     }
 
     private static boolean covered(Timetable t, Plan plan, Forecast.Slot slot) {
-        return t.openings(plan, slot.from(), 1).stream()
-                .anyMatch(o -> o.covers(slot.from()) && !slot.to().isAfter(o.to()));
+        CalendarAdmission admission = t.admission(plan, slot.from());
+        return admission.code().isEmpty()
+                && !slot.to().isAfter(admission.until().orElse(Instant.MAX));
     }
 
     @Test

@@ -41,7 +41,8 @@ class JournalStateTest {
     private static final Entry C2 = new Entry.CoordinatorDeclared("q2", "c2", "c2.example:7443");
 
     private final JournalState initial = JournalState.empty();
-    private final JournalState raised = initial.apply(JournalState.activation()).next();
+    private final JournalState raised =
+            initial.apply(JournalState.activation(FeatureLevel.SUPPORTED)).next();
 
     private static byte[] record(JournalState state, Entry entry) {
         return state.decide(entry, CoordinatorStateMachine::apply).bytes().toByteArray();
@@ -109,7 +110,9 @@ class JournalStateTest {
 
     @Test
     void anOlderCoordinatorSeesTheFormatNumber() throws IOException {
-        assertThat(EntryRecord.parseFrom(JournalState.activation()).getFormat()).isEqualTo(8);
+        assertThat(EntryRecord.parseFrom(JournalState.activation(FeatureLevel.SUPPORTED))
+                        .getFormat())
+                .isEqualTo(8);
         assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(8);
         assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(8);
     }
@@ -118,7 +121,8 @@ class JournalStateTest {
     void recordsThatLostARaceAreSkippedWithAReason() {
         JournalState current = raised.apply(record(raised, C1)).next();
 
-        for (byte[] late : List.of(record(initial, C2), record(raised, C2), JournalState.activation())) {
+        for (byte[] late :
+                List.of(record(initial, C2), record(raised, C2), JournalState.activation(FeatureLevel.SUPPORTED))) {
             assertThat(current.apply(late).next()).isSameAs(current);
             assertThat(current.apply(late).skipped()).isPresent();
         }

@@ -14,7 +14,7 @@ public final class RecordedHistory {
 
     /** A whole journal in the newest format. */
     public static List<byte[]> of(List<? extends Entry> entries) {
-        List<byte[]> records = new ArrayList<>(List.of(JournalState.activation()));
+        List<byte[]> records = new ArrayList<>(List.of(JournalState.activation(FeatureLevel.SUPPORTED)));
         JournalState state = replay(records);
         for (Entry entry : entries) {
             JournalState.Decision decision = state.decide(entry, CoordinatorStateMachine::apply);

@@ -86,8 +86,9 @@ class ReplayTest {
         } else {
             assertThat(written).isEqualTo(RecordedHistory.content(snapshot));
         }
-        assertThat(JournalState.restore(
-                                replayed.apply(JournalState.activation()).next().snapshot())
+        assertThat(JournalState.restore(replayed.apply(JournalState.activation(FeatureLevel.SUPPORTED))
+                                .next()
+                                .snapshot())
                         .state())
                 .isEqualTo(released);
         assertThat(SnapshotCodec.decode(AlteredEngine.replay(records))).isEqualTo(released);

@@ -166,7 +166,8 @@ class RollbackChainTest {
     }
 
     private String rollbackOf(String id) {
-        return RolloutHistory.sentence(drive.state(), drive.state().rollout(id).orElseThrow());
+        return RolloutHistory.outlook(drive.state(), drive.state().rollout(id).orElseThrow(), MissedHazards.NONE)
+                .sentence();
     }
 
     @Test

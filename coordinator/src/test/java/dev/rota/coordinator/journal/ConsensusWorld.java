@@ -159,16 +159,16 @@ final class ConsensusWorld {
             List<Ballot> alike = ballots.stream()
                     .map(b -> new Ballot(b.name(), b.who(), 0, 0))
                     .toList();
-            return Ballots.winner(alike);
+            return Ballots.winner(alike, Optional.empty());
         } else if (plant == Plant.HOLDERS_LIST) {
             Roster list = holder.membership.newest();
             List<Ballot> counted = ballots.stream()
                     .filter(b -> list.voters().containsKey(b.name()))
                     .map(b -> new Ballot(b.name(), as(b.who(), list), b.lastTerm(), b.lastIndex()))
                     .toList();
-            return Ballots.winner(counted);
+            return Ballots.winner(counted, Optional.empty());
         }
-        return Ballots.winner(ballots);
+        return Ballots.winner(ballots, Optional.empty());
     }
 
     static Rpc.Introduction as(Rpc.Introduction who, Roster newest) {

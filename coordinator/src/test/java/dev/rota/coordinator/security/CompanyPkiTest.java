@@ -166,6 +166,7 @@ class CompanyPkiTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 server,
                 VerifiedCertificateCache.none(),
+                List.of(),
                 List.of())) {
             ManagedChannel channel = new PeerChannels(client).connect("127.0.0.1:" + running.port());
             try {

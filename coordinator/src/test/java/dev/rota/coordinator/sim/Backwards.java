@@ -6,6 +6,7 @@ import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.PlanResult;
@@ -82,8 +83,7 @@ final class Backwards {
                 done,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(new RolloutSummary.Done(
-                        "r0.1", done.hops().get(0), EnumSet.allOf(Phase.class), List.of(names), saved, List.of())),
+                List.of(Plans.done("r0.1", done.hops().get(0), EnumSet.allOf(Phase.class), List.of(names), saved)),
                 Map.of(),
                 Optional.empty(),
                 Set.of(),

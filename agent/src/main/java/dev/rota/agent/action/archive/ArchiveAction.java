@@ -94,18 +94,10 @@ public final class ArchiveAction implements Action<Work.Archive> {
                         StepCode.BAD_PATH,
                         "two paths of the archive end in " + path.getFileName() + "; archive them separately");
             }
-            if (realPath(to).startsWith(path.toRealPath())) {
+            if (FileTrees.realPath(to).startsWith(path.toRealPath())) {
                 throw new ActionFailure(StepCode.BAD_PATH, "the archive " + to + " would be inside " + path);
             }
         }
-    }
-
-    /** Resolves the links in as much of the path as exists. */
-    private static Path realPath(Path path) throws IOException {
-        Path parent = path.toAbsolutePath().getParent();
-        return parent == null || Files.exists(path)
-                ? path.toRealPath()
-                : realPath(parent).resolve(path.getFileName()).normalize();
     }
 
     /** The file next to an archive that holds its digest, in {@code sha256sum} format. */

@@ -68,7 +68,7 @@ public final class Sandbox {
         Path run = create("run", 0755);
         copyDirectories(RUN, run, 2);
         mount(run, RUN);
-        mount(Files.createFile(directory.resolve("hosts")), realPath(HOSTS));
+        mount(Files.createFile(directory.resolve("hosts")), FileTrees.realPath(HOSTS));
         for (NetworkInterface device : NetworkInterface.networkInterfaces().toList()) {
             device.inetAddresses()
                     .filter(address -> !address.isLinkLocalAddress() && !address.isLoopbackAddress())
@@ -105,14 +105,6 @@ public final class Sandbox {
 
     private static int id(Path path, String kind) throws IOException {
         return (int) Files.getAttribute(path, "unix:" + kind);
-    }
-
-    /** Resolves the links in as much of a path as exists. */
-    public static Path realPath(Path path) throws IOException {
-        Path parent = path.toAbsolutePath().getParent();
-        return parent == null || Files.exists(path)
-                ? path.toRealPath()
-                : realPath(parent).resolve(path.getFileName()).normalize();
     }
 
     /** Shows a part of the scratch directory, writable, at a real path. */
@@ -229,7 +221,7 @@ public final class Sandbox {
         Optional<Bind> outer = covering(parent).filter(Bind::writable);
         if (outer.isPresent()) {
             Path from = outer.get().from();
-            Path place = realPath(from.resolve(outer.get().to().relativize(parent)));
+            Path place = FileTrees.realPath(from.resolve(outer.get().to().relativize(parent)));
             if (place.startsWith(from)) {
                 DurableFiles.directories(place, FileModes.permissions(0755));
             }

@@ -61,10 +61,6 @@ public final class RehearsalManager {
         }
     }
 
-    public RehearsalManager(JobManager jobs, TermStore terms, Consumer<AgentMessage> sender) {
-        this(jobs, terms, RehearsalSettings.DEFAULT, sender);
-    }
-
     /**
      * Deletes what earlier agent processes have left, in the background.
      *

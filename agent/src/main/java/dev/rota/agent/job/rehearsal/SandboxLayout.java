@@ -6,6 +6,7 @@ import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.exec.sandbox.Sandbox;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
+import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.contract.Recipe;
 import java.io.IOException;
@@ -93,13 +94,13 @@ record SandboxLayout(Scratch scratch, ContextFactory contexts, RehearsalSettings
                     .filter(mount.getKey()::startsWith)
                     .findFirst()
                     .orElseThrow();
-            Path from = Sandbox.realPath(mount.getValue());
+            Path from = FileTrees.realPath(mount.getValue());
             if (!from.startsWith(scratch.shared())) {
                 throw new IllegalArgumentException(
                         "cannot mount " + mount.getValue() + ": it leads out of the scratch directory, to " + from);
             }
             create(from);
-            sandbox.mount(from, Sandbox.realPath(outermost).resolve(outermost.relativize(mount.getKey())));
+            sandbox.mount(from, FileTrees.realPath(outermost).resolve(outermost.relativize(mount.getKey())));
         }
     }
 

@@ -31,7 +31,7 @@ final class DurationConverter implements ITypeConverter<Duration> {
         return time;
     }
 
-    private static long number(@Nullable String digits) {
+    static long number(@Nullable String digits) {
         return digits == null ? 0 : Long.parseLong(digits);
     }
 }

@@ -1,10 +1,11 @@
 package dev.rota.cli.command.option;
 
+import static dev.rota.cli.command.option.DurationConverter.number;
+
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -47,9 +48,5 @@ public final class LengthConverter implements ITypeConverter<Duration> {
 
     private static TypeConversionException wrong(String text) {
         return new TypeConversionException("'" + text + "' is not " + EXPECTED);
-    }
-
-    private static long number(@Nullable String digits) {
-        return digits == null ? 0 : Long.parseLong(digits);
     }
 }

@@ -134,6 +134,10 @@ public record Plan(
         return last;
     }
 
+    public String shortId() {
+        return id.substring(0, Math.min(12, id.length()));
+    }
+
     /** The index after the last batch of a hop. */
     public int endOf(PlannedHop hop) {
         return hops.stream()
@@ -141,6 +145,10 @@ public record Plan(
                 .filter(first -> first > hop.firstBatch())
                 .findFirst()
                 .orElse(batches.size());
+    }
+
+    public List<Batch> batchesOf(PlannedHop hop) {
+        return batches.subList(hop.firstBatch(), endOf(hop));
     }
 
     /** Index of the first batch of the hop in which a node has that phase. */

@@ -17,11 +17,6 @@ public record AgentLinkSettings(
     /** The cost of one agent's reconnect on two slow processors: the handshake on both ends, the welcome and the first observation. */
     private static final Duration WAY_BACK = Duration.ofNanos(1_500_000);
 
-    /** Settings with a constant reconnect spread. */
-    public AgentLinkSettings(Duration heartbeat, Duration observe, Duration reconnectSpread, String version) {
-        this(heartbeat, observe, () -> reconnectSpread, version);
-    }
-
     /** Settings whose reconnect spread grows with the current number of {@code nodes}. */
     public static AgentLinkSettings of(Duration heartbeat, Duration observe, IntSupplier nodes, String version) {
         return new AgentLinkSettings(heartbeat, observe, () -> WAY_BACK.multipliedBy(nodes.getAsInt()), version);

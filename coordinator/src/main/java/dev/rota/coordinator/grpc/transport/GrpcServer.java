@@ -123,13 +123,6 @@ public final class GrpcServer implements AutoCloseable {
         }
     }
 
-    /** Starts serving without further interceptors. */
-    public static GrpcServer start(
-            InetSocketAddress listen, TlsFiles tls, VerifiedCertificateCache known, List<BindableService> services)
-            throws IOException {
-        return start(listen, tls, known, services, List.of());
-    }
-
     private static ExecutorService threads() {
         AtomicInteger made = new AtomicInteger();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(

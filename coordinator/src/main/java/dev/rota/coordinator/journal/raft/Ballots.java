@@ -29,12 +29,10 @@ public final class Ballots {
         }
     }
 
-    /** The member with the most up-to-date log among those backed by a majority of their own roster. The first wins a tie. */
-    public static Optional<String> winner(List<Ballot> ballots) {
-        return winner(ballots, Optional.empty());
-    }
-
-    /** Excludes {@code resigned} as a candidate, but still counts its vote. */
+    /**
+     * The member with the most up-to-date log among those backed by a majority of their own roster. The first wins a tie.
+     * {@code resigned} is no candidate, but its vote counts.
+     */
     public static Optional<String> winner(List<Ballot> ballots, Optional<String> resigned) {
         Optional<Ballot> best = Optional.empty();
         for (Ballot candidate : ballots) {

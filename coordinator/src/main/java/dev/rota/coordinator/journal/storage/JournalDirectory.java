@@ -50,10 +50,6 @@ public final class JournalDirectory implements AutoCloseable {
         return path;
     }
 
-    Path resolve(String name) {
-        return path.resolve(name);
-    }
-
     public long freeBytes() {
         return path.toFile().getUsableSpace();
     }

@@ -83,15 +83,9 @@ public record MemberIdentity(String name, String incarnation, Roster roster) {
         }
         in.position(MAGIC.length + 4);
         return new MemberIdentity(
-                new String(part(in), StandardCharsets.UTF_8),
-                new String(part(in), StandardCharsets.UTF_8),
-                Roster.parse(ByteBuffer.wrap(part(in))));
-    }
-
-    private static byte[] part(ByteBuffer in) {
-        byte[] part = new byte[in.getInt()];
-        in.get(part);
-        return part;
+                new String(Snapshot.part(in), StandardCharsets.UTF_8),
+                new String(Snapshot.part(in), StandardCharsets.UTF_8),
+                Roster.parse(ByteBuffer.wrap(Snapshot.part(in))));
     }
 
     private static int checksum(byte[] bytes) {

@@ -47,7 +47,7 @@ public record Snapshot(long index, long term, Roster roster, byte[] state) {
         return new Snapshot(in.getLong(), in.getLong(), Roster.parse(ByteBuffer.wrap(part(in))), part(in));
     }
 
-    private static byte[] part(ByteBuffer in) {
+    static byte[] part(ByteBuffer in) {
         byte[] part = new byte[in.getInt()];
         in.get(part);
         return part;

@@ -31,20 +31,11 @@ public final class PathFinder {
     }
 
     /**
-     * Finds the path from the installed version to another one.
-     *
-     * @param catalogue versions that can be installed
-     * @param allowDowngrade whether the operator allows {@code to} to be older
-     */
-    public static PathResult find(
-            Recipe recipe, Version from, Version to, Collection<Version> catalogue, boolean allowDowngrade) {
-        return find(recipe, from, to, catalogue, List.of(), allowDowngrade);
-    }
-
-    /**
      * Finds the path from the installed version to another one, avoiding withdrawn releases.
      *
+     * @param catalogue versions that can be installed
      * @param withdrawn versions that exist and must not be installed
+     * @param allowDowngrade whether the operator allows {@code to} to be older
      */
     public static PathResult find(
             Recipe recipe,

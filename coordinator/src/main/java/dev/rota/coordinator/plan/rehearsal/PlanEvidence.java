@@ -135,7 +135,7 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
     /** Only the last hop of an upgrade is tried with the old release. */
     private String command(PlannedHop hop) {
         return hop.to().equals(plan.to()) && plan.rollbackOf().isEmpty()
-                ? "rota rehearse " + RehearsalRules.shortId(plan)
+                ? "rota rehearse " + plan.shortId()
                 : "rota plan " + plan.cluster() + " --to " + hop.to() + " --rehearse";
     }
 }

@@ -70,7 +70,7 @@ public final class RehearsalRules {
     public static Refused softForbidden(Plan plan, String why) {
         return new Refused(
                 RefusalCode.SOFT_FORBIDDEN,
-                "plan " + shortId(plan) + " upgrades to " + plan.to() + " again in soft mode, but " + why
+                "plan " + plan.shortId() + " upgrades to " + plan.to() + " again in soft mode, but " + why
                         + "; make a new plan with --mode full-stop");
     }
 
@@ -88,7 +88,7 @@ public final class RehearsalRules {
                                 ? softForbidden(plan, why)
                                 : new Refused(
                                         RefusalCode.STALE_PLAN,
-                                        "plan " + shortId(plan) + " is stale: " + why + "; make a new plan")));
+                                        "plan " + plan.shortId() + " is stale: " + why + "; make a new plan")));
     }
 
     /** The refusal of anything that must wait for a running rehearsal. */
@@ -211,9 +211,5 @@ public final class RehearsalRules {
 
     private static boolean applies(Rehearsals rehearsals, Plan plan) {
         return upgrades(plan) && !rehearsals.all().isEmpty();
-    }
-
-    static String shortId(Plan plan) {
-        return plan.id().substring(0, Math.min(12, plan.id().length()));
     }
 }

@@ -28,7 +28,7 @@ final class RollbackOrder {
     private final Set<String> masters;
 
     RollbackOrder(PlanInputs in, Plan plan, RolloutSummary.Done done) {
-        this.stopOrder = plan.batches().subList(done.hop().firstBatch(), plan.endOf(done.hop())).stream()
+        this.stopOrder = plan.batchesOf(done.hop()).stream()
                 .filter(batch -> done.hop().mode() == Mode.FULL_STOP && batch.has(Phase.STOP))
                 .flatMap(batch -> batch.lanes().stream())
                 .map(Plan.Lane::node)

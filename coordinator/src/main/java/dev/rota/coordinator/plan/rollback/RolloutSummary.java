@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The effects of a past rollout that are needed to plan its rollback.
@@ -75,26 +74,6 @@ public record RolloutSummary(
             Set<String> changed,
             Set<String> drained,
             boolean converted) {
-        /** Creates the progress of a hop that changed exactly the nodes it started, and was not finalized. */
-        public Done(
-                String id,
-                PlannedHop hop,
-                Set<Phase> phases,
-                List<String> started,
-                SortedMap<String, RollbackSource.Backup> backups,
-                List<ManualStep> byHand) {
-            this(
-                    id,
-                    hop,
-                    phases.stream().filter(p -> p != Phase.FINALIZE).collect(Collectors.toSet()),
-                    started,
-                    backups,
-                    byHand,
-                    Set.copyOf(started),
-                    Set.copyOf(started),
-                    false);
-        }
-
         /** The input of {@link RollbackFeasibility#decide}. */
         public HopProgress progress() {
             return new HopProgress(phases, changed, backups.keySet(), drained);

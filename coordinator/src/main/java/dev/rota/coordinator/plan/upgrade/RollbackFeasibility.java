@@ -78,7 +78,7 @@ public record RollbackFeasibility(
                 hop.to(),
                 hop.mode(),
                 hop.rollbackPath(),
-                HopProgress.after(plan.batches().subList(hop.firstBatch(), plan.endOf(hop))),
+                HopProgress.after(plan.batchesOf(hop)),
                 hop.undo().stream().anyMatch(u -> !u.possible() && u.cited().isPresent()),
                 plan.runsSql(hop),
                 plan.operation() instanceof Operation.Restore restore
@@ -246,7 +246,7 @@ public record RollbackFeasibility(
         for (PlannedHop hop : plan.hops()) {
             RollbackFeasibility feasibility = of(plan, hop);
             HopProgress progress = HopProgress.after(List.of());
-            for (Plan.Batch batch : plan.batches().subList(hop.firstBatch(), plan.endOf(hop))) {
+            for (Plan.Batch batch : plan.batchesOf(hop)) {
                 progress.include(batch);
                 all.add(feasibility.decide(progress, Scope.CHANGED_NODES).reversibility());
             }

@@ -26,11 +26,6 @@ public final class UpgradePlanner {
 
     private UpgradePlanner() {}
 
-    /** Plans for a cluster without rehearsals. */
-    public static PlanResult plan(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade) {
-        return plan(in, request, upgrade, Rehearsals.NONE);
-    }
-
     /** Makes the plan that takes a cluster to the target release, or says why there can be none. */
     public static PlanResult plan(
             PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, Rehearsals rehearsals) {

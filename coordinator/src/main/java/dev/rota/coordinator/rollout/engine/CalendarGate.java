@@ -59,8 +59,8 @@ final class CalendarGate {
                 && !StepScheduler.undoing(s)
                 && allServe(s);
         if (!asks
-                || lanes(s).allMatch(
-                                n -> s.node(n) instanceof Waiting || s.lane(n).isEmpty())) {
+                || s.batchNodes()
+                        .allMatch(n -> s.node(n) instanceof Waiting || s.lane(n).isEmpty())) {
             return Optional.empty();
         }
         return refused(s.plan(), s.batch(), onward, s.admission(), now);
@@ -151,7 +151,7 @@ final class CalendarGate {
             return Optional.empty();
         }
         Optional<WaitingForCalendar> why = Optional.empty();
-        for (String node : lanes(s).toList()) {
+        for (String node : s.batchNodes().toList()) {
             if (s.node(node) instanceof Waiting) {
                 continue;
             }
@@ -200,21 +200,17 @@ final class CalendarGate {
 
     /** Whether the lanes of the current batch are open, even if none has started. */
     static boolean open(RolloutState s) {
-        return lanes(s).anyMatch(n -> s.node(n) instanceof Ready);
+        return s.batchNodes().anyMatch(n -> s.node(n) instanceof Ready);
     }
 
     private static boolean unbegun(RolloutState s, int batch) {
         return s.batch() < batch
-                || lanes(s).allMatch(
-                                n -> s.node(n) instanceof Waiting || (s.node(n) instanceof Ready r && r.step() == 0));
+                || s.batchNodes()
+                        .allMatch(n -> s.node(n) instanceof Waiting || (s.node(n) instanceof Ready r && r.step() == 0));
     }
 
     private static boolean allServe(RolloutState s) {
         return out(s).isEmpty();
-    }
-
-    private static Stream<String> lanes(RolloutState s) {
-        return s.currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node);
     }
 
     /** Rule 8: no segment starts, and no node leaves service, unless the calendar admits it and it fits. */
@@ -234,7 +230,7 @@ final class CalendarGate {
             return Optional.empty();
         }
         return refused(after.plan(), after.batch(), before.batch() < after.batch(), a, begun.get())
-                .flatMap(why -> broken(lanes(after).findFirst().orElse(""), "would start: " + why.sentence()));
+                .flatMap(why -> broken(after.batchNodes().findFirst().orElse(""), "would start: " + why.sentence()));
     }
 
     /** The nodes that are out of service or run unverified modules. */
@@ -245,7 +241,8 @@ final class CalendarGate {
     }
 
     private static Optional<Instant> begun(RolloutState s) {
-        return lanes(s).flatMap(n -> s.node(n) instanceof Working w
+        return s.batchNodes()
+                .flatMap(n -> s.node(n) instanceof Working w
                         ? Stream.of(w.since())
                         : s.node(n) instanceof Gating g && !TurnGates.holds(g) ? Stream.of(g.since()) : Stream.empty())
                 .min(Comparator.naturalOrder());

@@ -174,7 +174,7 @@ public final class NodeRollbackSteps {
                 && own(Phase.MIGRATE).isEmpty()
                 && !begun(Phase.LEAVE)
                 && hop.migrations().isEmpty()
-                && state.plan().batches().subList(hop.firstBatch(), state.plan().endOf(hop)).stream()
+                && state.plan().batchesOf(hop).stream()
                         .flatMap(b -> b.lanes().stream())
                         .map(lane ->
                                 lane.steps().stream().map(PlannedStep::phase).toList())
@@ -321,11 +321,7 @@ public final class NodeRollbackSteps {
 
     private Optional<PlannedStep> step(Phase phase) {
         return own(phase)
-                .or(() -> state
-                        .plan()
-                        .batches()
-                        .subList(hop.firstBatch(), state.plan().endOf(hop))
-                        .stream()
+                .or(() -> state.plan().batchesOf(hop).stream()
                         .flatMap(b -> b.lane(node).stream())
                         .map(Plan.Lane::steps)
                         .flatMap(List::stream)

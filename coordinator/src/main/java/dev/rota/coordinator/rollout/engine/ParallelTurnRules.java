@@ -3,7 +3,6 @@ package dev.rota.coordinator.rollout.engine;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Coordinates parallel lanes in soft mode. Membership changes are serialized, and a node is taken out only after all
@@ -63,7 +61,8 @@ public final class ParallelTurnRules {
             return Optional.empty();
         }
         // The usual case in a wide batch, and much cheaper than the search below.
-        Optional<String> changing = lanes(s).filter(n -> !n.equals(node) && changesMembers(s.node(n)))
+        Optional<String> changing = s.batchNodes()
+                .filter(n -> !n.equals(node) && changesMembers(s.node(n)))
                 .findFirst();
         if (changing.isPresent()) {
             return changing;
@@ -97,7 +96,7 @@ public final class ParallelTurnRules {
         }
         boolean held = s.status() instanceof RolloutStatus.Held;
         List<String> lines = new ArrayList<>();
-        for (String node : lanes(s).toList()) {
+        for (String node : s.batchNodes().toList()) {
             NodeState now = s.node(node);
             boolean stuck = now instanceof NodeState.Stuck || now instanceof NodeState.Waiting;
             Optional<String> other = now instanceof Ready r ? blocker(s, node, r) : Optional.empty();
@@ -134,8 +133,9 @@ public final class ParallelTurnRules {
             return state;
         }
         RolloutState s = state;
-        for (String node :
-                lanes(state).filter(n -> !state.rollbacks().containsKey(n)).toList()) {
+        for (String node : state.batchNodes()
+                .filter(n -> !state.rollbacks().containsKey(n))
+                .toList()) {
             if (s.node(node) instanceof Gating g && isLeaving(g) && !isGone(s, node)) {
                 s = s.with(node, g.stay());
             }
@@ -169,10 +169,6 @@ public final class ParallelTurnRules {
                         .filter(b -> b.lanes().size() > 1)
                         .filter(b -> b.lanes().get(0).steps().stream().anyMatch(p -> GOES_OUT.contains(p.phase())))
                         .isPresent();
-    }
-
-    private static Stream<String> lanes(RolloutState s) {
-        return s.currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node);
     }
 
     private static boolean out(RolloutState s, String node) {

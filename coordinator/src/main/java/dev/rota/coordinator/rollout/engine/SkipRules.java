@@ -123,7 +123,7 @@ public final class SkipRules {
         String role = plan.groupOf(node).id().role();
         return !role.isEmpty()
                 && !s.hop().from().equals(s.hop().to())
-                && plan.batches().subList(s.hop().firstBatch(), plan.endOf(s.hop())).stream()
+                && plan.batchesOf(s.hop()).stream()
                         .flatMap(b -> b.lanes().stream())
                         .filter(lane -> has(lane, Phase.INSTALL))
                         .dropWhile(lane -> !lane.node().equals(node))
@@ -132,11 +132,7 @@ public final class SkipRules {
 
     /** Whether it is the only node with a migration, and another one would start the new release. */
     private static boolean migratesForOthers(RolloutState s, String node) {
-        List<Plan.Lane> turns = s
-                .plan()
-                .batches()
-                .subList(s.hop().firstBatch(), s.plan().endOf(s.hop()))
-                .stream()
+        List<Plan.Lane> turns = s.plan().batchesOf(s.hop()).stream()
                 .flatMap(b -> b.lanes().stream())
                 .toList();
         List<String> migrating = turns.stream()

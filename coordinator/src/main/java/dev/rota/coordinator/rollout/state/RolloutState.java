@@ -296,12 +296,20 @@ public record RolloutState(
         return withPlan(changed).withAmendments(plus(amendments, amendment));
     }
 
+    public Stream<String> batchNodes() {
+        return currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node);
+    }
+
+    /** The batches of this hop after the current one. */
+    public Stream<Plan.Batch> laterBatches() {
+        return plan.batches().subList(0, plan.endOf(hop())).stream().skip(batch + 1L);
+    }
+
     /** Whether the node's current lane, or a later batch of this hop, has that phase. */
     public boolean hasAhead(String node, Phase phase) {
         return Stream.concat(
                         lane(node).stream(),
-                        plan.batches().subList(0, plan.endOf(hop())).stream()
-                                .skip(batch + 1L)
+                        laterBatches()
                                 .filter(b -> !rollbacks.containsKey(node))
                                 .flatMap(b -> b.lane(node).stream())
                                 .flatMap(l -> l.steps().stream()))

@@ -47,7 +47,7 @@ public final class SmokeEvaluation {
     private final RolloutState state;
     private final Map<String, NodeObservation> view;
     private final List<BaselineProblem> failures = new ArrayList<>();
-    private final List<GateProblem> untested = new ArrayList<>();
+    private final List<GateProblem> unavailable = new ArrayList<>();
     private final List<GateProblem> wrongVersions;
 
     /** Evaluates observations for which the smoke tests were requested. */
@@ -60,10 +60,7 @@ public final class SmokeEvaluation {
         this.view = view;
         Predicate<BaselineProblem> tolerated = tolerated(state);
         // No take-out gate follows that would notice a finished node's failure.
-        boolean last = !judged.isEmpty()
-                && state.plan().batches().subList(0, state.plan().endOf(state.hop())).stream()
-                        .skip(state.batch() + 1L)
-                        .noneMatch(later -> later.has(Phase.VERIFY));
+        boolean last = !judged.isEmpty() && state.laterBatches().noneMatch(later -> later.has(Phase.VERIFY));
         this.wrongVersions = last ? FinishedNodes.wrongVersions(state, view) : List.of();
         for (Plan.Member member : state.plan().members()) {
             String node = member.node();
@@ -73,15 +70,15 @@ public final class SmokeEvaluation {
                 continue;
             }
             if (o == null) {
-                untested.add(
+                unavailable.add(
                         new GateProblem(HoldCode.AGENT_SILENT, "the agent of " + node + " is not responding", node));
             } else if (!o.answers()) {
-                untested.add(new GateProblem(
+                unavailable.add(new GateProblem(
                         HoldCode.NODE_UNHEALTHY, node + " does not answer (" + o.unhealthyReason() + ")", node));
             } else {
                 BaselineProblem.smoke(o).stream().filter(tolerated.negate()).forEach(failures::add);
                 if (finished && !o.healthy()) {
-                    untested.add(new GateProblem(
+                    unavailable.add(new GateProblem(
                             HoldCode.NODE_UNHEALTHY, node + " is not serving (" + o.unhealthyReason() + ")", node));
                 }
             }
@@ -118,7 +115,7 @@ public final class SmokeEvaluation {
     /** For a take-out gate, which has its own rules for nodes that do not answer. */
     public static SmokeEvaluation beforeTurn(RolloutState state, Map<String, NodeObservation> view) {
         SmokeEvaluation result = new SmokeEvaluation(state, view, List.of());
-        result.untested.clear();
+        result.unavailable.clear();
         return result;
     }
 
@@ -164,14 +161,10 @@ public final class SmokeEvaluation {
 
     /** Whether one node is rolled back alone before a full stop. The others still have the release that is being removed. */
     private static boolean trial(RolloutState s) {
-        List<Plan.Batch> all = s.plan().batches();
         return s.plan().rollbackOf().isPresent()
                 && s.hop().mode() == Mode.FULL_STOP
-                && s.batch() >= 0
-                && s.batch() < all.size()
-                && all.get(s.batch()).has(Phase.VERIFY)
-                && all.subList(s.batch() + 1, s.plan().endOf(s.hop())).stream()
-                        .anyMatch(later -> later.has(Phase.STOP));
+                && s.currentBatch().filter(batch -> batch.has(Phase.VERIFY)).isPresent()
+                && s.laterBatches().anyMatch(later -> later.has(Phase.STOP));
     }
 
     /** The failures that a rollout began with, or that an operator has skipped, until a gate has seen them pass. */
@@ -219,11 +212,11 @@ public final class SmokeEvaluation {
                 || (expected && (o == null || !o.healthy()));
     }
 
-    /** The wrong versions, the new failures, then the nodes that could not be tested. Empty if the gate passes. */
+    /** The wrong versions, the new failures, then the nodes that are silent or not serving. Empty if the gate passes. */
     public List<GateProblem> problems() {
         List<GateProblem> all = new ArrayList<>(wrongVersions);
         failures.forEach(f -> all.add(new GateProblem(HoldCode.SMOKE_FAILED, f.sentence(), f.node())));
-        all.addAll(untested);
+        all.addAll(unavailable);
         return all;
     }
 
@@ -255,7 +248,7 @@ public final class SmokeEvaluation {
         } else if (gate.purpose().followsTurn()) {
             when = "after the turn of " + NameLists.text(judged(state));
         }
-        List<String> faulty = Stream.concat(wrongVersions.stream(), untested.stream())
+        List<String> faulty = Stream.concat(wrongVersions.stream(), unavailable.stream())
                 .map(GateProblem::node)
                 .distinct()
                 .toList();

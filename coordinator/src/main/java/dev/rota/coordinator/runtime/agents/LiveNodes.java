@@ -30,11 +30,6 @@ public final class LiveNodes {
     private final Clock clock;
     private final ClockSkewMonitor clocks;
 
-    /** For an inventory that never changes. */
-    public LiveNodes(Inventory inventory, Clock clock, ClockSkewMonitor clocks) {
-        this(() -> inventory, clock, clocks);
-    }
-
     /** {@code clocks} receives the times that the agents report. */
     public LiveNodes(Supplier<Inventory> inventory, Clock clock, ClockSkewMonitor clocks) {
         this.inventory = inventory;

@@ -40,7 +40,7 @@ public final class ApprovalCommands {
         Optional<Revocation> known = policy.revocationOf(by);
         return proposer.submit(() -> {
             Plan plan = state.plan(planRef);
-            String id = ApprovalPolicy.shortId(plan);
+            String id = plan.shortId();
             policy.requireNotRejected(plan);
             if (plan.createdBy().equalsIgnoreCase(by)) {
                 throw new Refusal(
@@ -79,7 +79,7 @@ public final class ApprovalCommands {
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
                         RefusalCode.PLAN_APPLIED,
-                        "plan " + ApprovalPolicy.shortId(plan) + " was already applied as rollout " + r.id() + advice);
+                        "plan " + plan.shortId() + " was already applied as rollout " + r.id() + advice);
             }
         }
     }

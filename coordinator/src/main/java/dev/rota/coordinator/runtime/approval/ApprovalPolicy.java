@@ -62,7 +62,7 @@ public final class ApprovalPolicy {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.PLAN_REJECTED,
-                    "plan " + shortId(plan) + " was rejected by "
+                    "plan " + plan.shortId() + " was rejected by "
                             + rejection.get().by() + ": " + rejection.get().rejection());
         }
     }
@@ -83,8 +83,8 @@ public final class ApprovalPolicy {
                                         .orElseThrow())
                 + " requires approval"
                 + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked")
-                + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + shortId(plan)
-                + (applied ? "'" : "'; then run 'rota apply " + shortId(plan) + " --wait'"));
+                + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + plan.shortId()
+                + (applied ? "'" : "'; then run 'rota apply " + plan.shortId() + " --wait'"));
     }
 
     /** Refuses a script's operation, whose plan would be made and applied with no one to review it. */
@@ -102,9 +102,5 @@ public final class ApprovalPolicy {
 
     static Refusal refusal(String sentence) {
         return new Refusal(Refusal.Kind.REFUSED, RefusalCode.APPROVAL_REQUIRED, sentence);
-    }
-
-    static String shortId(Plan plan) {
-        return plan.id().substring(0, Math.min(12, plan.id().length()));
     }
 }

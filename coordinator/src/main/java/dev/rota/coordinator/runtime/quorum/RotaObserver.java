@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.quorum;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
@@ -130,25 +129,19 @@ public final class RotaObserver {
     private NodeObservation observation(
             String key, String member, String version, String problem, List<String> voters) {
         return new NodeObservation(
-                key,
-                clock.now(),
-                member,
-                Version.tryParse(version),
-                "",
-                problem.isEmpty(),
-                problem,
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                List.of(),
-                0,
-                Optional.of(members.leaderName()).filter(name -> !name.isEmpty()),
-                Optional.empty(),
-                Optional.of(voters),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                GroupId.NONE,
-                List.of());
+                        key,
+                        clock.now(),
+                        member,
+                        Version.tryParse(version),
+                        "",
+                        problem.isEmpty(),
+                        problem,
+                        Optional.empty(),
+                        Optional.empty(),
+                        0,
+                        List.of(),
+                        0,
+                        Optional.of(members.leaderName()).filter(name -> !name.isEmpty()))
+                .withVoters(Optional.of(voters));
     }
 }

@@ -294,7 +294,7 @@ public final class ExplanationViews {
         return plan.id().substring(0, 12);
     }
 
-    private static Answer answer(String name, String effect, String command) {
+    static Answer answer(String name, String effect, String command) {
         return Answer.newBuilder()
                 .setName(name)
                 .setEffect(effect)

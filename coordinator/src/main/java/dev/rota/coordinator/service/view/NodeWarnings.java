@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.view;
 
+import static dev.rota.coordinator.service.view.ExplanationViews.answer;
+
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
@@ -48,13 +50,5 @@ record NodeWarnings(String code, String cause, List<String> evidence, List<Answe
                 .mergeFrom(RolloutViews.waitingFor(Awaited.operator(cause)))
                 .addAllEvidence(evidence)
                 .addAllAnswers(answers);
-    }
-
-    private static Answer answer(String name, String effect, String command) {
-        return Answer.newBuilder()
-                .setName(name)
-                .setEffect(effect)
-                .setCommand(command)
-                .build();
     }
 }

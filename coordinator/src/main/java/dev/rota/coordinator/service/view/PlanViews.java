@@ -192,7 +192,7 @@ public final class PlanViews {
     }
 
     private static dev.rota.wire.operator.v1.Hop hop(Plan p, PlannedHop hop) {
-        List<Plan.Batch> own = p.batches().subList(hop.firstBatch(), p.endOf(hop));
+        List<Plan.Batch> own = p.batchesOf(hop);
         var b = dev.rota.wire.operator.v1.Hop.newBuilder()
                 .setFrom(hop.from().text())
                 .setTo(hop.to().text())

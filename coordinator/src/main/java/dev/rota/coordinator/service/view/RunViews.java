@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.view;
 
+import static dev.rota.coordinator.service.view.ExplanationViews.answer;
+
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -242,14 +244,6 @@ public final class RunViews {
                 "abort",
                 "abort the run; completed steps are not undone",
                 "rota run abort " + r.script().name());
-    }
-
-    private static Answer answer(String name, String effect, String command) {
-        return Answer.newBuilder()
-                .setName(name)
-                .setEffect(effect)
-                .setCommand(command)
-                .build();
     }
 
     /** What a step would do, as it would be planned now. */

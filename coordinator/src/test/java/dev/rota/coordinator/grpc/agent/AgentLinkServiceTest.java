@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AgentLinkServiceTest {
     private static final AgentLinkSettings CALM =
-            new AgentLinkSettings(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ZERO, "0.1.0");
+            new AgentLinkSettings(Duration.ofSeconds(5), Duration.ofSeconds(30), () -> Duration.ZERO, "0.1.0");
 
     private static final String EXPECTED = "e".repeat(64);
 
@@ -177,7 +177,7 @@ class AgentLinkServiceTest {
     @Test
     void aSilentAgentIsLetGo() throws IOException {
         AgentLinkSettings hasty =
-                new AgentLinkSettings(Duration.ofMillis(20), Duration.ofSeconds(30), Duration.ZERO, "0.1.0");
+                new AgentLinkSettings(Duration.ofMillis(20), Duration.ofSeconds(30), () -> Duration.ZERO, "0.1.0");
         ManagedChannel channel = serve(hasty);
         TestAgent mute = new TestAgent(channel);
         TestAgent silent = TestAgent.greeting(channel, "n1");

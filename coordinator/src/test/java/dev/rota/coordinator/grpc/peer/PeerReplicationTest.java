@@ -85,7 +85,7 @@ class PeerReplicationTest {
                     new FakeLeadership(),
                     store,
                     sha256 -> false,
-                    new AgentLinkSettings(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ZERO, "1"));
+                    new AgentLinkSettings(Duration.ofSeconds(5), Duration.ofSeconds(30), () -> Duration.ZERO, "1"));
             PeerService peers = new PeerService(
                     (from, wanted) -> {
                         for (StoredArtifact artifact : wanted) {
@@ -103,7 +103,8 @@ class PeerReplicationTest {
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                     files(own.resolve("tls")),
                     VerifiedCertificateCache.none(),
-                    List.of(agents, peers));
+                    List.of(agents, peers),
+                    List.of());
             addresses.put(name, "localhost:" + server.port());
         }
 

@@ -52,7 +52,7 @@ class GrpcServerTest {
         authority = Authority.init(directory.resolve("ca"), "rota-1", Instant::now);
         authority.issueCoordinator("rota-1", List.of("127.0.0.1")).writeTo(directory.resolve("tls"));
         AgentLinkSettings settings =
-                new AgentLinkSettings(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ZERO, "0.1.0");
+                new AgentLinkSettings(Duration.ofSeconds(5), Duration.ofSeconds(30), () -> Duration.ZERO, "0.1.0");
         service = new AgentLinkService(
                 new AgentConnections(),
                 events,
@@ -60,7 +60,8 @@ class GrpcServerTest {
                 DirectoryArtifactStore.open(directory.resolve("artifacts")),
                 sha256 -> false,
                 settings);
-        server = GrpcServer.start(loopback(0), tls("tls"), VerifiedCertificateCache.none(), List.of(service));
+        server =
+                GrpcServer.start(loopback(0), tls("tls"), VerifiedCertificateCache.none(), List.of(service), List.of());
     }
 
     @AfterEach
@@ -149,7 +150,8 @@ class GrpcServerTest {
         authority.issueCoordinator("rota-1", List.of("127.0.0.1")).writeTo(directory.resolve("open"));
         Files.setPosixFilePermissions(directory.resolve("open/key.pem"), PosixFilePermissions.fromString("rw-r--r--"));
 
-        assertThatThrownBy(() -> GrpcServer.start(loopback(0), tls("open"), VerifiedCertificateCache.none(), List.of()))
+        assertThatThrownBy(() -> GrpcServer.start(
+                        loopback(0), tls("open"), VerifiedCertificateCache.none(), List.of(), List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("chmod 600");
     }
@@ -157,7 +159,7 @@ class GrpcServerTest {
     @Test
     void aTakenPortIsNamed() {
         assertThatThrownBy(() -> GrpcServer.start(
-                        loopback(server.port()), tls("tls"), VerifiedCertificateCache.none(), List.of()))
+                        loopback(server.port()), tls("tls"), VerifiedCertificateCache.none(), List.of(), List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cannot listen on localhost:" + server.port());
     }

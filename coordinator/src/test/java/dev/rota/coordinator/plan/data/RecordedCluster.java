@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Situation;
@@ -188,7 +189,10 @@ final class RecordedCluster {
 
     PlanResult upgrade(PlanRequests request, Optional<Mode> mode, String... only) {
         return plan(
-                (in, r) -> UpgradePlanner.plan(in, r, (OperationRequest.Upgrade) r.operation()), request, mode, only);
+                (in, r) -> UpgradePlanner.plan(in, r, (OperationRequest.Upgrade) r.operation(), Rehearsals.NONE),
+                request,
+                mode,
+                only);
     }
 
     PlanResult soft(String to, String... only) {

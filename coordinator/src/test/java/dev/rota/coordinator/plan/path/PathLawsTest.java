@@ -41,8 +41,9 @@ class PathLawsTest {
             Version from = pool.get(random.nextInt(pool.size()));
             Version to = pool.get(random.nextInt(pool.size()));
             catalogue.add(to);
-            PathResult result = PathFinder.find(recipe, from, to, catalogue, true);
-            assertThat(PathFinder.find(recipe, from, to, catalogue, true)).isEqualTo(result);
+            PathResult result = PathFinder.find(recipe, from, to, catalogue, List.of(), true);
+            assertThat(PathFinder.find(recipe, from, to, catalogue, List.of(), true))
+                    .isEqualTo(result);
             if (result instanceof Found path) {
                 keepsTheRules(recipe, from, to, catalogue, path.hops());
                 found++;

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.PlanResult;
@@ -85,7 +86,8 @@ class MixedVersionsRollbackTest {
 
     @Test
     void theHistoryStatesTheCondition() {
-        assertThat(RolloutHistory.sentence(drive.state(), drive.rollout()))
+        assertThat(RolloutHistory.outlook(drive.state(), drive.rollout(), MissedHazards.NONE)
+                        .sentence())
                 .startsWith("possible: 1.0 can run on the current data, but only while a member keeps that release");
     }
 }

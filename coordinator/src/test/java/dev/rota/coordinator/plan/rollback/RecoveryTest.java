@@ -158,7 +158,8 @@ class RecoveryTest {
         Drive d = upgrade("", Mode.SOFT).until(r -> r.status().ended());
 
         assertThat(RollbackFeasibility.afterEachBatch(d.rollout().plan())).endsWith(Reversibility.IRREVERSIBLE);
-        assertThat(RolloutHistory.sentence(d.state(), d.rollout()))
+        assertThat(RolloutHistory.outlook(d.state(), d.rollout(), MissedHazards.NONE)
+                        .sentence())
                 .startsWith("not possible")
                 .contains("1.0 cannot run on that data");
         assertThat(((PlanResult.Refused) rollback(now("", d), d, Drive.ID)).code())
@@ -181,7 +182,9 @@ class RecoveryTest {
 
         abort(d.next("r2", PlanCodec.address(finalization)), "n1", Phase.FINALIZE);
 
-        assertThat(RolloutHistory.sentence(d.state(), upgrade)).startsWith("not possible: finalization of 1.1");
+        assertThat(RolloutHistory.outlook(d.state(), upgrade, MissedHazards.NONE)
+                        .sentence())
+                .startsWith("not possible: finalization of 1.1");
         assertThat(((PlanResult.Refused) rollback(s, d, Drive.ID)).sentence()).contains("finalization of 1.1");
     }
 

@@ -18,6 +18,7 @@ import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.ledger.PendingCompensations;
 import dev.rota.coordinator.plan.DataLossPolicy;
@@ -79,7 +80,7 @@ class RollbackPlannerTest {
                     plan,
                     Optional.empty(),
                     Optional.empty(),
-                    List.of(new RolloutSummary.Done("chat-7.1", hop, Set.copyOf(done), started, saved, List.of())),
+                    List.of(Plans.done("chat-7.1", hop, Set.copyOf(done), started, saved)),
                     Map.of(),
                     Optional.empty(),
                     Set.of(),
@@ -238,8 +239,7 @@ class RollbackPlannerTest {
         Story story = new Story(before, after);
         RolloutSummary first = story.past(ALL, List.of("n2", "n1"), "n1", "n2");
         List<PlannedHop> done = first.plan().hops();
-        RolloutSummary.Done last =
-                new RolloutSummary.Done("chat-7.2", done.get(1), ALL, List.of("n1", "n2"), new TreeMap<>(), List.of());
+        RolloutSummary.Done last = Plans.done("chat-7.2", done.get(1), ALL, List.of("n1", "n2"), new TreeMap<>());
         Plan plan = story.plan(new RolloutSummary(
                 first.id(),
                 first.plan(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -21,6 +22,7 @@ import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
@@ -383,7 +385,9 @@ class ImperfectClusterTest {
         d.wait(Duration.ofMinutes(1));
         RecordedNode old = new RecordedNode(plan.from(), "", "", List.of(), d.now(), "ann", "new recipe");
         d.apply(new Entry.NodesRecorded(d.state().inventory(), new TreeMap<>(Map.of("n3", old))));
-        assertThat(RolloutHistory.sentence(d.state(), d.rollout())).startsWith("possible");
+        assertThat(RolloutHistory.outlook(d.state(), d.rollout(), MissedHazards.NONE)
+                        .sentence())
+                .startsWith("possible");
 
         RecordedNode changed = accepted
                 ? new RecordedNode(plan.to(), "", "", List.of(), d.now(), "ann", "upgraded")
@@ -392,7 +396,9 @@ class ImperfectClusterTest {
 
         assertThat(RolloutHistory.of(d.state(), d.rollout()).verdict().possible())
                 .isFalse();
-        assertThat(RolloutHistory.sentence(d.state(), d.rollout())).startsWith("not possible");
+        assertThat(RolloutHistory.outlook(d.state(), d.rollout(), MissedHazards.NONE)
+                        .sentence())
+                .startsWith("not possible");
     }
 
     @Test
@@ -438,8 +444,9 @@ class ImperfectClusterTest {
     @Test
     void anAmendedPlanSurvivesReplayAndSnapshots() {
         Drive d = finish(Drive.of(Vault.of(3).leads("n3")), saying("n1", ""));
-        JournalState leader =
-                JournalState.empty().apply(JournalState.activation()).next();
+        JournalState leader = JournalState.empty()
+                .apply(JournalState.activation(FeatureLevel.SUPPORTED))
+                .next();
         JournalState follower = leader;
 
         for (Entry entry : d.entries()) {

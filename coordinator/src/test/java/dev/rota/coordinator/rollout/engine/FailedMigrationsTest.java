@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.MigrationFacts;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
@@ -96,8 +97,9 @@ class FailedMigrationsTest {
     void theReasonSurvivesReplayAndSnapshot() {
         failWith("failed-migration: a.sh\n");
         accept();
-        JournalState journal =
-                JournalState.empty().apply(JournalState.activation()).next();
+        JournalState journal = JournalState.empty()
+                .apply(JournalState.activation(FeatureLevel.SUPPORTED))
+                .next();
         for (Entry entry : drive.entries()) {
             journal = journal.apply(journal.decide(entry, CoordinatorStateMachine::apply)
                             .bytes()

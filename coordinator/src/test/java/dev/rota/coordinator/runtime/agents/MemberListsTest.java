@@ -24,8 +24,8 @@ class MemberListsTest {
             .setVotersUnchanged(true)
             .build();
 
-    private final LiveNodes nodes =
-            new LiveNodes(new Inventory(List.of()), () -> Situation.T0, new ClockSkewMonitor("c1", () -> Situation.T0));
+    private final LiveNodes nodes = new LiveNodes(
+            () -> new Inventory(List.of()), () -> Situation.T0, new ClockSkewMonitor("c1", () -> Situation.T0));
 
     @Test
     void anOmittedListIsTheLastOneThatTheSameAgentSent() {

@@ -67,7 +67,7 @@ class DispatcherTest {
 
     private final Drive drive = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2"));
     private final LiveNodes nodes =
-            new LiveNodes(drive.state().inventory(), drive::now, new ClockSkewMonitor("c1", drive::now));
+            new LiveNodes(() -> drive.state().inventory(), drive::now, new ClockSkewMonitor("c1", drive::now));
     private final List<Event> proposed = new ArrayList<>();
     private final Dispatcher dispatcher = dispatcher();
 

@@ -95,7 +95,7 @@ class GateObservationTest {
         LoopChecks checks = new LoopChecks((check, timeout, answer) -> alerts.add(answer), loop);
         return new Dispatcher(
                 CoordinatorState::empty,
-                new LiveNodes(new Inventory(List.of()), clock, new ClockSkewMonitor("c1", clock)),
+                new LiveNodes(() -> new Inventory(List.of()), clock, new ClockSkewMonitor("c1", clock)),
                 links(),
                 new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),
                 looks,

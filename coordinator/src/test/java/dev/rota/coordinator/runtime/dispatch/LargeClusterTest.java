@@ -149,7 +149,7 @@ class LargeClusterTest {
             drive = Drive.of(Situation.of("shop", "1.0", "1.1", names.toArray(String[]::new))
                     .recipeText(text -> RECIPE + moreRecipe)
                     .bounds(maxUnavailable, 1));
-            nodes = new LiveNodes(drive.state().inventory(), drive::now, new ClockSkewMonitor("c1", drive::now));
+            nodes = new LiveNodes(() -> drive.state().inventory(), drive::now, new ClockSkewMonitor("c1", drive::now));
             LoopChecks checks = new LoopChecks(ExternalMonitoring.none().checks(), loop);
             dispatcher = new Dispatcher(
                     CoordinatorState::empty,

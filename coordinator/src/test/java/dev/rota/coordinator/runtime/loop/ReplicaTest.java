@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.RecordedHistory;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -33,7 +34,7 @@ final class ReplicaTest {
     @BeforeEach
     void start() {
         journal.start(replica);
-        journal.receive(JournalState.activation());
+        journal.receive(JournalState.activation(FeatureLevel.SUPPORTED));
         journal.slow();
     }
 
