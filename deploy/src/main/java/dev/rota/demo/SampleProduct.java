@@ -189,7 +189,7 @@ public final class SampleProduct implements Product, Reloadable {
         String every = PROBE_EVERY.toMillis() + "ms";
         return watched
                 ? Map.of(
-                        "probe", Map.of("http", url() + "/ready", "every", every, "timeout", "1s"),
+                        "probe", Map.of("http", url() + "/ready", "every", every),
                         "blockers",
                                 List.of(Map.of(
                                         "name",

@@ -14,9 +14,11 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the README's demonstration and the tutorial, and compares the output with what the pages show. */
 @Tag("smoke")
+@Isolated("a cluster under load saturates two cores")
 class TranscriptsIT {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(sh|text)\n(.*?)^```$");
 
