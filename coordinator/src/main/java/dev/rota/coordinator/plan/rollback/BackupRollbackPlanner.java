@@ -86,7 +86,7 @@ public final class BackupRollbackPlanner {
         return new BackupRollbackPlanner(in, request, past, loss).plan();
     }
 
-    /** Whether a backup from before the plan is recorded, and the recipe can restore it. A plan also depends on the nodes. */
+    /** Whether a backup of the earlier release is recorded, and the recipe can restore it. A plan also depends on the nodes. */
     public static boolean applies(Recipe recipe, ClusterData data, Plan undone) {
         return recipe.rollback().containsKey(Phase.RESTORE)
                 && data.backups().stream().anyMatch(b -> b.release().equals(undone.from()));
