@@ -1,19 +1,20 @@
 #!/bin/sh
-# released.sh [d9bb2f7|d5ecf2a9]: prints the directory of a build of a release (default: the last), for compatibility tests. Its
+# released.sh [NAME]: prints the directory of a build of a release in releases.txt (default: the last), for compatibility tests. Its
 # programs are in deploy/bin there. The release is built from git history on first use and cached.
-# ROTA_RELEASED names an existing build of the last release instead, and ROTA_RELEASED_D9BB2F7 one of d9bb2f7.
+# ROTA_RELEASED names an existing build of the last release instead, and for example ROTA_RELEASED_D9BB2F7 one of d9bb2f7.
 # Exit codes: 0 ready, 1 failed, 2 unknown release, 77 this checkout lacks the commit (the reason is printed last).
 set -eu
-release=${1:-d5ecf2a9}
-case $release in
-  d9bb2f7) commit=d9bb2f71bd5eacc50377e0e117745c32de912fcb variable=ROTA_RELEASED_D9BB2F7 ;;
-  d5ecf2a9) commit=d5ecf2a91ce7ea28e40cc144eb4c9dfdcc921a26 variable=ROTA_RELEASED ;;
-  *)
-    echo "released: unknown release $release; use d9bb2f7 or d5ecf2a9" >&2
-    exit 2
-    ;;
-esac
 repo=$(cd "$(dirname "$0")/../.." && pwd -P)
+list=$repo/deploy/lib/releases.txt
+last=$(tail -n 1 "$list" | cut -d ' ' -f 1)
+release=${1:-$last}
+commit=$(awk -v name="$release" '!/^#/ && $1 == name "" { print $2 }' "$list")
+if [ -z "$commit" ]; then
+  echo "released: unknown release $release; see $list" >&2
+  exit 2
+fi
+variable=ROTA_RELEASED
+[ "$release" = "$last" ] || variable=ROTA_RELEASED_$(echo "$release" | tr a-f A-F)
 . "$repo/deploy/lib/build.sh"
 
 existing=$(printenv "$variable" || true)

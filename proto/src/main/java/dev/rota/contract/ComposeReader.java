@@ -28,9 +28,9 @@ final class ComposeReader {
     }
 
     /** The recipe's own scripts, and the bundled one. */
-    static Map<String, String> scripts(Map<String, String> own) {
+    static Map<String, String> scripts(Map<String, String> own, ScriptReader.Directory directory) {
         Map<String, String> all = new LinkedHashMap<>(own);
-        all.put(Compose.SCRIPT, SCRIPT);
+        all.put(Compose.SCRIPT, directory.composeScript().orElse(SCRIPT));
         return all;
     }
 

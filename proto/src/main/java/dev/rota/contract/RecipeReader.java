@@ -170,7 +170,7 @@ final class RecipeReader {
                                 .orElse(List.of()),
                         root.get("doctor").map(n -> doctor(n, phases)).orElse(List.of())),
                 root.get("modules").map(new ModulesReader(templates, membersKnown)::read),
-                root.has("compose") ? ComposeReader.scripts(texts) : texts,
+                root.has("compose") ? ComposeReader.scripts(texts, directory) : texts,
                 new Recipe.Installation(
                         root.get("discover").map(n -> queries.each(n, "name", "value")),
                         root.get("survey").map(n -> queries.each(n, "name", "value")),

@@ -44,10 +44,7 @@ public final class Recipes {
             "seafile",
             SYSTEM);
 
-    /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
-    private static final List<String> RELEASED = List.of("released/2/", "released/1/");
-
-    private static final String RESOURCES = "/dev/rota/recipes/";
+    static final String RESOURCES = "/dev/rota/recipes/";
     private static final String SUFFIX = ".yaml";
     private static final String BUILT_IN_SOURCE = "built-in ";
 
@@ -57,7 +54,7 @@ public final class Recipes {
     /** The built-in recipes, parsed on first use. */
     private static final class Shipped {
         static final List<Recipe> RECIPES =
-                BUILT_IN.stream().map(name -> builtIn("", name)).toList();
+                BUILT_IN.stream().map(Recipes::builtIn).toList();
     }
 
     private Recipes(Map<String, Recipe> byName) {
@@ -117,11 +114,12 @@ public final class Recipes {
             return List.of(current);
         }
         Map<String, Recipe> byDigest = new LinkedHashMap<>(Map.of(current.digest(), current));
-        for (String release : RELEASED) {
-            if (Recipes.class.getResource(RESOURCES + release + current.name() + SUFFIX) != null) {
-                Recipe earlier = builtIn(release, current.name());
+        String file = current.name() + SUFFIX;
+        for (RecipeArchive archive : RecipeArchive.newestFirst()) {
+            archive.find(file).ifPresent(text -> {
+                Recipe earlier = RecipeLoader.load(text, BUILT_IN_SOURCE + archive.prefix() + file, archive);
                 byDigest.putIfAbsent(earlier.digest(), earlier.withHazards(current.hazards()));
-            }
+            });
         }
         return List.copyOf(byDigest.values());
     }
@@ -143,7 +141,7 @@ public final class Recipes {
     /** The text of a recipe with its comments and its script files inlined. A copy of it is a complete recipe with the same digest. */
     public static String text(Recipe recipe) {
         String written = isBuiltIn(recipe)
-                ? resource(recipe.source().substring(BUILT_IN_SOURCE.length()))
+                ? builtInText(recipe.source().substring(BUILT_IN_SOURCE.length()))
                 : RecipeLoader.text(Path.of(recipe.source()));
         return ScriptReader.inline(
                 written, YamlDocument.parse(written, recipe.source()).map(), recipe.scripts());
@@ -158,9 +156,18 @@ public final class Recipes {
         return resource("new.txt").replace("NAME", name);
     }
 
-    private static Recipe builtIn(String directory, String name) {
-        String file = directory + name + SUFFIX;
-        return RecipeLoader.load(resource(file), BUILT_IN_SOURCE + file, path -> resource(directory + path));
+    private static Recipe builtIn(String name) {
+        String file = name + SUFFIX;
+        return RecipeLoader.load(resource(file), BUILT_IN_SOURCE + file, Recipes::resource);
+    }
+
+    private static String builtInText(String path) {
+        for (RecipeArchive archive : RecipeArchive.newestFirst()) {
+            if (path.startsWith(archive.prefix())) {
+                return archive.read(path.substring(archive.prefix().length()));
+            }
+        }
+        return resource(path);
     }
 
     static String resource(String name) {

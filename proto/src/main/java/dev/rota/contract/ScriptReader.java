@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,11 @@ final class ScriptReader {
     interface Directory {
         /** The text at a relative path. The exception's message is shown to the operator. */
         String read(String path) throws IOException;
+
+        /** The Compose script of a released revision. All other recipes get the current one. */
+        default Optional<String> composeScript() {
+            return Optional.empty();
+        }
     }
 
     /** Name to text. No values are substituted: a script gets them as arguments. */
