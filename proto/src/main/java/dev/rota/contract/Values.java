@@ -52,6 +52,9 @@ public final class Values {
 
     /** {@code yes} on the one node whose backup includes what the cluster shares, such as an SQL database; empty on the others. */
     public static final String BACKUP_SHARED = "backup.shared";
+
+    /** In a rollback, the directory for the data that it replaces (set by the agent). Empty otherwise, and with {@code --no-backup}. */
+    public static final String REPLACED_DIR = "replaced.dir";
     /** A directory in which the recipe may keep files between steps (set by the agent). */
     public static final String STATE_DIR = "state.dir";
     /** Directory of the statements to run, one in each file, in the order of their names; only in the section {@code sql}. */
@@ -83,6 +86,7 @@ public final class Values {
             MODULE_NAMES,
             BACKUP_DIR,
             BACKUP_SHARED,
+            REPLACED_DIR,
             STATE_DIR);
 
     private static final String SCRIPT = "script.";

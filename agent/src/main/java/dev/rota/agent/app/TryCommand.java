@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.internal.ReplacedFacts;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.action.observe.ProductObserver;
@@ -176,6 +177,7 @@ final class TryCommand implements Callable<Integer> {
             print(progress, current.getAndSet(progress.getActionIndex()) != progress.getActionIndex(), out);
         }));
         boolean needed = result.containsFacts("backup.path")
+                || !ReplacedFacts.of(result.getFactsMap()).locations().isEmpty()
                 || !contexts.recipe().scripts().isEmpty();
         if (config == null && !needed) {
             FileTrees.delete(contexts.places().data());

@@ -1,5 +1,8 @@
 package dev.rota.agent.job;
 
+import java.nio.file.DirectoryIteratorException;
+import dev.rota.wire.agent.v1.BackupInventory;
+import dev.rota.internal.ReplacedFacts;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -44,6 +47,7 @@ public final class BackupStore {
     private static final Logger LOG = LoggerFactory.getLogger(BackupStore.class);
     private static final String RECORD = ".made-";
     private static final int MAX_LISTED = 200;
+    private static final int MAX_INVENTORY = 2000;
     private static final int MAX_PROBLEMS = 20;
     private static final int MAX_PROBLEM = 500;
 
@@ -57,6 +61,7 @@ public final class BackupStore {
 
     private final DataLayout places;
     private final BackupVerifier verifier;
+    private final ReplacedDataStore replaced;
     private final int keep;
 
     /**
@@ -67,7 +72,32 @@ public final class BackupStore {
     public BackupStore(DataLayout places, int keep) {
         this.places = places;
         this.verifier = new BackupVerifier(places.data());
+        this.replaced = new ReplacedDataStore(places);
         this.keep = keep;
+    }
+
+    ReplacedDataStore replaced() {
+        return replaced;
+    }
+
+    /** The node's archives, found as a restore finds them. One that an operator has copied back needs no record. */
+    public static BackupInventory inventory(DataLayout places, String node) {
+        List<String> archives = new ArrayList<>();
+        try (DirectoryStream<Path> hops = Files.newDirectoryStream(places.backups(), Files::isDirectory)) {
+            for (Path hop : hops) {
+                BackupVerifier.archives(hop.resolve(node)).keySet().stream()
+                        .filter(sha256 -> sha256.matches("[0-9a-f]{64}"))
+                        .forEach(sha256 -> archives.add(hop.getFileName() + "/" + sha256));
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            return BackupInventory.newBuilder()
+                    .setComplete(Files.notExists(places.backups()))
+                    .build();
+        }
+        return BackupInventory.newBuilder()
+                .addAllArchives(archives.stream().limit(MAX_INVENTORY).toList())
+                .setComplete(archives.size() <= MAX_INVENTORY)
+                .build();
     }
 
     /** Lists the recorded backups, newest first. Checks the files without reading their content. */
@@ -79,24 +109,30 @@ public final class BackupStore {
             problems.add(0, "only the newest " + MAX_LISTED + " of " + backups.size() + " backups are listed");
         }
         backups.stream().limit(MAX_LISTED).map(BackupStore::asItIsNow).forEach(all::addBackups);
+        replaced.list(problems).stream().sorted(NEWEST_FIRST).limit(MAX_LISTED).forEach(all::addReplaced);
         problems.stream().limit(MAX_PROBLEMS).map(BackupStore::shortened).forEach(all::addProblems);
         return all.build();
     }
 
     /**
-     * Verifies the backup that a step needs for a restore, and records the outcome for the list.
+     * Verifies the backups that a rollback needs, and records the outcomes for the list.
      *
-     * @return the backup's facts; empty if the request names no backup
+     * @return the facts of the backup for the step's own hop; empty if the request names none
      * @throws ActionFailure if the backup is missing, changed or unreadable
      */
     SortedMap<String, String> verified(RunStep order, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
-        String sha256 = order.getBackupSha256();
-        if (sha256.isEmpty()) {
-            return new TreeMap<>();
+        String node = order.getId().getNode();
+        for (Map.Entry<String, String> later : order.getLaterBackupsMap().entrySet()) {
+            verified(places.backup(JobId.hop(later.getKey()), node), later.getValue(), progress);
         }
-        Path directory =
-                places.backup(JobId.hop(order.getBackupHop()), order.getId().getNode());
+        return order.getBackupSha256().isEmpty()
+                ? new TreeMap<>()
+                : verified(places.backup(JobId.hop(order.getBackupHop()), node), order.getBackupSha256(), progress);
+    }
+
+    private SortedMap<String, String> verified(Path directory, String sha256, Progress progress)
+            throws IOException, ActionFailure, InterruptedException {
         try {
             SortedMap<String, String> facts = verifier.verify(directory, sha256, progress);
             recordProblem(directory, sha256, "");
@@ -127,19 +163,25 @@ public final class BackupStore {
         }
     }
 
-    /** Handles a completed step: records a new backup, and prunes old ones at the end of a rollout. */
-    void done(RunStep order, Phase phase, Map<String, String> facts, Instant now) throws IOException {
+    /**
+     * Handles a completed step: records a new backup, and prunes old ones at the end of a rollout.
+     *
+     * @return further facts, for a backup of data that a restore is about to replace
+     */
+    Map<String, String> done(RunStep order, Phase phase, Map<String, String> facts, Instant now) throws IOException {
         if (phase == Phase.BACKUP
                 && !facts.getOrDefault(BackupResult.SHA256, "").isEmpty()) {
-            record(order, facts, now);
+            Backup made = record(order, facts, now);
+            return made.hasKeepUntil() ? ReplacedDataStore.facts(List.of(made), List.of()) : Map.of();
         } else if (phase == Phase.CLEANUP) {
             Set<String> needed = new TreeSet<>(order.getKeepBackupsList());
             needed.add(order.getId().getRolloutId());
-            prune(needed);
+            prune(needed, now);
         }
+        return Map.of();
     }
 
-    private synchronized void record(RunStep order, Map<String, String> facts, Instant now) throws IOException {
+    private synchronized Backup record(RunStep order, Map<String, String> facts, Instant now) throws IOException {
         Backup made = Backup.newBuilder()
                 .setRollout(order.getId().getRolloutId())
                 .setHop(order.getValuesOrDefault(Values.HOP_ID, order.getId().getRolloutId()))
@@ -152,10 +194,16 @@ public final class BackupStore {
                 .setFiles(number(facts, "backup.files"))
                 .setVerified(facts.getOrDefault("backup.verified", "").equals("true"))
                 .build();
+        if (!order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()) {
+            made = made.toBuilder()
+                    .setKeepUntil(StepResults.timestamp(now.plus(ReplacedFacts.RETENTION)))
+                    .build();
+        }
         Path record = recordOf(places.backup(JobId.hop(made.getHop()), made.getNode()));
         // A recipe may have saved elsewhere.
         DurableFiles.directories(record.resolveSibling(".").normalize(), DataLayout.BACKUPS_OF_A_HOP);
         DurableFiles.write(record, made.toByteArray());
+        return made;
     }
 
     private static String shortened(String problem) {
@@ -171,12 +219,13 @@ public final class BackupStore {
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    /** Keeps the newest backups, and those that a running rollout or its rollback needs. */
-    private synchronized void prune(Collection<String> neededRollouts) {
+    /** Keeps the newest backups, those that a running rollout or its rollback needs, and replaced data until it expires. */
+    private synchronized void prune(Collection<String> neededRollouts, Instant now) {
+        replaced.prune(now);
         int kept = 0;
         for (Backup b : recorded(new ArrayList<>())) {
             kept++;
-            if (kept > keep && !neededRollouts.contains(b.getRollout())) {
+            if (kept > keep && !neededRollouts.contains(b.getRollout()) && b.getKeepUntil().getSeconds() <= now.getEpochSecond()) {
                 remove(b);
             }
         }

@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.contract.Phase;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
@@ -88,6 +89,7 @@ public record ContextFactory(
         Map<String, String> values = new TreeMap<>(parameterValues);
         values.putAll(ScriptFiles.values(recipe, places));
         values.put(Values.STATE_DIR, state().toString());
+        values.put(Values.REPLACED_DIR, "");
         return values;
     }
 
@@ -149,6 +151,17 @@ public record ContextFactory(
 
     /** The phase that a step runs, or that phase's undo actions; empty if the recipe has none. */
     static Optional<Recipe.PhaseSpec> phase(Recipe recipe, JobId id, RunStep order) {
+        if (order.getVerifyOnly()) {
+            return Optional.of(new Recipe.PhaseSpec(
+                    id.phase(),
+                    Recipe.On.SELF,
+                    false,
+                    false,
+                    Recipe.PhaseSpec.DEFAULT_WITHIN,
+                    Optional.empty(),
+                    List.of(),
+                    List.of()));
+        }
         if (order.getSqlCount() > 0) {
             return recipe.installation().sql();
         }
@@ -189,10 +202,31 @@ public record ContextFactory(
             values.putIfAbsent(Values.ARTIFACT_SHA256, "");
         }
         values.put(Values.BACKUP_DIR, backup(order).toString());
+        if (keepsReplaced(order)) {
+            values.put(
+                    Values.REPLACED_DIR,
+                    places.replaced(hop(order), order.getId().getNode()).toString());
+        }
         values.putIfAbsent(Values.ROLLOUT_ID, order.getId().getRolloutId());
         values.putIfAbsent(Values.HOP_ID, order.getId().getRolloutId());
         values.putIfAbsent(Values.NODE_NAME, order.getId().getNode());
         return context(values, artifact);
+    }
+
+    private boolean keepsReplaced(RunStep order) {
+        return order.getBack()
+                && !order.getDiscardReplaced()
+                && !order.getModules()
+                && Phase.of(order.getId().getPhase())
+                        .flatMap(phase -> recipe.phase(phase, true))
+                        .filter(spec ->
+                                spec.phase() == Phase.RESTORE || TemplateExpander.uses(spec, Values.REPLACED_DIR))
+                        .isPresent();
+    }
+
+    /** The step's own hop. Older coordinators send no hop id, so the rollout id is the fallback. */
+    static String hop(RunStep order) {
+        return JobId.hop(order.getValuesOrDefault(Values.HOP_ID, order.getId().getRolloutId()));
     }
 
     /**
@@ -214,13 +248,12 @@ public record ContextFactory(
     }
 
     /**
-     * The step's backup directory. Older coordinators send no hop id, so the rollout id is the fallback.
+     * The step's backup directory.
      *
      * @throws IllegalArgumentException if the hop id is not a plain name
      */
     Path backup(RunStep order) {
-        String own = order.getValuesOrDefault(Values.HOP_ID, order.getId().getRolloutId());
-        String hop = order.getBackupHop().isEmpty() ? own : order.getBackupHop();
+        String hop = order.getBackupHop().isEmpty() ? hop(order) : order.getBackupHop();
         return places.backup(JobId.hop(hop), order.getId().getNode());
     }
 

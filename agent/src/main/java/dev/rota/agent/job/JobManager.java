@@ -331,6 +331,7 @@ public final class JobManager implements AutoCloseable {
                 timeout,
                 reporter,
                 order.getModules() || subjects.isSystem(order.getRecipe()));
+        backups.replaced().begin(order, context);
         moduleSteps.begin(order, id.phase());
         JobState.Finished end;
         try {
@@ -338,6 +339,8 @@ public final class JobManager implements AutoCloseable {
         } finally {
             moduleSteps.end(order, id.phase());
         }
+        end = new JobState.Finished(
+                end.verdict(), end.ledger().withWork(0, backups.replaced().end(order, context)));
         if (end.verdict().outcome() != Outcome.DONE) {
             return end;
         }
@@ -348,8 +351,8 @@ public final class JobManager implements AutoCloseable {
             }
         }
         moduleSteps.done(order, id.phase(), end.ledger().facts());
-        backups.done(order, id.phase(), end.ledger().facts(), contexts.clock().instant());
-        return new JobState.Finished(end.verdict(), end.ledger().withWork(0, restorable));
+        Map<String, String> kept = backups.done(order, id.phase(), end.ledger().facts(), contexts.clock().instant());
+        return new JobState.Finished(end.verdict(), end.ledger().withWork(0, restorable).withWork(0, kept));
     }
 
     /** Syncs the installed files. A step recorded as done is not repeated, so a power failure must not leave them empty. */

@@ -92,6 +92,7 @@ public final class PhaseTrial {
         }
         unknown.remove(Values.MIGRATION_ACCEPTED);
         unknown.remove(Values.STATE_DIR);
+        unknown.remove(Values.REPLACED_DIR);
     }
 
     /** The part of a recipe to try. */

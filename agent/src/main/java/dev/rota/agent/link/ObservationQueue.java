@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.agent.job.BackupStore;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -181,7 +182,8 @@ final class ObservationQueue {
             RollbackSurvey found = rollback.get().get();
             b.setRollbackObstacle(found.obstacle())
                     .addAllRollbackVersions(found.versions())
-                    .setInstalledVersion(found.installed());
+                    .setInstalledVersion(found.installed())
+                    .setBackups(BackupStore.inventory(contexts.places(), contexts.node()));
         }
         // Without any discovery the queries ran with defaults, and their failure is only a consequence.
         if (undiscovered.isPresent() && contexts.parameters().discovered().isEmpty()) {

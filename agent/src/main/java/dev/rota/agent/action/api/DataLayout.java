@@ -10,6 +10,9 @@ public record DataLayout(Path data) {
     /** The mode of a hop's backup directory, which the recipe's user must traverse to reach its own backups. */
     public static final Set<PosixFilePermission> BACKUPS_OF_A_HOP = PosixFilePermissions.fromString("rwx--x--x");
 
+    /** The start of the name of every directory with replaced data. */
+    public static final String REPLACED = ".rota-replaced-";
+
     public Path jobs() {
         return data.resolve("jobs");
     }
@@ -72,6 +75,11 @@ public record DataLayout(Path data) {
     /** The backup directory of a node in a hop. Both names must have been validated as plain file names. */
     public Path backup(String hop, String node) {
         return backups().resolve(hop).resolve(node);
+    }
+
+    /** The directory for the data that a hop's rollback replaces on a node. Its name is also used on other file systems. */
+    public Path replaced(String hop, String node) {
+        return backups().resolve(hop).resolve(REPLACED + hop + "-" + node);
     }
 
     /** The root of all backups, with one directory per hop. */

@@ -44,7 +44,15 @@ public record StepContext(
     public Map<String, String> environment() {
         Map<String, String> environment = new TreeMap<>();
         recipe.environment().forEach((name, value) -> environment.put(name, values.text(value)));
+        replaced().ifPresent(directory -> environment.put("ROTA_REPLACED_DIR", directory.toString()));
         return environment;
+    }
+
+    /** Where the step keeps the data that it replaces; empty if it keeps none. */
+    public Optional<Path> replaced() {
+        return Optional.ofNullable(values.asMap().get(Values.REPLACED_DIR))
+                .filter(directory -> !directory.isEmpty())
+                .map(Path::of);
     }
 
     /** Whether the files are already on the node, as in some reloads and rollbacks. {@code artifact.file} is then defined but empty. */

@@ -39,7 +39,7 @@ public final class BackupVerifier {
      */
     public SortedMap<String, String> verify(Path directory, String sha256, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
-        Path archive = find(directory, sha256)
+        Path archive = Optional.ofNullable(archives(directory).get(sha256))
                 .orElseThrow(() -> new ActionFailure(
                         StepCode.BACKUP_MISSING,
                         "there is no backup with SHA-256 " + sha256 + " in " + directory
@@ -66,23 +66,20 @@ public final class BackupVerifier {
         return facts;
     }
 
-    /** The archive whose digest file names that digest. */
-    private static Optional<Path> find(Path directory, String sha256) throws IOException {
+    /** The archives in a directory, by the digest in their digest files. */
+    public static SortedMap<String, Path> archives(Path directory) throws IOException {
+        SortedMap<String, Path> archives = new TreeMap<>();
         try (DirectoryStream<Path> sidecars = Files.newDirectoryStream(directory, "*" + SIDECAR)) {
             for (Path sidecar : sidecars) {
                 String name = String.valueOf(sidecar.getFileName());
                 Path archive = sidecar.resolveSibling(name.substring(0, name.length() - SIDECAR.length()));
-                boolean named = DurableFiles.readText(sidecar)
-                        .map(text -> text.split("\\s", 2)[0])
-                        .filter(sha256::equals)
-                        .isPresent();
-                if (named && Files.isRegularFile(archive)) {
-                    return Optional.of(archive);
+                if (Files.isRegularFile(archive)) {
+                    DurableFiles.readText(sidecar).ifPresent(text -> archives.put(text.split("\\s", 2)[0], archive));
                 }
             }
-            return Optional.empty();
+            return archives;
         } catch (NoSuchFileException | NotDirectoryException e) {
-            return Optional.empty();
+            return archives;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc.agent;
 
+import java.util.stream.Stream;
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
@@ -100,12 +101,15 @@ final class AgentMessageLimits {
         texts("observation.warnings", o.getWarningsList(), 20, 500);
         text("observation.rollback_obstacle", o.getRollbackObstacle(), 500);
         texts("observation.rollback_versions", o.getRollbackVersionsList(), 64, WORD);
+        texts("observation.backups", o.getBackups().getArchivesList(), 2000, VALUE);
     }
 
     private void backups(BackupList list) {
         count("backups.backups", list.getBackupsCount(), 200);
         texts("backups.problems", list.getProblemsList(), 20, 500);
-        list.getBackupsList().forEach(b -> {
+        count("backups.replaced", list.getReplacedCount(), 200);
+        Stream.concat(list.getBackupsList().stream(), list.getReplacedList().stream()).forEach(b -> {
+            time("backups.keep_until", b.getKeepUntil());
             time("backups.at", b.getAt());
             texts("backups", List.of(b.getRollout(), b.getHop(), b.getVersion(), b.getSha256()), 4, WORD);
             text("backups.node", b.getNode(), NAME);

@@ -1,0 +1,235 @@
+package dev.rota.agent.job;
+
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.job.store.JobId;
+import dev.rota.internal.ReplacedFacts;
+import dev.rota.wire.agent.v1.Backup;
+import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.RunStep;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+/**
+ * Lists and expires the data that restores have replaced. A rollback has one directory per hop and node. A link in it that leads to a
+ * directory of the same name stands for data that stayed on another file system. A record beside it has the expiry and the measured sizes.
+ */
+final class ReplacedDataStore {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplacedDataStore.class);
+    private static final String RECORD = ".replaced-";
+    private static final String NOTES = "notes.txt";
+    private static final int MAX_NOTES_BYTES = 16_384;
+
+    private final DataLayout places;
+
+    ReplacedDataStore(DataLayout places) {
+        this.places = places;
+    }
+
+    /** Creates the step's directory, if it has one. The record comes first, so that whatever an interrupted step moves is listed. */
+    void begin(RunStep order, StepContext context) throws IOException {
+        if (context.replaced().isEmpty()) {
+            return;
+        }
+        Path directory = context.replaced().get();
+        DurableFiles.directories(directory.resolveSibling(""), DataLayout.BACKUPS_OF_A_HOP);
+        write(origin(order, context.clock().instant()), List.of());
+        DurableFiles.directories(directory);
+        Optional<RunAs.Ids> owner = context.user().ids();
+        if (owner.isPresent()) {
+            FileTrees.chown(directory, owner.get().uid(), owner.get().gid());
+        }
+    }
+
+    /** The facts about what the step's directory holds now, whatever the step's outcome. */
+    Map<String, String> end(RunStep order, StepContext context) throws InterruptedException {
+        if (context.replaced().isEmpty()) {
+            return Map.of();
+        }
+        Backup origin = origin(order, context.clock().instant());
+        List<Backup> kept = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        try {
+            notes.addAll(notes(directory(origin)));
+            kept.addAll(measured(origin, List.of()));
+            write(origin, kept);
+        } catch (IOException e) {
+            notes.add("cannot record what is kept in " + directory(origin) + ": " + e.getMessage());
+        }
+        return facts(kept, notes);
+    }
+
+    static Map<String, String> facts(List<Backup> kept, List<String> notes) {
+        List<ReplacedFacts.Location> locations = kept.stream()
+                .map(b -> new ReplacedFacts.Location(
+                        b.getPath(),
+                        b.getSizeBytes(),
+                        Instant.ofEpochSecond(b.getKeepUntil().getSeconds())))
+                .toList();
+        return new ReplacedFacts(locations, notes).toMap();
+    }
+
+    /** The directories that still exist. */
+    List<Backup> list(List<String> problems) {
+        List<Backup> all = new ArrayList<>();
+        for (BackupList record : records(problems)) {
+            try {
+                all.addAll(measured(record.getBackups(0), record.getReplacedList()));
+            } catch (IOException e) {
+                problems.add(directory(record.getBackups(0)) + " cannot be read: " + e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        return all;
+    }
+
+    /** Deletes what has expired. Data without a readable record stays. */
+    void prune(Instant now) {
+        for (BackupList record : records(new ArrayList<>())) {
+            Backup origin = record.getBackups(0);
+            if (origin.getKeepUntil().getSeconds() < now.getEpochSecond()) {
+                remove(origin);
+            }
+        }
+    }
+
+    private void remove(Backup origin) {
+        Path directory = directory(origin);
+        try {
+            for (Path location : locations(directory)) {
+                FileTrees.delete(location);
+            }
+            FileTrees.delete(directory);
+            Files.delete(recordOf(origin));
+            if (entries(directory.resolveSibling("")).isEmpty()) {
+                Files.delete(directory.resolveSibling(""));
+            }
+            LOG.info("the data that {} replaced has expired, and was removed", origin.getRollout());
+        } catch (IOException e) {
+            LOG.warn("{} cannot be removed: {}", directory, e.toString());
+        }
+    }
+
+    private List<Backup> measured(Backup origin, List<Backup> known) throws IOException, InterruptedException {
+        List<Backup> all = new ArrayList<>();
+        for (Path location : locations(directory(origin))) {
+            Optional<Backup> earlier = known.stream()
+                    .filter(b -> b.getPath().equals(location.toString()))
+                    .findFirst();
+            all.add(origin.toBuilder()
+                    .setPath(location.toString())
+                    .setSizeBytes(earlier.isPresent() ? earlier.get().getSizeBytes() : FileTrees.size(location))
+                    .build());
+        }
+        return all;
+    }
+
+    /** The linked directories, and last the directory itself if it has data. The recipe's user makes the links, so the name must match. */
+    private static List<Path> locations(Path directory) throws IOException {
+        List<Path> all = new ArrayList<>();
+        boolean hasData = false;
+        for (Path entry : entries(directory)) {
+            Path target = Files.isSymbolicLink(entry) ? Files.readSymbolicLink(entry) : entry;
+            if (!target.isAbsolute() || !target.endsWith(directory.getFileName())) {
+                hasData |= !entry.endsWith(NOTES);
+            } else if (Files.isDirectory(target, NOFOLLOW_LINKS)) {
+                all.add(target);
+            }
+        }
+        if (hasData) {
+            all.add(directory);
+        }
+        return all.stream().distinct().toList();
+    }
+
+    private static List<String> notes(Path directory) throws IOException {
+        if (!Files.isRegularFile(directory.resolve(NOTES), NOFOLLOW_LINKS)) {
+            return List.of();
+        }
+        try (InputStream in = Files.newInputStream(directory.resolve(NOTES), NOFOLLOW_LINKS)) {
+            return new String(in.readNBytes(MAX_NOTES_BYTES), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    private List<BackupList> records(List<String> problems) {
+        List<BackupList> all = new ArrayList<>();
+        try {
+            for (Path hop : entries(places.backups())) {
+                entries(hop).stream()
+                        .filter(file -> String.valueOf(file.getFileName()).startsWith(RECORD))
+                        .forEach(file -> read(file, problems).ifPresent(all::add));
+            }
+        } catch (IOException e) {
+            problems.add("the replaced data cannot be listed: " + e);
+        }
+        return all;
+    }
+
+    private Optional<BackupList> read(Path file, List<String> problems) {
+        try {
+            BackupList record = BackupList.parseFrom(Files.readAllBytes(file));
+            if (record.getBackupsCount() == 1 && recordOf(record.getBackups(0)).equals(file)) {
+                return Optional.of(record);
+            }
+            problems.add(file + " is not the record of this directory");
+        } catch (IOException | IllegalArgumentException e) {
+            problems.add(file + " cannot be read: " + e.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    private void write(Backup origin, List<Backup> measured) throws IOException {
+        BackupList.Builder record = BackupList.newBuilder().addBackups(origin).addAllReplaced(measured);
+        DurableFiles.write(recordOf(origin), record.build().toByteArray());
+    }
+
+    private static Backup origin(RunStep order, Instant now) {
+        return Backup.newBuilder()
+                .setRollout(order.getId().getRolloutId())
+                .setHop(ContextFactory.hop(order))
+                .setNode(order.getId().getNode())
+                .setAt(StepResults.timestamp(now))
+                .setKeepUntil(StepResults.timestamp(now.plus(ReplacedFacts.RETENTION)))
+                .build();
+    }
+
+    private Path directory(Backup origin) {
+        return places.replaced(JobId.hop(origin.getHop()), origin.getNode());
+    }
+
+    private Path recordOf(Backup origin) {
+        return directory(origin).resolveSibling(RECORD + origin.getNode());
+    }
+
+    private static List<Path> entries(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw new IOException(e);
+        }
+    }
+}
