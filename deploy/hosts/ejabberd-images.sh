@@ -18,16 +18,23 @@ on() { "$hosts" exec "$site" "$1" bash -ec "$2" "$1" "${@:3}"; }
 registry=$(on services 'getent ahostsv4 services | sed "s/ .*/:5000/; q"')
 cp -R "$debian"/srv/ejabberd-* "$site/shared/"
 cp -RL "$debian/etc/ejabberd" "$site/shared/conf"
+# As in the vendor's images, a start also forks a helper that polls the node, and a health check starts further Erlang VMs.
+install /dev/stdin "$site/shared/ejabberdctl" << 'END'
+#!/bin/sh
+case " $*" in *" foreground") /usr/sbin/ejabberdctl started & ;; esac
+exec /usr/sbin/ejabberdctl "$@"
+END
 tar -C "$debian" -c --exclude={./srv,./usr/share/{doc,man,locale},./var/lib/apt/lists,./var/cache/apt,./usr/lib/systemd,./usr/lib/*/{gconv,systemd}} . |
     on services '
         systemctl start docker docker-registry
-        docker import -c "ENV PATH=/usr/sbin:/usr/bin LANG=C.UTF-8" - debian
+        docker import -c "ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin LANG=C.UTF-8" - debian
         for version in 23.01 23.04 24.12; do
             docker run --name build --network none -v /shared:/shared:ro -e DEBIAN_FRONTEND=noninteractive debian sh -ec "
                 printf \"#!/bin/sh\nexit 101\n\" | install /dev/stdin /usr/sbin/policy-rc.d
+                install /shared/ejabberdctl /usr/local/bin/
                 [ $version = 23.01 ] || dpkg --force-confold --force-unsafe-io --install /shared/ejabberd-$version/*.deb"
             docker commit -c "USER ejabberd" -c "VOLUME /var/lib/ejabberd" -c "ENTRYPOINT [\"ejabberdctl\"]" -c "CMD [\"foreground\"]" \
-                build "$1/ejabberd:$version"
+                -c "HEALTHCHECK --interval=1m --start-period=6s --retries=10 CMD ejabberdctl status" build "$1/ejabberd:$version"
             docker rm build
             docker push --quiet "$1/ejabberd:$version"
         done' "$registry"

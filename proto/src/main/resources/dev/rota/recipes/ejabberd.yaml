@@ -208,12 +208,12 @@ phases:
       - title: the node accepts clients and can leave without losing a table
         run: [sh, "${script.node}", check]
       - title: the node can be backed up
-        run: [sh, "${script.backup}", check, "${backup.dir}"]
+        run: [sh, "${script.backup}", check, "${backup.dir}", "${backup.shared}", "${release.version}", "${release.previous}", "${hop.restore}"]
       # Only a rollback or a restore is checked with an existing backup.
       - title: unpack the backup
         restore: {from: "${backup.dir}/ejabberd.tar.zst", to: "${backup.dir}/checked"}
         unless: [{file: "${backup.dir}/ejabberd.tar.zst", exists: false}, {file: "${backup.dir}/ejabberd.tar.gz", exists: false}]
-      - title: the SQL databases can be restored from the backup
+      - title: the databases can be restored from the backup
         run: [sh, "${script.backup}", restorable, "${backup.dir}/checked"]
         unless: [{file: "${backup.dir}/checked", exists: false}]
       - title: the HTTP API answers
@@ -312,7 +312,8 @@ phases:
     do:
       # One action, so that all of it is repeated after a crash of the host.
       - title: copy the tables from the peer, then start the node
-        run: [sh, "${script.node}", join, "${peer.member}"]
+        run: [sh, "${script.node}", join, "${peer.member}", "${hop.restore}"]
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
         log: "${log}"
       - title: all members have the node in db_nodes
         wait: true
@@ -374,6 +375,7 @@ rollback:
       - restore: {from: "${backup.dir}/ejabberd.tar.zst", to: "${backup.dir}/content"}
       - title: restore the databases
         run: [sh, "${script.backup}", restore, "${backup.dir}/content"]
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
       - remove: {paths: ["${backup.dir}/content"]}
 sql:
   within: 2h

@@ -133,6 +133,8 @@ public record ContextFactory(
                 running,
                 Values.HOP_MIGRATIONS,
                 "",
+                Values.HOP_RESTORE,
+                "",
                 Values.HOP_BACKUP,
                 "yes",
                 Values.BACKUP_SHARED,

@@ -36,7 +36,10 @@ case Command of
     %% Offline. Unlike ejabberdctl restore, a fallback replaces the whole database, schema included.
     "restore" ->
         Converted = Rewrite(Alone),
+        %% The spool needs room for only two copies at a time.
+        ok = file:delete(File),
         ok = mnesia:install_fallback(Converted, [{scope, local}]),
+        ok = file:delete(Converted),
         ok = mnesia:start(),
         ok = mnesia:wait_for_tables(mnesia:system_info(tables), infinity),
         mnesia:system_info(db_nodes) =:= [node()] orelse Fail("the restored database has other members", []),

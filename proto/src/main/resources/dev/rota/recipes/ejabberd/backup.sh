@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Collects what a backup archives, and restores its data: sh backup COMMAND DIRECTORY [SHARED]
+# Collects what a backup archives, and restores its data: sh backup COMMAND DIRECTORY [SHARED [VERSION PREVIOUS RESTORING]]
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
 . "$ROTA_COMMON"
@@ -11,6 +11,15 @@ dump=${ROTA_DUMP_DIRECTORY:-$ROTA_SPOOL}/rota.backup
 trap 'exit 143' INT TERM
 
 free_kb() { df -Pk "$1" | awk 'NR == 2 { print $4 }'; }
+total() { awk '{ sum += $1 } END { printf "%.0f\n", sum }'; }
+mnesia_kb() { sizes=$(mnesia_files "$spool" -printf '%k\n') && echo "$sizes" | total; }
+
+# require_room PURPOSE SPOOL-KB DIRECTORY-KB
+require_room() {
+  if [ "$(stat -L -c %d "$spool")" = "$(stat -L -c %d "$directory")" ]; then set -- "$1" 0 $(($2 + $3)); fi
+  [ "$(free_kb "$spool")" -ge "$2" ] || fail "$(($2 / 1024 + 1)) MB must be free at $spool for $1"
+  [ "$(free_kb "$directory")" -ge "$3" ] || fail "$(($3 / 1024 + 1)) MB must be free at $directory for $1"
+}
 
 # Copies a file or a tree below another directory, following links; a link that leads nowhere holds no data.
 copy() {
@@ -58,15 +67,22 @@ spool=$(on_host "$ROTA_SPOOL")
 host_dump=${ROTA_DUMP_DIRECTORY:-$spool}/rota.backup
 case $1 in
   check)
-    sizes=$(find "$spool/" -maxdepth 1 \( -name '*.DAT' -o -name '*.DC[DL]' \) -printf '%k\n')
-    size=$(echo "$sizes" | awk '{ sum += $1 } END { print sum + 0 }')
-    for path in "$spool" "$directory"; do
-      [ "$(free_kb "$path")" -gt $((2 * size)) ] || fail "the backup needs $((size / 512)) MB free at $path"
-    done
-    sh "$ROTA_DATABASE" check
+    sql_sizes=$(sh "$ROTA_DATABASE" check "$directory" "${3-yes}")
+    size=$(mnesia_kb)
+    all=$((size + $(echo "$sql_sizes" | total)))
+    if [ "${4:-}" != "${5:-}" ] && [ -z "${6:-}" ]; then
+      # The archive, its unpacked content, and a copy of what that replaces.
+      require_room 'the backup and its restore' $((2 * size)) $((3 * all))
+    else
+      # The spool's two copies are gone before the archive is made.
+      require_room 'the backup' $((2 * size)) 0
+      require_room 'the backup' 0 $((2 * all))
+    fi
     ;;
   restorable)
     trap 'chmod -R u+w "$directory" && rm -r "$directory"' EXIT
+    # The backup may be larger than the database is now.
+    require_room 'the restore' $((2 * $(du -k "$directory/rota.backup" | total))) "$(mnesia_kb)"
     sh "$ROTA_DATABASE" restorable "$directory/node/sql"
     ;;
   collect)
@@ -87,7 +103,7 @@ case $1 in
   restore)
     sh "$ROTA_DATABASE" restorable "$directory/node/sql"
     as_user tee "$dump" <"$directory/rota.backup" >/dev/null
-    evaluate_offline "$ROTA_BACKUP_ERL" Command=restore "File=$dump"
+    replace_offline "$ROTA_BACKUP_ERL" Command=restore "File=$dump"
     as_user rm -f "$ROTA_SPOOL/rota.left"
     sync -f "$spool"
     sh "$ROTA_DATABASE" restore "$directory/node/sql"

@@ -195,11 +195,17 @@ bootstrap='{ok, T, _} = erl_scan:string(os:getenv("ROTA_PROGRAM")), {ok, E} = er
       _ -> io:format("the connection was refused; check the node name and the cookie~n") end
   end, halt()'
 
-# through_ctl COMMAND TARGET PROGRAM: ejabberdctl knows every setting of the distribution. Its unnamed helper VMs are left alone.
-# With CTL_OVER_HTTP, most commands use curl; help always starts a VM.
+# through_ctl COMMAND TARGET PROGRAM: ejabberdctl knows every setting of the distribution.
+# COMMAND is foreground or help, which starts a VM even with CTL_OVER_HTTP. Other VMs inherit the variables. Unnamed ones, with which
+# ejabberdctl computes settings, are left alone. Named ones, such as a container's health check and the helper that its start script forks, fail.
 through_ctl() (
+  case $1 in
+    foreground) intended="lists:member([\"$ROTA_NODE\"], Names)" ;;
+    *) intended="lists:suffix([\"$1\"], init:get_plain_arguments())" ;;
+  esac
   export ROTA_TARGET="$2" ROTA_PROGRAM="$3"
-  export ERL_AFLAGS="-eval 'case {init:get_argument(name), init:get_argument(sname)} of {error, error} -> ok; _ -> $bootstrap end'"
+  export ERL_AFLAGS="-eval 'case [Name || {Flag, Name} <- init:get_arguments(), Flag =:= name orelse Flag =:= sname] of
+    [] -> ok; Names -> $intended orelse halt(1), $bootstrap end'"
   ctl "$1" </dev/null 2>&1
 )
 
@@ -239,6 +245,38 @@ evaluate_offline() (
 evaluate_installed() (
   launcher=own_scope
   answer "$(through_ctl help "" "$(program "$@")")"
+)
+
+# mnesia_files DIRECTORY FIND-ACTION...: the spool also holds other files, such as the cookie and uploads.
+mnesia_files() (
+  cd "$1" && shift && find . -maxdepth 1 -type f \( -name '*.DAT' -o -name '*.DC[DL]' -o -name '*.LOG' -o -name '*.BUP' \) "$@"
+)
+
+# keep_replaced NAME COMMAND...: the command fills the directory that it gets as its last argument. That becomes NAME.1 in
+# $ROTA_REPLACED_DIR when it is complete, or NAME.2 and so on in later attempts.
+keep_replaced() (
+  name=$ROTA_REPLACED_DIR/$1 number=1
+  shift
+  while [ -e "$name.$number" ]; do number=$((number + 1)); done
+  trap 'rm -rf "$name.partial"' EXIT
+  { rm -rf "$name.partial" && mkdir -m 700 "$name.partial" && ("$@" "$name.partial") && sync -f "$name.partial" &&
+    mv "$name.partial" "$name.$number" && sync "$ROTA_REPLACED_DIR"; } ||
+    fail "cannot keep the current data in $name.$number, so it was not replaced; remove the cause and retry, or plan the rollback with --no-backup"
+  echo "kept the current data in $name.$number"
+)
+
+copy_mnesia() { mnesia_files "$1" -exec cp --no-dereference --reflink=auto --preserve=timestamps --target-directory "$2" {} +; }
+mnesia_state() { listing=$(mnesia_files "$1" -printf '%p %s %T@\n') && printf '%s\n' "$listing" | LC_ALL=C sort; }
+
+# evaluate_offline for a program that replaces the database. Its files are copied first, because they may be too damaged for a dump.
+# A retry copies them again only if they are not as the last attempt left them: the node may have been started in between.
+replace_offline() (
+  [ -n "${ROTA_REPLACED_DIR:-}" ] || { evaluate_offline "$@"; exit; }
+  ! vm_pid >/dev/null || fail "$ROTA_NODE is still running"
+  spool=$(on_host "$ROTA_SPOOL") && state=$(mnesia_state "$spool") || exit
+  if [ -n "$state" ] && [ "$state" != "$(cat "$ROTA_REPLACED_DIR/.mnesia" 2>/dev/null)" ]; then keep_replaced mnesia copy_mnesia "$spool" || exit; fi
+  trap '[ ! -d "$ROTA_REPLACED_DIR/mnesia.1" ] || mnesia_state "$spool" >"$ROTA_REPLACED_DIR/.mnesia"' EXIT
+  evaluate_offline "$@"
 )
 
 status() { evaluate "$ROTA_STATUS_ERL" "Command=$1" "C2s=$ROTA_C2S"; }

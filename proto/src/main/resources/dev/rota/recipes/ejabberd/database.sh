@@ -2,10 +2,10 @@
 # SQL storage of an ejabberd node: sh database COMMAND
 #   facts                    what the planner needs to know, as NAME=VALUE lines
 #   health                   queries every database through the node
-#   check                    saves the node's connection settings and tries the client programs
+#   check [DIR SHARED]       saves the node's connection settings and tries the client programs; with DIR, prints each dump's least size in KB
 #   dump DIR SHARED          dumps SQLite files, and database servers if SHARED is "yes"
 #   restorable DIR [SHARED]  fails unless restore has all it needs
-#   restore DIR [SHARED]     replaces the databases with their dumps; no node may run
+#   restore DIR [SHARED]     replaces the databases with their dumps, and keeps them in ROTA_REPLACED_DIR if that is set; no node may run
 #   apply DIR KEY            runs DIR/0001.sql, ... once per database and KEY
 #   can-rehearse             fails unless every database can be copied to this node
 #   describe                 records the settings of the database servers for a rehearsal
@@ -308,6 +308,7 @@ check_database() {
   "${type}_connect"
   query "SELECT 1;"
   if [ "$ROTA_SQL_BACKUP" != no ]; then "${type}_check"; fi
+  if [ -n "$directory" ] && belongs_in_backup; then database_require_space "$directory" && echo "$needed_kb"; fi
   if [ "$type-$ROTA_APPLY_SQL" = sqlite-yes ]; then
     sqlite_run -safe :memory: "SELECT 1" >/dev/null || fail "apply_sql needs the package sqlite3 in version 3.37 or newer"
   fi
@@ -331,10 +332,23 @@ check_restorable() {
   "${type}_restorable"
 }
 
+# copy_database DIRECTORY: SQLite's files are copied as they are, because they may be too damaged for a dump.
+copy_database() {
+  if [ "$type" = sqlite ]; then
+    for file in "$database" "$database-wal" "$database-journal"; do
+      if as_user test -e "$file"; then as_user cat "$file" >"$1/${file##*/}" || return; fi
+    done
+  else
+    dump=$1/${database##*/}.dump opt_out=''
+    "${type}_dump"
+  fi
+}
+
 restore_database() {
   [ "$ROTA_SQL_BACKUP" != no ] || echo "warning: $label is not restored, because sql_backup is off"
   belongs_in_backup || return 0
   "${type}_connect"
+  [ -z "${ROTA_REPLACED_DIR:-}" ] || keep_replaced "$id" copy_database
   if [ "$type" = mysql ]; then database_restore "$dump" 'SET lock_wait_timeout = 60;'; else database_restore "$dump"; fi
   echo "restored $label"
 }
@@ -452,7 +466,7 @@ shared=${3-yes}
 cd / # ejabberd's user may not be able to enter the agent's directory
 case ${1:-}/$# in
   facts/1 | health/1) ask_node "$1" ;;
-  check/1)
+  check/[13])
     require_connections
     for_each_database check_database
     ;;
@@ -488,6 +502,6 @@ case ${1:-}/$# in
   load/2) for_each_database load_copy ;;
   schema/1) for_each_database list_schema ;;
   rows/1) for_each_database list_rows ;;
-  *) fail "usage: database facts | health | check | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
+  *) fail "usage: database facts | health | check [DIR SHARED] | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
     "| can-rehearse | describe | load DIR | migrate DIR KEY | schema | rows" ;;
 esac

@@ -159,8 +159,11 @@ case $1 in
   join)
     if ! joined "$2" 2>/dev/null || [ -n "$(unit_problem)" ]; then
       stop
-      evaluate_offline "$ROTA_CLUSTER_ERL" Command=join "Member=$2"
-      sync -f "$(on_host "$ROTA_SPOOL")"
+      spool=$(on_host "$ROTA_SPOOL")
+      # The cluster has the rows of a node that left while it ran, unless the cluster was restored since.
+      if [ -z "${3:-}" ] && [ -e "$spool/rota.left" ]; then unset ROTA_REPLACED_DIR; fi
+      replace_offline "$ROTA_CLUSTER_ERL" Command=join "Member=$2"
+      sync -f "$spool"
       as_user rm -f "$ROTA_SPOOL/rota.left"
     fi
     start

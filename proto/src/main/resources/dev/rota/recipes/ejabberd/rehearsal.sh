@@ -129,7 +129,6 @@ restore_files() {
 restore() {
   restore_files "$1"
   offline "$ROTA_BACKUP_ERL" Command=restore "File=$ROTA_SPOOL/rota.backup"
-  rm "$ROTA_SPOOL/rota.backup" "$ROTA_SPOOL/rota.backup.read"
   sql load "$1/node/sql"
 }
 
