@@ -87,6 +87,7 @@ public enum RefusalCode {
     NO_TOKEN,
     NO_WAY_BACK,
     NO_WINDOW,
+    OTHER_IMAGE,
     OTHER_STEPS,
     OUTAGE,
     OUTSIDE_WINDOW,

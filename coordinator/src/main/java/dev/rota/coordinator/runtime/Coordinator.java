@@ -71,6 +71,7 @@ import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.notification.Notifier;
 import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.Finalizations;
+import dev.rota.coordinator.runtime.planning.ImageSurveys;
 import dev.rota.coordinator.runtime.planning.NeighbourSurveys;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
@@ -381,6 +382,7 @@ public final class Coordinator implements AutoCloseable {
                         system,
                         store::find,
                         new NeighbourSurveys(state, config, revisions, observer, preconditions, clock)),
+                new ImageSurveys(agentQueries, store),
                 preconditions,
                 new WindowBindings(state, revisions),
                 forecasts,

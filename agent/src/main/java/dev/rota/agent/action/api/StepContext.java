@@ -7,6 +7,7 @@ import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
+import dev.rota.internal.release.ImageNames;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -45,6 +46,10 @@ public record StepContext(
         Map<String, String> environment = new TreeMap<>();
         recipe.environment().forEach((name, value) -> environment.put(name, values.text(value)));
         replaced().ifPresent(directory -> environment.put("ROTA_REPLACED_DIR", directory.toString()));
+        if (isComposeService()) {
+            environment.put("ROTA_IMAGE_NAMED", values.asMap().getOrDefault(ImageNames.NAMED, ""));
+            environment.put("ROTA_IMAGE_RETURNS", values.asMap().getOrDefault(ImageNames.RETURNS, ""));
+        }
         return environment;
     }
 

@@ -57,6 +57,11 @@ public final class ArtifactOptions {
         return source;
     }
 
+    /** The value of {@code --image}, or an empty string. */
+    public String image() {
+        return Objects.requireNonNullElse(image, "");
+    }
+
     /** Validates the options before anything is uploaded. */
     void check() throws IOException {
         try {

@@ -110,9 +110,11 @@ public final class UploadOptions {
                 throw e.hint("to add it with this command, give --file, --package, --image or --url");
             }
             if (RefusalCode.RELEASE_EXISTS.matches(e.rotaCode())) {
-                throw e.hint(
-                                "to use the artifact in the catalogue, omit --file, --package, --image, --url and --sha256")
-                        .hint("to replace it, first run: rota releases remove " + product + " " + version);
+                // The catalogue's image may be another service's.
+                CommandFailure exists = source != null && source.image != null
+                        ? e
+                        : e.hint("to use the artifact in the catalogue, omit --file, --package, --image, --url and --sha256");
+                throw exists.hint("to replace it, first run: rota releases remove " + product + " " + version);
             }
             throw e;
         }

@@ -62,6 +62,13 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
             description = "The target version. Required unless --rollback-of is given.")
     String to = "";
 
+    @Option(
+            names = "--image",
+            paramLabel = "NAME",
+            defaultValue = "",
+            description = "Allow releases from this image repository, although the service runs another.")
+    String image = "";
+
     @Mixin
     RollbackOptions rollback = new RollbackOptions();
 
@@ -111,6 +118,7 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
     @Override
     public CreatePlanRequest.Builder request() {
         return upgrade.request(cluster, to)
+                .setImage(image)
                 .setRollbackOf(rollback.of)
                 .setFromBackups(rollback.fromBackups)
                 .setAcceptLoss(rollback.loss.accept)

@@ -17,6 +17,7 @@ import dev.rota.cli.view.IdFormat;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.ListReleasesRequest;
@@ -122,8 +123,12 @@ public final class UpgradeCommand extends RemoteCommand {
         }
     }
 
+    private CreatePlanRequest.Builder request() {
+        return upgrade.request(cluster, to).setImage(source == null ? "" : source.image());
+    }
+
     private ExitCode nothingToDo(OperatorClient client, String why) {
-        String version = RunningVersion.require(context(), client, upgrade.request(cluster, to));
+        String version = RunningVersion.require(context(), client, request());
         return IfNeeded.holds(
                 context(),
                 Rollout.newBuilder()
@@ -138,7 +143,7 @@ public final class UpgradeCommand extends RemoteCommand {
         String product = product(client);
         if (source == null
                 && ifNeeded.begin(context())
-                && RunningVersion.uncatalogued(client, product, upgrade.request(cluster, to))) {
+                && RunningVersion.uncatalogued(client, product, request())) {
             return nothingToDo(client, "every selected node already runs " + to);
         }
         if (source == null) {
@@ -149,10 +154,10 @@ public final class UpgradeCommand extends RemoteCommand {
             upload.check(null, to);
         }
         upload.ensure(context(), client, source, product, to);
-        return rehearse.plan(context(), client, upgrade.request(cluster, to))
+        return rehearse.plan(context(), client, request())
                 .flatMap(plan -> yes
                         ? Optional.of(plan)
-                        : new ReviewPrompt(context(), client).review(plan, upgrade.request(cluster, to)))
+                        : new ReviewPrompt(context(), client).review(plan, request()))
                 .flatMap(plan -> offerRehearsal(client, plan))
                 .map(plan -> apply(client, plan))
                 .orElse(ExitCode.INTERRUPTED);
@@ -183,7 +188,7 @@ public final class UpgradeCommand extends RemoteCommand {
                         + open.get().getTo() + (required ? " must be rehearsed" : " is unproven")
                         + ". Rehearse it on a copy now?"));
         return answer == ExitCode.DONE
-                ? RehearseOption.rehearsed(context(), client, upgrade.request(cluster, to), plan)
+                ? RehearseOption.rehearsed(context(), client, request(), plan)
                 : Optional.of(plan).filter(p -> answer != ExitCode.INTERRUPTED);
     }
 

@@ -94,6 +94,7 @@ final class OptionsCodec {
         }
         p.binding().ifPresent(w -> b.setBinding(CalendarCodec.encode(w)));
         return b.addAllOnlyNodes(p.selection().only())
+                .setImage(p.image())
                 .addAllExcludedNodes(p.selection().excluded())
                 .setDeferFinalize(p.deferFinalize());
     }
@@ -125,6 +126,7 @@ final class OptionsCodec {
                 p.getMixedLimitMs() == 0 ? RolloutOptions.DEFAULT_MIXED_LIMIT : Duration.ofMillis(p.getMixedLimitMs()),
                 p.hasOversight() ? MonitoringPolicyCodec.decode(p.getOversight()) : MonitoringPolicy.none(),
                 p.hasBinding() ? Optional.of(CalendarCodec.decode(p.getBinding())) : Optional.empty(),
+                p.getImage(),
                 new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
                 p.getDeferFinalize());
     }

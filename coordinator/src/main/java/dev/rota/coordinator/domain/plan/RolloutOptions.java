@@ -20,6 +20,7 @@ import org.immutables.value.Value;
  * @param mixedLimit how long the cluster may run two versions before an alarm
  * @param monitoring external monitoring; the planner adds the configured probe and blockers
  * @param binding the maintenance window; empty to start when applied
+ * @param image the image repository to which a Compose service may move; empty if none was named
  * @param selection the nodes to work on
  * @param deferFinalize leave the last finalize phase to {@code rota rollouts finalize}
  */
@@ -34,6 +35,7 @@ public record RolloutOptions(
         Duration mixedLimit,
         MonitoringPolicy monitoring,
         Optional<WindowBinding> binding,
+        String image,
         NodeSelection selection,
         boolean deferFinalize)
         implements WithRolloutOptions {
@@ -54,6 +56,7 @@ public record RolloutOptions(
             DEFAULT_MIXED_LIMIT,
             MonitoringPolicy.none(),
             Optional.empty(),
+            "",
             NodeSelection.ALL,
             false);
 

@@ -66,6 +66,7 @@ public record PlanDefaults(
                 o.mixedLimit(),
                 o.monitoring(),
                 o.binding(),
+                o.image(),
                 o.selection(),
                 deferFinalize || o.deferFinalize());
     }
@@ -86,6 +87,7 @@ public record PlanDefaults(
                     o.mixedLimit(),
                     o.monitoring(),
                     o.binding(),
+                    o.image(),
                     o.selection(),
                     o.deferFinalize()));
         }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -42,6 +43,7 @@ import dev.rota.coordinator.runtime.loop.EventLoops;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
+import dev.rota.internal.release.ImageNames;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observe;
@@ -482,6 +484,13 @@ public final class Dispatcher {
         v.put(
                 Values.BACKUP_SHARED,
                 plan.sharedBackupNode(hop).equals(Optional.of(step.key().node())) ? "yes" : "");
+        if (!plan.options().image().isEmpty()) {
+            v.put(ImageNames.NAMED, plan.options().image());
+        }
+        if ((step.back() || hop.rollbackOf().isPresent())
+                && recipes.apply(plan).filter(Compose::supports).isPresent()) {
+            v.put(ImageNames.RETURNS, "yes");
+        }
         v.put(Values.ROLLOUT_ID, rollout.id());
         v.put(Values.HOP_ID, hopId(rollout) + (step.back() ? ".back" : ""));
         return v;

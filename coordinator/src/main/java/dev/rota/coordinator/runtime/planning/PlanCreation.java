@@ -52,6 +52,7 @@ public final class PlanCreation {
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final Function<Recipe, PlannerFactory> planners;
+    private final ImageSurveys images;
     private final PlanPreconditions preconditions;
     private final WindowBindings bindings;
     private final Forecasts forecasts;
@@ -68,6 +69,7 @@ public final class PlanCreation {
             Proposer proposer,
             ClusterObserver observer,
             Function<Recipe, PlannerFactory> planners,
+            ImageSurveys images,
             PlanPreconditions preconditions,
             WindowBindings bindings,
             Forecasts forecasts,
@@ -82,6 +84,7 @@ public final class PlanCreation {
         this.proposer = proposer;
         this.observer = observer;
         this.planners = planners;
+        this.images = images;
         this.preconditions = preconditions;
         this.bindings = bindings;
         this.forecasts = forecasts;
@@ -103,13 +106,14 @@ public final class PlanCreation {
             return () -> prepare(cluster, request)
                     .thenCompose(kind -> observer.survey(cluster, questions(revisions.product(cluster)))
                             .thenComposeAsync(
-                                    seen -> {
-                                        Plan plan = Futures.unchecked(() -> compute(cluster, request, kind, seen, by));
-                                        return withMetricWarnings(plan)
-                                                .thenCompose(tried -> proposer.submit(
-                                                        () -> repeated(requestId),
-                                                        () -> store(requestId, request, tried, seen)));
-                                    },
+                                    seen -> images.guard(state.get(), cluster.name(), revisions.product(cluster), kind, seen)
+                                            .thenApplyAsync(
+                                                    guarded -> Futures.unchecked(() -> compute(cluster, request, guarded, seen, by)),
+                                                    planning)
+                                            .thenCompose(this::withMetricWarnings)
+                                            .thenCompose(tried -> proposer.submit(
+                                                    () -> repeated(requestId),
+                                                    () -> store(requestId, request, tried, seen))),
                                     planning));
         });
     }

@@ -11,6 +11,7 @@ import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.internal.release.ImageNames;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
@@ -142,7 +143,7 @@ public final class ReleaseFinder {
                                 .max(Comparator.naturalOrder())
                                 .map(v -> " up to " + v)
                                 .orElse(" in no repository");
-            case IMAGE -> "image " + origin.getImage().replaceFirst(":[^/]*$", "");
+            case IMAGE -> "image " + ImageNames.repository(origin.getImage());
             case SOURCE -> "source " + (origin.getSource() + 1) + " of the recipe";
             case FROM_NOT_SET -> "none";
         };

@@ -14,6 +14,7 @@ import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Names;
+import dev.rota.internal.release.ImageNames;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.time.Duration;
 import java.util.HashSet;
@@ -50,8 +51,18 @@ final class OptionRequests {
                 mixedLimit(q.getMixedLimitMs()),
                 oversight(q),
                 binding(q),
+                repository(q.getImage()),
                 new NodeSelection(nodes("--nodes", q.getNodesList()), nodes("--exclude", q.getExcludeList())),
                 q.getDeferFinalize());
+    }
+
+    private static String repository(String image) throws Refusal {
+        Requests.text("an image", image, Requests.MAX_TEXT);
+        String repository = ImageNames.repository(image);
+        if (!image.isEmpty() && !repository.matches("\\w[\\w.:/-]*")) {
+            throw usage("--image takes the name of an image, not '" + image + "'");
+        }
+        return repository;
     }
 
     /** Sorted, so that the order of the names changes no plan id or script digest. */

@@ -50,9 +50,20 @@ draft_service() {
       fi
     done
   done
-  [ -z "$forms" ] || fail "the image $2 does not fit the service $1, whose image is$forms"
+  new=$2 end="[\"',}[:space:]]|\$"
+  if [ -n "$forms" ]; then
+    ! of_repository "$old" "$2" >/dev/null || fail "the image $2 does not fit the service $1, whose image is$forms"
+    # The repository and the tag are written in different places, so they change one after the other.
+    moved=$(repository "$2")${old#"$(repository "$old")"}
+    if [ "$moved" != "$2" ]; then
+      draft_service "$1" "$moved"
+      if of_repository "$2" "$(setting "$(configuration)" "$1" image)" >/dev/null; then draft_service "$1" "$2"; fi
+      return
+    fi
+    old=$(repository "$old") new=$(repository "$2") end='[:@]'
+  fi
   while IFS= read -r file; do
-    edit "$file" "s%^([^#]*(image[\"']?:|&[^ ]+)[[:space:]]*[\"']?)$(literal "$old")([\"',}[:space:]]|\$)%\\1$2\\3%" || true
+    edit "$file" "s%^([^#]*(image[\"']?:|&[^ ]+)[[:space:]]*[\"']?)$(literal "$old")($end)%\\1$new\\3%" || true
   done <<END
 $(printf '%s\n' "$files" | tr , '\n')
 END
@@ -61,6 +72,7 @@ END
 # Drafts the edits for $reference, and sets $name to it as the files then spell it.
 draft_files() {
   before=$(configuration)
+  [ -n "${ROTA_IMAGE_RETURNS:-}" ] || permitted "$reference" "$(setting "$before" "$service" image)" >/dev/null
   services=$(sharing "$before") draft=yes
   # An operator who pins digests keeps doing so.
   case $(setting "$before" "$service" image):$digest:$reference in *@*:*@*:*@*) ;; *@*:*@*) reference=$reference@${digest#*@} ;; esac

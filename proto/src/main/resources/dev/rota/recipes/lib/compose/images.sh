@@ -1,9 +1,13 @@
 # shellcheck shell=sh disable=SC2154 # project.sh comes first
 # The releases of a service. $state/releases/KEY has one line: VERSION IMAGE-ID REFERENCE DIGEST ARTIFACT, with - for what is unknown.
+#   ROTA_IMAGE_NAMED     the repository that the operator has named for this rollout
+#   ROTA_IMAGE_RETURNS   yes in a rollback
 
 # The same for 26.07 and 26.7.0.
 key() { printf %s "$1" | sed -E 's/(^|\.)0+([0-9])/\1\2/g; s/(\.0)+$//' | tr -c 'A-Za-z0-9.-' _; }
 repository() { printf '%s\n' "$1" | sed -E 's/@.*//; s,:[^:/]*$,,'; }
+# The same for all names of a repository on Docker Hub, as in ImageNames.
+short_repository() { repository "$1" | sed -E 's,^((index\.|registry-1\.)?docker\.io/)?(library/)?,,'; }
 tag() { printf '%s\n' "$1" | sed -nE 's/@.*//; s,.*:([^:/]*)$,\1,p'; }
 # The version that each line begins with, if any.
 versions() { sed -nE 's/^v?([0-9]+(\.[0-9]+)*)([-+_].*)?$/\1/p'; }
@@ -63,29 +67,59 @@ obtain() {
   keep "$1" "$image"
 }
 
-# load FILE: sets $reference and $image. Loading moves a tag, which must not upgrade the service before its turn.
+# of_repository IMAGE REFERENCES: those of the references that are in the image's repository.
+of_repository() {
+  for candidate in $2; do [ "$(short_repository "$candidate")" != "$(short_repository "$1")" ] || echo "$candidate"; done | grep .
+}
+
+# permitted REFERENCES IMAGE: those that may replace the image. All clusters of a recipe share one catalogue.
+permitted() {
+  of_repository "${ROTA_IMAGE_NAMED:-}" "$1" || of_repository "$2" "$1" ||
+    fail "the release is the image $(echo "$1" | paste -sd ' '), but the service $service runs $2; check the cluster and the version." \
+      "If the service has moved to another repository, plan again and name it with --image"
+}
+
+# load FILE: sets $image to that of $reference. Loading moves tags, which must not upgrade this service before its turn, nor another.
 load() {
-  running=$(setting "$(configuration)" "$service" image)
-  before=$(image_id "$running") || before=''
-  loaded=$(docker load --quiet --input "$1" 2>&1) || fail "the release is not an image archive; add it with --image, or make it with 'docker save': $loaded"
-  names=$(printf '%s\n' "$loaded" | sed -n 's/^Loaded image: //p')
-  reference=$(printf '%s\n' "$names" | grep -E "(^|/)$(repository "$running" | sed 's,.*/,,'):[^:/]*\$") || reference=$names
+  tags=$(for name in $names; do if before=$(image_id "$name"); then echo "$before $name"; fi; done)
+  loaded=$(docker load --quiet --input "$1" 2>&1) || fail "cannot load the image archive: $loaded"
   image=$(image_id "$reference") || image=''
-  [ -z "$before" ] || [ -z "${running##*@*}" ] || docker tag "$before" "$running"
+  printf '%s\n' "$tags" | xargs -r -n 2 docker tag
   [ -n "$image" ] || fail "the archive must hold exactly one tagged image of the service; make it with 'docker save NAME:TAG'"
 }
 
 # stage VERSION PREVIOUS FILE SHA256: the file is an image archive, or a tar whose one entry holds NAME:TAG@DIGEST.
 stage() {
   adopt "$2"
-  if [ -z "$3" ] || [ "$(cut -d ' ' -f 5 "$state/releases/$(key "$1")" 2>/dev/null)" = "$4" ] && (obtain "$1") 2>/dev/null; then return; fi
   if [ -z "$3" ]; then
     obtain "$1"
-  elif [ "$(head -c 10 "$3" | tr -d '\0')" = rota-image ]; then
+    return
+  fi
+  kept='' artifact='' pinned=''
+  [ ! -f "$state/releases/$(key "$1")" ] || read -r _ _ kept _ artifact <"$state/releases/$(key "$1")"
+  if [ "$artifact" = "$4" ] && (obtain "$1") 2>/dev/null; then return; fi
+  if [ "$(head -c 10 "$3" | tr -d '\0')" = rota-image ]; then
     pinned=$(tar -xOf "$3" rota-image)
+    names=${pinned%@*}
+  else
+    names=$(tar -xOf "$3" manifest.json | tr -d '[:space:]' | grep -oE '"RepoTags":\["[^]]*' | cut -d '[' -f 2 | tr -d '"' | tr , '\n')
+  fi
+  all=$(configuration)
+  expected=$(setting "$all" "$service" image)
+  # A rollback returns to the repository that the service had then, whatever the catalogue has under that version now.
+  if [ -n "${ROTA_IMAGE_RETURNS:-}" ] && [ -n "$kept" ]; then
+    expected=$kept
+    if ! (permitted "$names" "$kept") >/dev/null 2>&1; then
+      obtain "$1"
+      return
+    fi
+  fi
+  [ -n "$names" ] || fail "the release is not an archive of a tagged image; add it with --image, or make it with 'docker save NAME:TAG'"
+  reference=$(permitted "$names" "$expected")
+  if [ -n "$pinned" ]; then
     digest=$(repository "$pinned")@${pinned#*@}
     pull "$digest"
-    record "$1" "$(image_id "$digest")" "${pinned%@*}" "$digest" "$4"
+    record "$1" "$(image_id "$digest")" "$reference" "$digest" "$4"
   else
     load "$3"
     record "$1" "$image" "$reference" - "$4"
