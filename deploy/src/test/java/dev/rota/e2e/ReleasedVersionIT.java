@@ -25,7 +25,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upgrades Rota itself, process by process, from a build of each release that has a rollout held. */
 @Tag("packages")
@@ -40,9 +40,8 @@ class ReleasedVersionIT {
     private Path installed;
 
     @ParameterizedTest
-    @CsvSource({"d9bb2f7, 5", "d5ecf2a9, 7"})
-    void everyMixOfVersionsWorks(String commit, int featureLevel)
-            throws IOException, InterruptedException, Unavailable {
+    @MethodSource("dev.rota.e2e.RotaPackages#releases")
+    void everyMixOfVersionsWorks(String commit) throws IOException, InterruptedException, Unavailable {
         Path released = RotaPackages.released(commit);
         linkRepository();
         for (String program : List.of("rota", "rota-agent", "rota-coordinator")) {
@@ -55,6 +54,8 @@ class ReleasedVersionIT {
             stage.product().injectFault("start", "n2", "1.1");
             apply(rota, Scene.HELD, "plan", "shop", "--to", "1.1");
             JsonObject held = rota.rollout();
+            // The first release reports no level.
+            long featureLevel = Math.max(FeatureLevel.INITIAL, Json.number(coordinators(rota), "featureLevel"));
 
             install(current, "rota-coordinator");
             restart(rota, "c1");

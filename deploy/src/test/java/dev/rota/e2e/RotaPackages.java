@@ -55,14 +55,23 @@ final class RotaPackages {
         return build(REPOSITORY, "--only", "sbom");
     }
 
+    /** The names of the released commits, oldest first. */
+    static List<String> releases() throws IOException {
+        return Files.readAllLines(REPOSITORY.resolve("deploy/lib/releases.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
+    }
+
     /** The directory of a build of a released commit. Its programs are in {@code deploy/bin}. */
     static Path released(String commit) throws IOException, InterruptedException {
         return Path.of(run(List.of(REPOSITORY.resolve("deploy/lib/released.sh").toString(), commit), 1));
     }
 
-    /** The package of a released commit, built by that commit's own script, without class-data archives. */
-    static Path releasedDeb(String commit) throws IOException, InterruptedException {
-        return build(released(commit), "--only", "deb", "--no-class-data");
+    /** The package of the last release, built by its own script, without class-data archives. */
+    static Path releasedDeb() throws IOException, InterruptedException {
+        List<String> releases = releases();
+        return build(released(releases.get(releases.size() - 1)), "--only", "deb", "--no-class-data");
     }
 
     /** The version in the name of a .deb. */

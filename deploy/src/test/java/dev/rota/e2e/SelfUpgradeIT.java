@@ -114,7 +114,9 @@ class SelfUpgradeIT {
     @Tag("soak")
     void upgradesThreeCoordinatorsAndTheAgentsWhileTheProductServes()
             throws IOException, InterruptedException, ExecutionException {
-        install(RotaPackages.releasedDeb("d5ecf2a9"), List.of("h1", "h2", "h3"), List.of("h3", "n1"));
+        Path released = RotaPackages.releasedDeb();
+        String previous = RotaPackages.version(released);
+        install(released, List.of("h1", "h2", "h3"), List.of("h3", "n1"));
         Path deb = RotaPackages.deb();
         String version = RotaPackages.version(deb);
         Map<String, JsonObject> stored = storeState();
@@ -122,7 +124,7 @@ class SelfUpgradeIT {
         String plan = rota("self-upgrade --package " + RotaPackages.share(hosts(), deb))
                 .orThrow("self-upgrade");
         List<String> order = Pattern.compile(
-                        "(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +1\\.0\\.0 +" + Pattern.quote(version) + "$")
+                        "(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +" + Pattern.quote(previous) + " +" + Pattern.quote(version) + "$")
                 .matcher(plan)
                 .results()
                 .map(row -> row.group(1))
@@ -137,7 +139,7 @@ class SelfUpgradeIT {
         assertThat(held.exit()).as(held.output()).isEqualTo(7);
         assertThat(held.output()).contains(order.get(0) + " failed to install", "rota-coordinator.service");
         for (String host : order.subList(1, 4)) {
-            assertThat(packageVersion(host)).as(host).startsWith("1.0.0");
+            assertThat(packageVersion(host)).as(host).startsWith(previous);
         }
 
         hosts().sh(order.get(0), "rm \"$1\"; systemctl daemon-reload", fault);

@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.spi.ToolProvider;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Code and recipes written against a release keep working. Never regenerate the files read here. */
 class ReleasedContractTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
+    private static final Path CLASSES = Path.of("target/classes");
+
+    /** Public classes that the next release adds on purpose. Each becomes a promise that cannot be withdrawn. */
+    private static final List<String> ADDED = List.of();
 
     static List<String> releases() throws IOException {
         return Files.readAllLines(Path.of("../deploy/lib/releases.txt")).stream()
@@ -65,19 +65,31 @@ class ReleasedContractTest {
 
     /** The file lists each public class, followed by its members as {@code javap -protected} printed them. */
     @ParameterizedTest
-    @ValueSource(strings = {"d9bb2f7", "d5ecf2a9"})
+    @MethodSource("releases")
     void everyPublicSignatureStillExists(String release) throws IOException {
         List<String> classes = List.of(
                 Files.readString(RELEASED.resolve(release + "/contract.txt")).split("\n(?=\\S)"));
 
         assertThat(classes).hasSizeGreaterThan(50).allSatisfy(released -> {
             String name = released.lines().findFirst().orElseThrow();
-            List<String> current = signatures(name);
+            List<String> current = ContractRecorder.signatures(CLASSES, name);
             assertThat(current).as("%s is public", name).anyMatch(line -> line.startsWith("public "));
             assertThat(released.lines().skip(1).filter(member -> !current.contains(member)))
                     .as("members missing from %s", name)
                     .isEmpty();
         });
+    }
+
+    @Test
+    void noClassBecomesPublicUnlisted() throws IOException, ClassNotFoundException {
+        String last = releases().get(releases().size() - 1);
+        List<String> released = Files.readAllLines(RELEASED.resolve(last + "/contract.txt"));
+
+        assertThat(ContractRecorder.publicClasses(CLASSES))
+                .contains(Recipe.class.getName())
+                .filteredOn(name -> !released.contains(name) && !ADDED.contains(name))
+                .as("new public classes: make them package-private, or move them to an internal package")
+                .isEmpty();
     }
 
     @Test
@@ -90,15 +102,5 @@ class ReleasedContractTest {
 
         assertThat(Recipes.isBuiltIn(recipe)).isFalse();
         assertThat(recipe.digest()).isEqualTo("5b51574d76f8b81326a0d38a777980a9d9a940a27854614387412e5bca5576c8");
-    }
-
-    private static List<String> signatures(String className) {
-        StringWriter text = new StringWriter();
-        PrintWriter out = new PrintWriter(text);
-        ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-protected", "-cp", "target/classes", className);
-        return text.toString()
-                .replaceAll("(final|abstract|default|synchronized) ", "")
-                .lines()
-                .toList();
     }
 }

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code -Dgolden.rewrite=true} stores descriptors that have more than the stored ones, never such as break a rule. */
 class CompatibilityTest {
@@ -46,13 +48,14 @@ class CompatibilityTest {
     }
 
     /** The archive holds the golden descriptors of that commit, and is never rewritten. */
-    @Test
-    void theContractsOfTheLastReleaseStillHold() throws IOException {
+    @ParameterizedTest
+    @MethodSource("dev.rota.contract.ReleasedContractTest#releases")
+    void theContractsOfAReleaseStillHold(String release) throws IOException {
         List<FileDescriptor> current = WireFiles.all();
         try (FileSystem zip =
-                        FileSystems.newFileSystem(Path.of("src/test/resources/released/d5ecf2a9/descriptors.zip"));
+                        FileSystems.newFileSystem(Path.of("src/test/resources/released", release, "descriptors.zip"));
                 Stream<Path> files = Files.list(zip.getPath("/"))) {
-            assertThat(files).hasSize(19).allSatisfy(stored -> {
+            assertThat(files).isNotEmpty().allSatisfy(stored -> {
                 FileDescriptorProto released = GoldenDescriptors.read(stored);
                 assertThat(current)
                         .filteredOn(file -> file.getName().equals(released.getName()))

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.contract.RecipeLoader;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
@@ -16,27 +15,30 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** This agent takes over the data directory of a released one. The README beside the recordings describes their steps. */
 @ParameterizedClass
-@CsvSource({"d9bb2f7, 2026-12-26T18:52:34Z, false", "d5ecf2a9, 2026-12-26T19:00:12Z, true"})
+@MethodSource("releases")
 class ReleasedJobsTest {
+    private static final Path RECORDINGS = Path.of("src/test/resources/released");
+
     private final Scene scene;
     private final JobManager jobs;
     private final boolean tokens;
 
-    ReleasedJobsTest(String release, Instant killed, boolean tokens, @TempDir Path root) throws IOException {
-        this.tokens = tokens;
-        try (ZipInputStream zip =
-                new ZipInputStream(Files.newInputStream(Path.of("src/test/resources/released", release + ".zip")))) {
+    ReleasedJobsTest(String release, @TempDir Path root) throws IOException {
+        tokens = !release.equals("d9bb2f7");
+        Instant killed = Instant.parse(
+                Files.readString(RECORDINGS.resolve(release + ".time")).strip());
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(RECORDINGS.resolve(release + ".zip")))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.isDirectory()) {
                     Files.createDirectories(root.resolve(entry.getName()));
@@ -45,16 +47,20 @@ class ReleasedJobsTest {
                 }
             }
         }
-        scene = new Scene(
-                root,
-                RecipeLoader.load(Files.readString(root.resolve("files.yaml")), "files.yaml"),
-                Map.of("root", root.toString()));
+        scene = JobRecorder.scene(root);
         // The unfinished step keeps its deadline.
         scene.clock = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), killed));
         Files.createFile(root.resolve("ready"));
         jobs = scene.jobs();
         jobs.resume();
         await().until(() -> !scene.results.isEmpty());
+    }
+
+    static List<String> releases() throws IOException {
+        return Files.readAllLines(Path.of("../deploy/lib/releases.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
     }
 
     @AfterEach
@@ -101,12 +107,8 @@ class ReleasedJobsTest {
     }
 
     private RunStep.Builder order(String phase) {
-        RunStep.Builder order = scene.order(phase).toBuilder()
-                .setTerm(3)
-                .setToken(tokens ? "token of " + phase : "")
-                .putAllValues(Map.of("rollout.id", "chat-7", "hop.id", "chat-7.1", "release.previous", "1.0"));
-        order.getIdBuilder().setRolloutId("chat-7");
-        return order;
+        RunStep.Builder order = JobRecorder.order(scene, phase);
+        return tokens ? order : order.clearToken();
     }
 
     private StepResult answer(RunStep.Builder order) {

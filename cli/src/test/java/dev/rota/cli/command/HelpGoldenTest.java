@@ -45,7 +45,12 @@ class HelpGoldenTest {
     /** Each line has a command, a colon and its options; {@code =} marks one that takes a value. Never regenerate the file. */
     @Test
     void everyReleasedCommandAndOptionStillExists() throws IOException {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/d5ecf2a9/commands.txt"));
+        List<String> released = new ArrayList<>();
+        try (Stream<Path> releases = Files.list(Path.of("src/test/resources/released"))) {
+            for (Path release : releases.toList()) {
+                released.addAll(Files.readAllLines(release.resolve("commands.txt")));
+            }
+        }
         CommandLine root = root();
 
         assertThat(released).hasSizeGreaterThan(80).allSatisfy(line -> {
@@ -55,9 +60,7 @@ class HelpGoldenTest {
                 assertThat(command.getSubcommands()).containsKey(word);
                 command = Objects.requireNonNull(command.getSubcommands().get(word));
             }
-            assertThat(command.getCommandSpec().optionsMap().entrySet())
-                    .map(option -> option.getKey() + (option.getValue().arity().max() > 0 ? "=" : ""))
-                    .contains(parts[1].split(" ", -1));
+            assertThat(CommandRecorder.options(command)).contains(parts[1].split(" ", -1));
         });
     }
 

@@ -17,6 +17,7 @@ import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.fixture.Recordings;
 import dev.rota.coordinator.http.HttpListener;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.JournalException;
@@ -312,12 +313,14 @@ class MetricsTest {
                 .toList();
 
         assertThat(documented).containsExactlyInAnyOrderElementsOf(exported);
-        assertThat(Files.readAllLines(Path.of("src/test/resources/released/d5ecf2a9/metrics.txt")))
-                .as("released metrics")
-                .isNotEmpty()
-                .map(line -> line.split(" ", -1))
-                .map(words -> row(words[0], words[1], Stream.of(words).skip(2)))
-                .isSubsetOf(exported);
+        for (Path released : Recordings.named("metrics.txt")) {
+            assertThat(Files.readAllLines(released))
+                    .as("released metrics")
+                    .isNotEmpty()
+                    .map(line -> line.split(" ", -1))
+                    .map(words -> row(words[0], words[1], Stream.of(words).skip(2)))
+                    .isSubsetOf(exported);
+        }
     }
 
     @Test

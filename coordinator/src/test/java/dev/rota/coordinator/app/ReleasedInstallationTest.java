@@ -9,6 +9,7 @@ import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.codec.SnapshotCodec;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.fixture.Recordings;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Registry;
@@ -35,37 +36,35 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * This coordinator takes over the data directory and the backup of release d5ecf2a9. The README beside the recording has its history.
+ * This coordinator takes over the data directory and the backup of each release, as {@code deploy/release/installation.sh} leaves them.
  * The clock is fixed, because the recorded certificates expire.
  */
+@ParameterizedClass
+@MethodSource("recordings")
 class ReleasedInstallationTest {
-    private static final Instant RECORDED = Instant.parse("2026-12-26T19:10:00Z");
     private static final Identity ADA = new Identity.Operator("ada", Role.ADMIN);
     private static final String HELD = "chat-2";
     private static final String WAITING = "wiki-3";
 
-    @TempDir
-    private Path directory;
-
+    private final Path directory;
+    private final Instant opening;
     private final ResourceStack resources = new ResourceStack();
     private final CoordinatorTest.Relay relay = new CoordinatorTest.Relay();
-    private volatile Instant now = RECORDED;
+    private volatile Instant now;
 
     private record Site(Coordinator coordinator, OperatorApi api, Path data, String recipeDigest) {
         String status(String rollout) {
@@ -82,20 +81,16 @@ class ReleasedInstallationTest {
         }
     }
 
-    @BeforeEach
-    void unpack() throws IOException {
-        Path archive = Path.of("src/test/resources/released/d5ecf2a9/installation.zip");
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (entry.isDirectory()) {
-                    Files.createDirectories(directory.resolve(entry.getName()));
-                } else {
-                    Path file = directory.resolve(entry.getName());
-                    Files.copy(zip, file);
-                    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-                }
-            }
-        }
+    ReleasedInstallationTest(Path archive, @TempDir Path directory) throws IOException {
+        this.directory = directory;
+        Recordings.unpack(archive, directory);
+        List<String> times = Files.readAllLines(archive.resolveSibling("times.txt"));
+        now = Instant.parse(times.get(0));
+        opening = Instant.parse(times.get(1));
+    }
+
+    static List<Path> recordings() throws IOException {
+        return Recordings.named("installation.zip");
     }
 
     @AfterEach
@@ -194,7 +189,7 @@ class ReleasedInstallationTest {
         await().atMost(Installation.PATIENCE).until(() -> site.status(WAITING), "waiting"::equals);
         assertThat(agents.ran()).noneMatch(step -> step.contains("stop"));
 
-        now = Instant.parse("2027-01-03T02:00:00Z");
+        now = opening;
 
         await().atMost(Installation.PATIENCE).until(() -> site.status(WAITING), "succeeded"::equals);
         assertThat(List.of("w1", "w2")).map(agents::version).containsOnly("2.0");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Recordings;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
@@ -52,21 +53,22 @@ class ReplayTest {
 
     @TestFactory
     List<DynamicTest> releasedHistoriesGiveTheReleasedState() throws IOException {
-        return histories(System.getProperty("replay.recordings", "src/test/resources/released/d9bb2f7/simulated.zip"));
-    }
-
-    @TestFactory
-    List<DynamicTest> historiesOfFormats6And7GiveTheReleasedState() throws IOException {
-        return histories("src/test/resources/released/d5ecf2a9/simulated.zip");
-    }
-
-    private static List<DynamicTest> histories(String archive) throws IOException {
+        String other = System.getProperty("replay.recordings");
         List<DynamicTest> tests = new ArrayList<>();
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(Path.of(archive)))) {
+        for (Path archive : other == null ? Recordings.named("simulated.zip") : List.of(Path.of(other))) {
+            tests.addAll(histories(archive));
+        }
+        return tests;
+    }
+
+    private static List<DynamicTest> histories(Path archive) throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 List<byte[]> parts = lengthPrefixed(zip.readAllBytes());
                 tests.add(DynamicTest.dynamicTest(
-                        entry.getName(), () -> replaysTo(parts.get(0), parts.subList(1, parts.size()))));
+                        archive + " " + entry.getName(),
+                        () -> replaysTo(parts.get(0), parts.subList(1, parts.size()))));
             }
         }
         assertThat(tests).isNotEmpty();

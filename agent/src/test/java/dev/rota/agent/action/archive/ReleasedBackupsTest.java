@@ -9,13 +9,17 @@ import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.file.Digests;
 import dev.rota.contract.Work;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backups that released agents made of one tree. That of d9bb2f7 made one with and one without a UTF-8 locale. */
 class ReleasedBackupsTest {
@@ -24,25 +28,33 @@ class ReleasedBackupsTest {
     @TempDir
     Path dir;
 
-    private Map<String, String> verify(String name) throws ActionFailure, IOException, InterruptedException {
+    private Map<String, String> verify(Path file) throws ActionFailure, IOException, InterruptedException {
         return new BackupVerifier(dir)
-                .verify(FIXTURES, Digests.of(FIXTURES.resolve(name)), new Progress(Clock.systemUTC(), sample -> {}));
+                .verify(file.resolveSibling(""), Digests.of(file), new Progress(Clock.systemUTC(), sample -> {}));
     }
 
     /** A recipe that names zstd also restores a gzip backup. */
     @ParameterizedTest
-    @CsvSource({"d9bb2f7, gz", "d5ecf2a9, zst"})
-    void isVerifiedAndRestored(String release, String compression)
+    @MethodSource("dev.rota.agent.job.ReleasedJobsTest#releases")
+    void isVerifiedAndRestored(String release, @TempDir Path backup)
             throws ActionFailure, IOException, InterruptedException {
-        assertThat(verify(release + "-intact.tar." + compression)).containsEntry("backup.files", "3");
-        new Bench(dir).perform(new Work.Restore(FIXTURES + "/" + release + "-intact.tar.zst", "${root}"));
+        try (FileSystem zip = FileSystems.newFileSystem(Path.of("src/test/resources/released", release + ".zip"));
+                Stream<Path> files = Files.list(zip.getPath("data/backups/chat-7.1/n1"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, backup.resolve(String.valueOf(file.getFileName())));
+            }
+        }
+        assertThat(verify(backup.resolve(release.equals("d9bb2f7") ? "backup.tar.gz" : "backup.tar.zst")))
+                .containsEntry("backup.files", "3");
+        new Bench(dir).perform(new Work.Restore(backup + "/backup.tar.zst", "${root}"));
         assertThat(Shell.run(dir, "cd data; cat link nnn* 'back\\slash'; stat -c %a M\303\274ller.txt; readlink slash"))
                 .isEqualTo("hello\nlong\nb\n640\nempty/\n");
     }
 
     @Test
     void aGarbledBackupIsNeitherVerifiedNorRestored() {
-        assertThatThrownBy(() -> verify("d9bb2f7-garbled.tar.gz")).hasMessageContaining("an older agent garbled");
+        assertThatThrownBy(() -> verify(FIXTURES.resolve("d9bb2f7-garbled.tar.gz")))
+                .hasMessageContaining("an older agent garbled");
         assertThatThrownBy(
                         () -> new Bench(dir).perform(new Work.Restore(FIXTURES + "/d9bb2f7-garbled.tar.gz", "${root}")))
                 .hasMessageContaining("an older agent garbled");

@@ -12,6 +12,7 @@ import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.fixture.Recordings;
 import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
 import dev.rota.coordinator.port.release.ReleaseSources.Offer;
@@ -146,6 +147,25 @@ class PublishedReleasesTest {
     private Listing github(String... architectures) throws IOException {
         return sources.list(
                 settings(""), recipe, ReleaseOrigin.newBuilder().setSource(0).build(), Set.of(architectures));
+    }
+
+    @Test
+    void theMirrorThatEachReleaseReadIsStillRead(@TempDir Path unpacked) throws IOException {
+        for (Path archive : Recordings.named("mirror.zip")) {
+            Path root = Files.createTempDirectory(unpacked, "release");
+            Recordings.unpack(archive, root);
+            ReleaseSettings settings = settings("mirror: " + root.resolve("mirror"));
+
+            var offers = sources.mirrored(settings, recipe).orElseThrow().offers();
+
+            assertThat(offers)
+                    .map(offer -> offer.version() + " "
+                            + offer.artifact().store().artifact().fileName())
+                    .containsExactly("1.0 shop-1.0.tar.gz", "2.0 shop-2.0.tar.gz", "3.0 shop.bin");
+            assertThat(offers.get(1).published()).hasValue(Instant.parse("2024-12-06T00:00:00Z"));
+            assertThat(sources.notes(settings, recipe, List.of(offers.get(1).version()), missing -> {}))
+                    .hasSize(1);
+        }
     }
 
     @ParameterizedTest
