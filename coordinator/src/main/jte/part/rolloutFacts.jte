@@ -1,3 +1,4 @@
+@import dev.rota.contract.Text
 @import dev.rota.coordinator.web.view.Incidents
 @import dev.rota.wire.operator.v1.Rollout
 @import static dev.rota.coordinator.web.view.Formats.*
@@ -8,6 +9,12 @@
 @if(rollout.hasRollback())
   @template.part.fact(name = "Rollback by " + rollout.getRollback().getBy(), value = rollout.getRollback().getWhy())
 @endif
+@for(var kept : rollout.getReplacedList())
+  @template.part.fact(name = "Replaced data on " + kept.getNode(), value = kept.getPath() + " (" + Text.size(kept.getSizeBytes()) + ", kept until " + time(kept.getKeepUntil()) + ")")
+@endfor
+@for(var note : rollout.getRestoreNotesList())
+  @template.part.fact(name = "Restore", value = note)
+@endfor
 @template.part.fact(name = "Two versions since", value = rollout.hasMixedSince() ? time(rollout.getMixedSince()) : "")
 @template.part.fact(name = "Not changed", value = String.join(", ", rollout.getRemainingList()))
 @for(var amendment : rollout.getAmendmentsList())

@@ -29,8 +29,11 @@ public final class FeatureLevel {
     /** The first level that stores the rejection of a plan. */
     public static final int REJECTIONS = 8;
 
+    /** The first level that stores the steps which read a backup and save the current data before a restore. */
+    public static final int GUARDED_RESTORES = 9;
+
     /** The highest level that this version supports. */
-    public static final int SUPPORTED = DATA_RECORD;
+    public static final int SUPPORTED = GUARDED_RESTORES;
 
     private FeatureLevel() {}
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.explain;
 
+import dev.rota.coordinator.rollout.cluster.BackupWaiver;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
@@ -50,16 +51,28 @@ public final class HoldAnswers {
                                 || NodeRollbackSteps.obstacle(s, n).isEmpty());
         if (back) {
             answers.add(new Answer(
-                    "rollback", backwards(s, stuck) + andTheOthers(s, false), "rota rollouts rollback " + id));
+                    "rollback", backwards(s, stuck) + andTheOthers(s, false) + loss(s, stuck), "rota rollouts rollback " + id));
             if (!othersToGoBack(s).isEmpty()
                     && !alreadyAll(s)
                     && !othersAreDown(s, stuck)
                     && s.hop().rollbackPath().obstacle().isEmpty()) {
                 answers.add(new Answer(
                         "rollback-all",
-                        backTo(s, stuck) + andTheOthers(s, true),
+                        backTo(s, stuck) + andTheOthers(s, true) + loss(s, stuck),
                         "rota rollouts rollback " + id + " --all"));
             }
+        }
+        List<String> unsaved = BackupWaiver.blocked(s).stream()
+                .filter(n -> BackupWaiver.atBackup(s, n))
+                .toList();
+        if (!unsaved.isEmpty()) {
+            answers.add(new Answer(
+                    "retry-no-backup",
+                    "continue without this backup; the restore "
+                            + (s.plan().options().restores().backsUp()
+                                    ? "may then destroy the current data of " + NameLists.text(unsaved) + ", so copy it yourself first"
+                                    : "still moves the data that it replaces aside"),
+                    "rota rollouts retry " + id + " --no-backup"));
         }
         boolean skippable = !stuck.isEmpty()
                 && stuck.entrySet().stream().allMatch(e -> SkipRules.helps(s, e.getKey(), e.getValue()));
@@ -103,6 +116,16 @@ public final class HoldAnswers {
                         ? "leave " + n + " unchanged"
                         : "roll " + n + " back to " + before(s, n))
                 .collect(Collectors.joining("; "));
+    }
+
+    /** The writes that a rollback takes out of service. Whether peers have a copy is not known. */
+    private static String loss(RolloutState s, SortedMap<String, Stuck> stuck) {
+        return stuck.keySet().stream()
+                .filter(n -> NodeRollbackSteps.wouldRestore(s, n))
+                .flatMap(n -> s.backupOf(n).stream())
+                .map(backup -> ". In the restore, " + backup.node() + " loses what was written to it since "
+                        + backup.finishedAt() + "; " + s.restores(backup.node()).effect())
+                .collect(Collectors.joining());
     }
 
     /** Names the release or modules that a node had before its turn. */

@@ -675,7 +675,7 @@ public final class RolloutHistory {
     private SortedMap<String, RollbackSource.Backup> backups(PlannedHop hop) {
         SortedMap<String, RollbackSource.Backup> all = new TreeMap<>();
         ended(hop)
-                .filter(r -> r.phase() == Phase.BACKUP && r.outcome() == StepReport.Outcome.DONE)
+                .filter(StepRecord::madeBackup)
                 .forEach(r -> r.backup()
                         .ifPresent(b -> all.put(
                                 r.node(), new RollbackSource.Backup(b.sha256(), r.finishedAt(), b.sizeBytes()))));

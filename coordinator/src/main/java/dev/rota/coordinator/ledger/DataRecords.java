@@ -118,7 +118,7 @@ public final class DataRecords {
                 boolean done = step.outcome() == StepReport.Outcome.DONE;
                 effects.step(step.batch(), step.node(), step.phase(), step.back(), done);
                 step.backup()
-                        .filter(b -> done && step.phase() == Phase.BACKUP)
+                        .filter(b -> step.madeBackup())
                         .ifPresent(b -> effects.backup(
                                 step.batch(),
                                 step.node(),

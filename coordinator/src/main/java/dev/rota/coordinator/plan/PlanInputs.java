@@ -81,6 +81,14 @@ public record PlanInputs(
         return releases.stream().filter(r -> r.version().equals(version)).findFirst();
     }
 
+    /** Whether the survey proves that a recorded backup is no longer on its node. */
+    public boolean deleted(String node, String hop, RollbackSource.Backup backup) {
+        return Optional.ofNullable(observations.get(node))
+                .flatMap(NodeObservation::survey)
+                .filter(survey -> survey.lacksBackup(hop, backup.sha256()))
+                .isPresent();
+    }
+
     /** What the nodes report about their installations. */
     public ClusterSurvey survey() {
         return new ClusterSurvey(cluster.nodeNames(), observations);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
@@ -50,6 +51,9 @@ public final class RecipeChange {
         if (!recipe.availability().okToStop().isEmpty() && !plan.safeguards().okToStop() && plan.maxUnavailable() > 1) {
             return Optional.of("it adds 'ok_to_stop', and the plan takes nodes out in parallel");
         }
+        if (plan.options().restores() == RestorePolicy.MOVE_ASIDE && RestorePolicy.of(recipe).backsUp()) {
+            return Optional.of("its restore no longer keeps what it replaces in ${replaced.dir}, as the plan promises");
+        }
         return steps(batch)
                 .filter(step -> step.acts()
                         && plan.safeguards().neighbours().stream()
@@ -86,7 +90,9 @@ public final class RecipeChange {
                 plan.safeguards().absent(),
                 plan.safeguards().groups(),
                 plan.safeguards().neighbours());
-        return plan.withRecipe(recipe.digest(), batches, plan.options().gate().applyTo(gate), safeguards);
+        RestorePolicy restores = plan.options().restores();
+        return plan.withRecipe(recipe.digest(), batches, plan.options().gate().applyTo(gate), safeguards)
+                .withOptions(plan.options().withRestores(restores.keeps() ? RestorePolicy.of(recipe) : restores));
     }
 
     private Lane adapted(Lane lane) {
@@ -94,6 +100,7 @@ public final class RecipeChange {
                 lane.node(),
                 lane.steps().stream()
                         .map(step -> spec(step)
+                                .filter(s -> !step.isBackupCheck())
                                 .map(s -> new PlannedStep(
                                         step.phase(),
                                         s.on(),

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service;
 
+import java.util.stream.Stream;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
@@ -62,6 +63,16 @@ public final class BackupService {
                 problems.add("the agent of " + node + " did not report its backups");
             } else {
                 list.getBackupsList().forEach(b -> all.addBackups(view(cluster, b)));
+                Stream.concat(
+                                list.getReplacedList().stream(),
+                                list.getBackupsList().stream().filter(b -> b.hasKeepUntil() && b.getProblem().isEmpty()))
+                        .forEach(b -> all.addReplacedBuilder()
+                                .setCluster(cluster)
+                                .setNode(node)
+                                .setRollout(b.getRollout())
+                                .setPath(b.getPath())
+                                .setSizeBytes(b.getSizeBytes())
+                                .setKeepUntil(b.getKeepUntil()));
                 list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
             }
         });

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import java.util.Set;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.rollout.state.Event;
@@ -123,6 +124,12 @@ public final class RolloutService {
                 default ->
                     throw usage("a control must be given: pause, resume, abort, retry, rollback, skip or confirm");
             };
+            if (q.getNoBackup()) {
+                if (!Set.of(Event.Control.RETRY, Event.Control.ROLLBACK, Event.Control.ROLLBACK_ALL).contains(control)) {
+                    throw usage("--no-backup goes only with retry and rollback");
+                }
+                return gate.respond(rollouts.controlWithoutBackup(q.getRequestId(), q.getRollout(), control, by), this::view);
+            }
             return gate.respond(rollouts.control(q.getRequestId(), q.getRollout(), control, by), this::view);
         });
     }

@@ -130,7 +130,7 @@ class JournalStateTest {
 
     @Test
     void aRecordAboveTheLevelIsAnError() {
-        assertThatThrownBy(() -> initial.apply(record(raised, C1))).hasMessage("it has format 8 at feature level 5");
+        assertThatThrownBy(() -> initial.apply(record(raised, C1))).hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 5");
         assertThatThrownBy(() -> raised.apply(
                         OutcomeRecord.newBuilder().setFormat(9).build().toByteArray()))
                 .hasMessage("journal entry of format 9, this version reads up to 8");

@@ -12,7 +12,7 @@ final class DataLossOptions {
 
     @Option(
             names = "--no-backup",
-            description = "Do not back up the current data before restoring; it will be lost. Use this if the product"
+            description = "Do not keep the data that the restore replaces; it will be lost. Use this if the product"
                     + " can no longer make a backup.")
     boolean noBackup;
 }

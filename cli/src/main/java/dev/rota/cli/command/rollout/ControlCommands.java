@@ -138,7 +138,7 @@ public final class ControlCommands {
             header = "Retry the failed step.",
             description = "Retry the step at which a rollout is held.",
             footer = "  rota rollouts retry chat")
-    public static final class Retry extends Control {
+    public static final class Retry extends RestoringControl {
         public Retry() {
             super(RolloutControl.ROLLOUT_CONTROL_RETRY);
         }
@@ -152,7 +152,7 @@ public final class ControlCommands {
                     + " is given. If the rollback itself is held, continue it. 'rota why' shows whether a rollback is"
                     + " possible, and its steps.",
             footer = {"  rota rollouts rollback chat", "  rota rollouts rollback chat --all"})
-    public static final class Rollback extends Control {
+    public static final class Rollback extends RestoringControl {
         @Option(
                 names = "--all",
                 description = "Also roll back the nodes upgraded earlier, one at a time, in reverse order.")
@@ -269,6 +269,22 @@ public final class ControlCommands {
             request.setRequestId(context().requestId()).setRollout(name());
             var rollout = client.call(OperatorGrpc.getControlRolloutMethod(), request.build());
             return context().show(client, rollout, RolloutView::acknowledged);
+        }
+    }
+
+    private abstract static class RestoringControl extends Control {
+        @Option(
+                names = "--no-backup",
+                description = "Do not keep the data that a restore replaces on the held node; it will be lost.")
+        boolean noBackup;
+
+        RestoringControl(RolloutControl control) {
+            super(control);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            return send(client, ControlRolloutRequest.newBuilder().setControl(control()).setNoBackup(noBackup));
         }
     }
 

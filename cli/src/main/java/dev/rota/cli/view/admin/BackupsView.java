@@ -1,5 +1,7 @@
 package dev.rota.cli.view.admin;
 
+import java.util.List;
+import dev.rota.cli.view.rollout.ReplacedDataView;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Cell;
@@ -45,6 +47,7 @@ public final class BackupsView {
                             Cell.of(b.getPath())));
             text.table(0, table);
         }
+        ReplacedDataView.add(backups.getReplacedList(), List.of(), text);
         if (backups.getProblemsCount() > 0) {
             text.heading("Problems");
             backups.getProblemsList().forEach(problem -> text.paragraph(2, TextWidth.printable(problem)));

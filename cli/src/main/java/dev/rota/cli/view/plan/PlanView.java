@@ -74,6 +74,7 @@ public final class PlanView {
                     .field("smoke tests", PlanSummary.smokeTests(plan))
                     .field("on failure", PlanSummary.failure(plan));
             text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))
+                    .field("restore", plan.getReplacedData())
                     .field("evidence", PlanSummary.evidence(plan));
             SafeguardsView.addFinalize(plan, text);
         }

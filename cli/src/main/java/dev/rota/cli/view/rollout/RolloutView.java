@@ -41,6 +41,7 @@ public final class RolloutView {
         addAcceptedFailures(rollout, text);
         addProbe(rollout, text);
         addPhases(rollout, text);
+        ReplacedDataView.add(rollout.getReplacedList(), rollout.getRestoreNotesList(), text);
         if (rollout.hasHold()) {
             text.line("");
             HoldView.add(rollout.getHold(), text);
@@ -59,6 +60,7 @@ public final class RolloutView {
         addAcceptedFailures(rollout, text);
         addProbe(rollout, text);
         addPhases(rollout, text);
+        ReplacedDataView.add(rollout.getReplacedList(), rollout.getRestoreNotesList(), text);
         OutcomeView.add(rollout, text);
         return text.toString();
     }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.codec.domain;
 
+import java.util.Set;
+import dev.rota.coordinator.domain.inventory.BackupInventory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
@@ -82,7 +84,10 @@ public final class ObservationCodec {
                 o.getRollbackVersionsList().stream()
                         .flatMap(v -> Version.tryParse(v).stream())
                         .toList(),
-                Version.tryParse(o.getInstalledVersion())));
+                Version.tryParse(o.getInstalledVersion()),
+                Optional.of(o.getBackups())
+                        .filter(b -> o.hasBackups())
+                        .map(b -> new BackupInventory(Set.copyOf(b.getArchivesList()), b.getComplete()))));
     }
 
     /**

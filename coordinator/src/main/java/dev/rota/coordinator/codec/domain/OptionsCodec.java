@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -96,7 +97,8 @@ final class OptionsCodec {
         return b.addAllOnlyNodes(p.selection().only())
                 .setImage(p.image())
                 .addAllExcludedNodes(p.selection().excluded())
-                .setDeferFinalize(p.deferFinalize());
+                .setDeferFinalize(p.deferFinalize())
+                .setRestorePolicy(p.restores().guarded() ? p.restores().name() : "");
     }
 
     static RolloutOptions decode(PlanRecord r) {
@@ -128,7 +130,8 @@ final class OptionsCodec {
                 p.hasBinding() ? Optional.of(CalendarCodec.decode(p.getBinding())) : Optional.empty(),
                 p.getImage(),
                 new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
-                p.getDeferFinalize());
+                p.getDeferFinalize(),
+                p.getRestorePolicy().isEmpty() ? RestorePolicy.UNGUARDED : RestorePolicy.valueOf(p.getRestorePolicy()));
     }
 
     static Turns decode(TurnsRecord r) {

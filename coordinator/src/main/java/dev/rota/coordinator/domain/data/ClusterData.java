@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.data;
 
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.contract.Version;
 import java.time.Instant;
 import java.util.Collections;
@@ -58,6 +59,15 @@ public record ClusterData(
     /** The state of a node's own data. */
     public Optional<DataState> node(String name) {
         return Optional.ofNullable(nodes.get(name));
+    }
+
+    /** The hop that made the backup which a node restores. An upgrade that was split or repeated has its backups in several rollouts. */
+    public String backupHop(RollbackSource source, String node) {
+        return backups.stream()
+                .filter(b -> b.node().equals(node) && b.file().equals(source.restored().get(node)))
+                .map(RecordedBackup::hop)
+                .reduce((earlier, later) -> later)
+                .orElse(source.hopId());
     }
 
     /** The finalize phase that has not completed yet. */

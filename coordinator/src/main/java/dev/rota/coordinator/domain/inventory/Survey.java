@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param rollbackObstacle why the running release could not be installed again; empty when it could
  * @param rollbackVersions releases the node can install from its own disk
  * @param installed the release on the node's disk, if the agent can tell
+ * @param backups empty from an agent that cannot guard a restore
  */
 public record Survey(
         Map<String, String> facts,
@@ -23,10 +24,21 @@ public record Survey(
         String error,
         String rollbackObstacle,
         List<Version> rollbackVersions,
-        Optional<Version> installed) {
+        Optional<Version> installed,
+        Optional<BackupInventory> backups) {
     public Survey {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
         warnings = List.copyOf(warnings);
         rollbackVersions = List.copyOf(rollbackVersions);
+    }
+
+    /** The survey of an agent that does not report its backups. */
+    public Survey(Map<String, String> facts, List<String> warnings, String error, String rollbackObstacle, List<Version> rollbackVersions, Optional<Version> installed) {
+        this(facts, warnings, error, rollbackObstacle, rollbackVersions, installed, Optional.empty());
+    }
+
+    /** Whether a backup is proven to be gone from the node's disk. */
+    public boolean lacksBackup(String hop, String sha256) {
+        return backups.filter(found -> found.lacks(hop, sha256)).isPresent();
     }
 }

@@ -271,6 +271,15 @@ public record Plan(
             return new PlannedStep(phase, on, within, true, estimate, false, true);
         }
 
+        /** Creates the step that only reads the backup which this restore step needs. */
+        public PlannedStep backupCheck() {
+            return new PlannedStep(Phase.CHECK, On.SELF, within, false, Optional.empty(), back);
+        }
+
+        public boolean isBackupCheck() {
+            return phase == Phase.CHECK && !acts;
+        }
+
         /** Returns the same phase as a rollback step. */
         public PlannedStep forRollback() {
             return new PlannedStep(phase, on, within, acts, estimate, true);

@@ -23,6 +23,7 @@ import org.immutables.value.Value;
  * @param image the image repository to which a Compose service may move; empty if none was named
  * @param selection the nodes to work on
  * @param deferFinalize leave the last finalize phase to {@code rota rollouts finalize}
+ * @param restores set at planning
  */
 @Value.Builder
 public record RolloutOptions(
@@ -37,7 +38,8 @@ public record RolloutOptions(
         Optional<WindowBinding> binding,
         String image,
         NodeSelection selection,
-        boolean deferFinalize)
+        boolean deferFinalize,
+        RestorePolicy restores)
         implements WithRolloutOptions {
     /** The default, and longest, mixed-version limit. */
     public static final Duration DEFAULT_MIXED_LIMIT = Duration.ofHours(24);
@@ -58,7 +60,8 @@ public record RolloutOptions(
             Optional.empty(),
             "",
             NodeSelection.ALL,
-            false);
+            false,
+            RestorePolicy.UNGUARDED);
 
     /** Health gate settings that replace the recipe's where present. */
     public record GateOverrides(

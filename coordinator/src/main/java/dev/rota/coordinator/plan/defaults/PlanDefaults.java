@@ -68,7 +68,8 @@ public record PlanDefaults(
                 o.binding(),
                 o.image(),
                 o.selection(),
-                deferFinalize || o.deferFinalize());
+                deferFinalize || o.deferFinalize(),
+                o.restores());
     }
 
     /**
@@ -89,7 +90,8 @@ public record PlanDefaults(
                     o.binding(),
                     o.image(),
                     o.selection(),
-                    o.deferFinalize()));
+                    o.deferFinalize(),
+                    o.restores()));
         }
         FailurePolicy failure = o.failure();
         if (RefusalCode.NO_WAY_BACK.matches(refusalCode)

@@ -110,10 +110,12 @@ public final class BackupRollbackPlanner {
         SortedMap<String, RecordedBackup> usable = usable();
         // The first backup predates all changes. A later one is better only if the upgrade left the data readable.
         boolean avoidStale = builder.canShrink() && past.verdict().reversibility() == Reversibility.REVERSIBLE;
+        // Only in these cases is another node's backup as good as one that was deleted.
+        boolean avoidDeleted = avoidStale || !builder.canShrink() || past.plan().hops().get(0).mode() == Mode.FULL_STOP;
         Optional<RecordedBackup> first = usable.values().stream()
                 .filter(b -> b.holder() || !new RollbackData(in, past.plan()).needsHolder())
-                .min(Comparator.comparing((RecordedBackup b) ->
-                                avoidStale && in.staleBackups().contains(b.file()))
+                .min(Comparator.comparing((RecordedBackup b) -> avoidDeleted && deleted(b))
+                        .thenComparing(b -> avoidStale && in.staleBackups().contains(b.file()))
                         .thenComparing(b -> !b.holder())
                         .thenComparing(b -> b.file().at()));
         if (first.isEmpty()) {
@@ -147,6 +149,17 @@ public final class BackupRollbackPlanner {
         boolean byJoining = builder.canShrink() && (intact || in.recipe().fullStop() == Recipe.FullStop.SHRINK);
         if (byJoining) {
             usable.keySet().retainAll(Set.of(firstUp));
+        }
+        usable.values()
+                .removeIf(b -> deleted(b) && !b.equals(first.get()) && !builder.canShrink() && hasOldData(b.node()));
+        List<RecordedBackup> deleted = usable.values().stream().filter(this::deleted).toList();
+        if (!deleted.isEmpty()) {
+            String hop = deleted.get(0).hop();
+            return RollbackData.backupsDeleted(
+                    in,
+                    hop,
+                    deleted.stream().filter(b -> b.hop().equals(hop)).map(RecordedBackup::node).toList(),
+                    release);
         }
         List<String> uncovered = others.stream()
                 .filter(node -> !byJoining && !usable.containsKey(node) && (builder.canShrink() || !keepsOwnData(node)))
@@ -243,8 +256,16 @@ public final class BackupRollbackPlanner {
                 .filter(b -> b.rollout().equals(past.id())
                         || (latest && in.data().needs(b.rollout()) && !unchanged(b.node())))
                 .forEach(b -> usable.merge(
-                        b.node(), b, (earlier, later) -> earlier.rollout().equals(past.id()) ? earlier : later));
+                        b.node(), b, (earlier, later) -> deleted(later) || (earlier.rollout().equals(past.id()) && !deleted(earlier)) ? earlier : later));
         return usable;
+    }
+
+    private boolean deleted(RecordedBackup b) {
+        return in.deleted(b.node(), b.hop(), b.file());
+    }
+
+    private boolean hasOldData(String node) {
+        return new RollbackData(in, past.plan()).hasDataOf(node, release);
     }
 
     /** Whether a node's own data is all that it needs, and is still that of the release. An older backup would only lose writes. */

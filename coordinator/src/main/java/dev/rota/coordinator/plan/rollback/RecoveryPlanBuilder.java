@@ -1,5 +1,8 @@
 package dev.rota.coordinator.plan.rollback;
 
+import dev.rota.coordinator.plan.Topology;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
@@ -45,6 +48,11 @@ final class RecoveryPlanBuilder {
     /** Nodes that an earlier hop of this plan starts, so that they serve again. */
     private final Set<String> restarted = new TreeSet<>();
 
+    /** Nodes that must read a backup at the start of the next hop, although only a later one restores it. */
+    private final Set<String> readAhead = new TreeSet<>();
+
+    
+
     RecoveryPlanBuilder(PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss) {
         this(in, request, standing, loss, standing.stopped());
     }
@@ -57,6 +65,14 @@ final class RecoveryPlanBuilder {
         this.request = request;
         this.standing = standing;
         this.loss = loss;
+    }
+
+    void readAhead(Collection<String> nodes) {
+        readAhead.addAll(nodes);
+    }
+
+    private RestorePolicy policy() {
+        return request.options().restores();
     }
 
     /** A budget needs a probe that measures it. */
@@ -85,9 +101,10 @@ final class RecoveryPlanBuilder {
         return since.filter(at -> !loss.sinceBackup() && !request.dryRun())
                 .map(at -> new Refused(
                         RefusalCode.DATA_LOST,
-                        what + " overwrites the current data: everything written to "
+                        what + " replaces the current data: everything written to "
                                 + in.cluster().name() + " since " + at
                                 + " is lost"
+                                + (policy().keeps() ? " to the service (" + policy().effect() + ")" : "")
                                 + earlierLoss(restored).map(more -> "; " + more).orElse("")
                                 + ". To accept that, add --accept-loss; --dry-run shows the plan"));
     }
@@ -136,26 +153,41 @@ final class RecoveryPlanBuilder {
             Set<String> reverted,
             RollbackLayout.Source source,
             Optional<String> trial) {
+        readAhead.addAll(hop.restored().keySet());
+        List<String> unsaved = broken.stream()
+                .filter(node -> !BatchLayout.backsUpStopped(in.recipe()) && !mustBackUp(node, hop, order))
+                .toList();
         RollbackLayout layout = new RollbackLayout(
                 in.recipe(),
                 order,
                 hop.restored().keySet(),
+                policy().guarded() ? readAhead : Set.of(),
                 reverted,
                 estimates(),
                 new RollbackLayout.LeftOut(
                         notRestarted(in.stopped()),
                         notRestarted(broken),
+                        notRestarted(unsaved),
                         Set.copyOf(unchecked),
                         Set.copyOf(hop.detached()),
                         loss.now(),
                         source));
         restarted.addAll(order);
+        readAhead.clear();
         if (mode == Mode.SOFT) {
             return layout.soft();
         }
         return strategy(hop) == FullStop.SHRINK
                 ? layout.shrink(trial)
                 : layout.stopAll(trial, in.topology().waves(order));
+    }
+
+    /** Whether nothing else would keep data that the hop replaces. The node that starts first backs up the shared data. */
+    private boolean mustBackUp(String node, RollbackSource hop, List<String> order) {
+        Topology.Wave wave = in.topology().waves(order).get(0);
+        int first = wave.together() && !canShrink() ? 0 : wave.nodes().size() - 1;
+        boolean holder = new DataFit(in.recipe()).hasHolder() && node.equals(wave.nodes().get(first));
+        return policy().backsUp() && hop.restores() && (hop.restored().containsKey(node) || holder);
     }
 
     private Set<String> notRestarted(Collection<String> nodes) {
@@ -181,7 +213,7 @@ final class RecoveryPlanBuilder {
                 Optional.empty())));
         earlierLoss(restored.entrySet()).ifPresent(more -> all.add(new RollbackNote(false, more, Optional.empty())));
         if (!restored.isEmpty() && in.recipe().phases().containsKey(Phase.BACKUP)) {
-            all.addAll(saved());
+            all.addAll(saved(restored.keySet()));
         }
         all.add(new RollbackNote(
                 restored.isEmpty(),
@@ -192,9 +224,12 @@ final class RecoveryPlanBuilder {
         return all;
     }
 
-    private List<RollbackNote> saved() {
+    private List<RollbackNote> saved(Set<String> restored) {
         boolean backsUpStopped = BatchLayout.backsUpStopped(in.recipe());
-        List<String> stopped = backsUpStopped ? List.of() : broken;
+        // A node that neither restores nor joins keeps its data where it is.
+        List<String> stopped = broken.stream()
+                .filter(node -> !backsUpStopped && (!policy().keeps() || (canShrink() && !restored.contains(node))))
+                .toList();
         List<RollbackNote> all = new ArrayList<>();
         if (loss.now()) {
             all.add(new RollbackNote(false, "the current data is not backed up first (--no-backup)", Optional.empty()));
@@ -208,7 +243,7 @@ final class RecoveryPlanBuilder {
                                 + " there",
                         Optional.empty()));
             }
-            if (stopped.size() < in.cluster().nodes().size()) {
+            if (backsUpStopped || policy().backsUp() || broken.size() < in.cluster().nodes().size()) {
                 all.add(new RollbackNote(
                         true,
                         "the current data is backed up "

@@ -96,6 +96,9 @@ public final class RestorePlanner {
             return chosen.map(s -> ofAnother(s, version))
                     .orElseGet(() -> new Refused(RefusalCode.NO_BACKUP, none(what)));
         }
+        if (in.deleted(node, chosen.get().hop(), chosen.get().backup())) {
+            return RollbackData.backupsDeleted(in, chosen.get().hop(), List.of(node), version);
+        }
         if (!chosen.get().sharedNode().equals(node) && usesSql()) {
             return new Refused(
                     RefusalCode.NO_BACKUP,

@@ -39,6 +39,10 @@ record RollbackData(PlanInputs in, Plan undone) {
             there.keySet().retainAll(RollbackFeasibility.of(undone, done.hop()).restoredNodes(done.progress()));
             return there;
         }
+        List<String> deleted = deleted(done.id(), there);
+        if (done.hop().mode() == Mode.FULL_STOP && !needsHolder() && deleted.size() < there.size()) {
+            deleted.forEach(there::remove);
+        }
         Optional<String> node = undone.sharedBackupNode(done.hop())
                 .filter(there::containsKey)
                 .or(() -> done.hop().mode() == Mode.FULL_STOP
@@ -48,6 +52,50 @@ record RollbackData(PlanInputs in, Plan undone) {
                                 .map(Map.Entry::getKey));
         there.keySet().retainAll(node.stream().toList());
         return there;
+    }
+
+    /** The nodes that no longer have these backups of a hop. */
+    List<String> deleted(String hop, SortedMap<String, RollbackSource.Backup> backups) {
+        return backups.entrySet().stream()
+                .filter(e -> in.deleted(e.getKey(), hop, e.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether a node's own data is recorded to be sound data of the release. */
+    boolean hasDataOf(String node, Version release) {
+        return in.data()
+                .node(node)
+                .filter(own -> own.version().equals(release) && own.unfinished().isEmpty())
+                .isPresent();
+    }
+
+    /** Whether a node still or again has the old release's data, and its backup has nothing that the others need. */
+    boolean needsNoRestore(RolloutSummary.Done done, String node) {
+        return hasDataOf(node, done.hop().from())
+                && !(needsHolder() && undone.sharedBackupNode(done.hop()).equals(Optional.of(node)));
+    }
+
+    /** Refuses a plan that needs backups which the nodes no longer have. */
+    static Refused backupsDeleted(PlanInputs in, String hop, List<String> nodes, Version release) {
+        Optional<String> reverted = nodes.stream()
+                .filter(node -> !BatchLayout.joins(in.recipe())
+                        && !new DataFit(in.recipe()).sharesData()
+                        && Optional.ofNullable(in.observations().get(node))
+                                .flatMap(NodeObservation::version)
+                                .equals(Optional.of(release))
+                        && in.data().node(node).filter(own -> own.version().compareTo(release) > 0).isPresent())
+                .findFirst();
+        return new Refused(
+                RefusalCode.NO_BACKUP,
+                "backup " + hop + " is no longer on " + NameLists.text(nodes)
+                        + "; 'rota nodes backups' lists what is left. If you have a copy, put the archive and its"
+                        + " .sha256 file into backups/" + hop + "/" + (nodes.size() == 1 ? nodes.get(0) : "NODE")
+                        + " in the agent's data directory"
+                        + reverted.map(node -> ". If " + node + " already has the data of " + release
+                                        + ", as after a return to a snapshot, run 'rota nodes accept " + node
+                                        + " --restored --reason TEXT'")
+                                .orElse(""));
     }
 
     /** The hop's backups on nodes that are still in the cluster. */

@@ -45,6 +45,7 @@ final class RollbackLayout {
     private final Recipe recipe;
     private final List<String> nodes;
     private final Set<String> restored;
+    private final Set<String> reading;
     private final Set<String> reverted;
     private final Estimates estimates;
     private final LeftOut leftOut;
@@ -66,7 +67,8 @@ final class RollbackLayout {
      * The steps to omit.
      *
      * @param stopped nodes that are proven to be stopped, so there is nothing to drain
-     * @param broken nodes whose product cannot be checked, and often cannot be backed up; their backup is read before it is restored
+     * @param broken nodes whose product cannot be checked
+     * @param unsaved nodes that are not backed up
      * @param unchecked nodes that would fail the check, because they are drained or already have the previous release
      * @param detached nodes that have left the cluster already
      * @param backup whether to omit all backups
@@ -75,6 +77,7 @@ final class RollbackLayout {
     record LeftOut(
             Set<String> stopped,
             Set<String> broken,
+            Set<String> unsaved,
             Set<String> unchecked,
             Set<String> detached,
             boolean backup,
@@ -82,13 +85,14 @@ final class RollbackLayout {
         LeftOut {
             stopped = Set.copyOf(stopped);
             broken = Set.copyOf(broken);
+            unsaved = Set.copyOf(unsaved);
             unchecked = Set.copyOf(unchecked);
             detached = Set.copyOf(detached);
         }
 
-        private boolean phase(String node, Phase phase, boolean backsUpStopped) {
+        private boolean phase(String node, Phase phase) {
             return switch (phase) {
-                case BACKUP -> backup || (broken.contains(node) && !backsUpStopped);
+                case BACKUP -> backup || unsaved.contains(node);
                 case CHECK -> broken.contains(node) || unchecked.contains(node) || detached.contains(node);
                 case DRAIN -> stopped.contains(node);
                 case LEAVE -> detached.contains(node);
@@ -104,18 +108,21 @@ final class RollbackLayout {
      *
      * @param nodes in the order in which they leave service; the last one starts first
      * @param restored the nodes whose backups are restored
+     * @param reading the nodes that read their backups before the first stop, even if they have no check
      * @param reverted the nodes that revert a migration
      */
     RollbackLayout(
             Recipe recipe,
             List<String> nodes,
             Set<String> restored,
+            Set<String> reading,
             Set<String> reverted,
             Estimates estimates,
             LeftOut leftOut) {
         this.recipe = recipe;
         this.nodes = List.copyOf(nodes);
         this.restored = Set.copyOf(restored);
+        this.reading = Set.copyOf(reading);
         this.reverted = Set.copyOf(reverted);
         this.estimates = estimates;
         this.leftOut = leftOut;
@@ -190,6 +197,14 @@ final class RollbackLayout {
 
     private void prepare() {
         all("prepare", List.of(Phase.STAGE, Phase.CHECK), true);
+        List<Lane> reads = reading.stream()
+                .filter(n -> !nodes.contains(n) || !wanted(n, Phase.CHECK))
+                .sorted()
+                .map(n -> new Lane(n, List.of(step(Phase.RESTORE).backupCheck())))
+                .toList();
+        if (!reads.isEmpty()) {
+            batches.add(new Batch("read the backups", reads, true));
+        }
         turn("announce", nodes.get(0), List.of(Phase.ANNOUNCE), true);
     }
 
@@ -234,7 +249,7 @@ final class RollbackLayout {
         if (node.equals(tried) && phase != Phase.INSTALL) {
             return phase == Phase.BACKUP && leftOut.backup();
         }
-        return leftOut.phase(node, phase, BatchLayout.backsUpStopped(recipe));
+        return leftOut.phase(node, phase);
     }
 
     private boolean has(Phase phase) {

@@ -152,6 +152,11 @@ public final class RollbackPlanner {
             return refused.get();
         }
         boolean begun = false;
+        legs().stream()
+                .skip(1)
+                .filter(leg -> leg.way() == Reversibility.WITH_RESTORE)
+                .forEach(leg -> putBack.readAhead(
+                        new RollbackData(in, past.plan()).present(leg.done()).keySet()));
         for (Leg leg : legs()) {
             if (!begun) {
                 refused = versionsOf(leg);
@@ -384,6 +389,15 @@ public final class RollbackPlanner {
             if (uncovered.isPresent()) {
                 return uncovered;
             }
+            List<String> spared = data.deleted(done.id(), restored).stream()
+                    .filter(node -> !putBack.canShrink() && data.needsNoRestore(done, node))
+                    .toList();
+            spared.forEach(restored::remove);
+            if (restored.isEmpty()) {
+                return running(hop.from()).size() == nodes.size()
+                        ? nothingToRollBack("has left no node with the release or the data of " + hop.to())
+                        : Optional.of(RollbackData.backupsDeleted(in, done.id(), spared, hop.from()));
+            }
             if (putBack.canShrink()) {
                 order = lastOf(order, restored.firstKey());
             } else if (in.recipe().installation().sql().isPresent()) {
@@ -407,6 +421,10 @@ public final class RollbackPlanner {
             // the cluster.
             outside = order.subList(0, order.size() - 1);
             restored.putAll(data.present(done));
+        }
+        List<String> deleted = data.deleted(done.id(), restored);
+        if (!deleted.isEmpty()) {
+            return Optional.of(RollbackData.backupsDeleted(in, done.id(), deleted, hop.from()));
         }
         Optional<Refused> tight = decided.mode() == Mode.SOFT ? tooTight() : Optional.empty();
         if (tight.isPresent()) {

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.contract.Phase;
+import java.util.ArrayList;
+import dev.rota.coordinator.rollout.cluster.BackupWaiver;
 import dev.rota.contract.MigrationFacts;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.StepReport;
@@ -56,6 +59,35 @@ final class ControlHandler {
     }
 
     static Transition controlled(RolloutState s, Event.Controlled e) {
+        if (!e.noBackup() || !(s.status() instanceof Held)) {
+            return apply(s, e);
+        }
+        boolean retries = e.control() == Event.Control.RETRY;
+        List<String> nodes = new ArrayList<>(BackupWaiver.blocked(s));
+        WindowCloseRules.stuck(s).keySet().stream()
+                .filter(node -> !retries && s.restores(node).keeps() && NodeRollbackSteps.wouldRestore(s, node))
+                .forEach(nodes::add);
+        if (retries && nodes.isEmpty()) {
+ return new Rejected(
+                        RefusalCode.NOT_NOW,
+                        "rollout " + s.id() + " is not held at a backup that --no-backup can give up; see 'rota why "
+                                + s.id() + "'")
+                ;
+        }
+        Transition result = apply(BackupWaiver.record(s, nodes, e.by(), e.at()), e);
+        if (!(result instanceof Accepted accepted)) {
+            return result;
+        }
+        RolloutState next = accepted.state();
+        for (String node : nodes) {
+            if (s.node(node) instanceof Stuck stuck && stuck.phase() == Phase.BACKUP) {
+                next = next.with(node, stuck.skip());
+            }
+        }
+        return new Accepted(next);
+    }
+
+    private static Transition apply(RolloutState s, Event.Controlled e) {
         return switch (e.control()) {
             case PAUSE -> pause(s, e);
             case RESUME -> resume(s, e.at());
@@ -235,6 +267,6 @@ final class ControlHandler {
     }
 
     private static NodeState again(RolloutState s, String node, Stuck stuck) {
-        return UnknownSteps.completed(s, node) ? stuck.skip() : stuck.retry();
+        return UnknownSteps.completed(s, node)  ? stuck.skip() : stuck.retry();
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.Mode;
@@ -61,6 +62,12 @@ public final class NodeRollbackSteps {
     /** The rollback steps; empty if the node has not been changed. */
     public static List<PlannedStep> steps(RolloutState state, String node) {
         return new NodeRollbackSteps(state, node).steps();
+    }
+
+    /** Whether the node's rollback has not begun, and would restore its backup. */
+    public static boolean wouldRestore(RolloutState state, String node) {
+        return !state.rollbacks().containsKey(node)
+                && steps(state, node).stream().anyMatch(step -> step.phase() == Phase.RESTORE);
     }
 
     /**
@@ -231,13 +238,18 @@ public final class NodeRollbackSteps {
             return way;
         }
         boolean restarts = begun(RESTARTS);
+        boolean restores = verdict().reversibility() == Reversibility.WITH_RESTORE;
+        RestorePolicy policy = restores ? state.restores(node) : RestorePolicy.UNGUARDED;
+        add(way, policy.guarded(), own(Phase.RESTORE).map(PlannedStep::backupCheck));
         add(way, mayServeAgain(), step(Phase.DRAIN).or(this::drainOfOthers));
+        add(way, policy == RestorePolicy.BACK_UP_RUNNING, step(Phase.BACKUP));
         add(way, leavesAgain(), step(Phase.LEAVE));
         add(way, restarts && (begun(Phase.START) || !facts.down().contains(node)), step(Phase.STOP));
+        add(way, policy == RestorePolicy.BACK_UP_STOPPED, step(Phase.BACKUP));
         add(way, begun(Phase.MIGRATE), own(Phase.MIGRATE));
         // Operating system packages are not rolled back.
         add(way, begun(Phase.INSTALL) && !state.plan().operation().installsPermanently(), step(Phase.INSTALL));
-        add(way, verdict().reversibility() == Reversibility.WITH_RESTORE, own(Phase.RESTORE));
+        add(way, restores, own(Phase.RESTORE));
         add(way, restarts, step(Phase.START));
         add(way, begun(Phase.LEAVE), step(Phase.JOIN));
         add(way, true, step(Phase.VERIFY));

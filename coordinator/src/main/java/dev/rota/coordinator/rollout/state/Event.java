@@ -118,8 +118,14 @@ public sealed interface Event {
      *
      * @param acceptReason why the operator accepts a risk: with {@link Control#RETRY} that the migration counts as done, with
      *     {@link Control#ABORT} that the rollout ends at once; empty for the plain command
+     * @param noBackup with a retry or rollback: give up the data that a restore replaces on the stuck nodes
      */
-    record Controlled(Control control, String by, String acceptReason, Instant at) implements Event {
+    record Controlled(Control control, String by, String acceptReason, boolean noBackup, Instant at) implements Event {
+        /** A command that gives up no data. */
+        public Controlled(Control control, String by, String acceptReason, Instant at) {
+            this(control, by, acceptReason, false, at);
+        }
+
         /** A plain command. */
         public Controlled(Control control, String by, Instant at) {
             this(control, by, "", at);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
@@ -179,6 +180,20 @@ public record RolloutState(
     /** Whether an operator skipped the node's turn. */
     public boolean leftOut(String node) {
         return skipped.stream().anyMatch(s -> s.turn() && s.node().equals(node));
+    }
+
+    /** How the node's restore keeps what it replaces. A restore is never skipped: that record means {@code --no-backup}. */
+    public RestorePolicy restores(String node) {
+        return skipped.stream().anyMatch(s -> !s.turn() && s.phase() == Phase.RESTORE && s.node().equals(node))
+                ? RestorePolicy.DISCARD
+                : plan.options().restores();
+    }
+
+    /** The step of this hop that made the backup which the node's own rollback would restore. */
+    public Optional<StepRecord> backupOf(String node) {
+        return historyOf(node).stream()
+                .filter(r -> r.batch() >= hop().firstBatch() && r.madeBackup())
+                .reduce((earlier, later) -> later);
     }
 
     /** Whether the node was excluded or skipped: it has no turn, and may be down as long as the others suffice. */

@@ -78,6 +78,11 @@ public record StepRecord(
         return Math.min(tookMs(), commandMs + waitMs);
     }
 
+    /** Whether it made the backup of its hop. One within a node's rollback has the data that was rejected. */
+    public boolean madeBackup() {
+        return phase == Phase.BACKUP && outcome == StepReport.Outcome.DONE && !back && backup().isPresent();
+    }
+
     /** The verified backup that the step made. */
     public Optional<BackupResult> backup() {
         return BackupResult.of(facts);

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import java.util.Optional;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.domain.data.ClusterData;
@@ -32,6 +36,27 @@ final class RollbackStepRequests {
                 phase == Phase.CLEANUP ? DataRecords.neededAfter(state, rollout).stream() : Stream.empty();
         Stream.concat(undone, needed).distinct().forEach(order::addKeepBackups);
         rollout.hop().rollbackOf().ifPresent(source -> complete(order, rollout, source, step, data));
+        String node = step.key().node();
+        order.setDiscardReplaced(rollout.restores(node) == RestorePolicy.DISCARD);
+        if (phase == Phase.CHECK && !step.undo()) {
+            order.setVerifyOnly(rollout.lane(node).stream().anyMatch(PlannedStep::isBackupCheck));
+            rollout.backupOf(node)
+                    .flatMap(StepRecord::backup)
+                    .filter(backup -> step.back())
+                    .ifPresent(backup -> order.setBackupSha256(backup.sha256()));
+            addLaterBackups(order, rollout, node, data);
+        } else if (phase == Phase.BACKUP && step.back()) {
+            // It must not overwrite the backup that is about to be restored.
+            order.clearBackupHop().putValues(Values.HOP_RESTORE, "yes");
+        }
+    }
+
+    private static void addLaterBackups(RunStep.Builder order, RolloutState rollout, String node, Supplier<ClusterData> data) {
+        rollout.plan().hops().stream()
+                .filter(hop -> hop.firstBatch() > rollout.batch())
+                .flatMap(hop -> hop.rollbackOf().stream())
+                .forEach(source -> Optional.ofNullable(source.restored().get(node))
+                        .ifPresent(backup -> order.putLaterBackups(data.get().backupHop(source, node), backup.sha256())));
     }
 
     /** In a rollback plan, ordinary steps run in the rollback direction, and steps that undo a failed turn run forward. */
@@ -48,17 +73,12 @@ final class RollbackStepRequests {
         }
         String node = step.key().node();
         RollbackSource.Backup backup = source.restored().get(node);
-        // A node that does not serve has no check.
+        // In an unguarded plan, a node that does not serve has no check.
         boolean instead = step.key().phase() == Phase.STAGE
+                && !rollout.plan().options().restores().guarded()
                 && rollout.lane(node).stream().noneMatch(planned -> planned.phase() == Phase.CHECK);
-        if (backup != null && (instead || WITH_BACKUP.contains(step.key().phase())) && !step.back()) {
-            // An upgrade that was split or repeated has its backups in several rollouts.
-            String hop = data.get().backups().stream()
-                    .filter(b -> b.node().equals(node) && b.file().equals(backup))
-                    .map(RecordedBackup::hop)
-                    .reduce((earlier, later) -> later)
-                    .orElse(source.hopId());
-            order.setBackupHop(hop).setBackupSha256(backup.sha256());
+        if (backup != null && (instead || WITH_BACKUP.contains(step.key().phase())) && !step.back() && !step.undo()) {
+            order.setBackupHop(data.get().backupHop(source, node)).setBackupSha256(backup.sha256());
         }
     }
 }

@@ -1,5 +1,10 @@
 package dev.rota.coordinator.runtime.planning;
 
+import java.util.Set;
+import dev.rota.contract.OperationKind;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
@@ -189,7 +194,7 @@ public final class PlanCreation {
                                         .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES),
                                 DataRecords.of(s, cluster.name()),
                                 RolloutHistory.staleBackups(s, cluster.name())),
-                        request);
+                        request.with(request.options().withRestores(restores(request, kind, recipe, seen))));
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);
         }
@@ -206,6 +211,23 @@ public final class PlanCreation {
         // Fills the cache, so that the check on the loop need not expand recurrence rules.
         plan.options().binding().ifPresent(binding -> forecasts.of(plan));
         return plan;
+    }
+
+    private RestorePolicy restores(
+            PlanRequest request, PlannerFactory.Prepared kind, Recipe recipe, ClusterObserver.Report seen) {
+        boolean mayRestore = Set.of(OperationKind.UPGRADE, OperationKind.ROLLBACK, OperationKind.RESTORE)
+                .contains(kind.kind());
+        boolean supported = featureLevel.getAsInt() >= FeatureLevel.GUARDED_RESTORES
+                && seen.nodes().values().stream()
+                        .allMatch(o -> o.survey().flatMap(Survey::backups).isPresent());
+        if (!mayRestore || !supported) {
+            return RestorePolicy.UNGUARDED;
+        }
+        boolean discards = (request.operation() instanceof OperationRequest.Rollback rollback
+                        && rollback.loss().now())
+                || (request.operation() instanceof OperationRequest.Restore restore
+                        && restore.loss().now());
+        return discards ? RestorePolicy.DISCARD : RestorePolicy.of(recipe);
     }
 
     private void requireLevel(int level, String features) throws Refusal {

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
@@ -235,7 +238,24 @@ final class PlanStaleness {
                 .retainAll(awaited.stream().map(n -> "the modules of " + n).collect(Collectors.toSet()));
         return nodes(plan, awaited, survey.report().nodes(), applied)
                 .or(() -> changed(plan, modules))
+                .or(() -> deletedBackup(plan, survey.report().nodes()))
                 .or(() -> new ClusterSurvey(awaited, survey.report().nodes()).changeSince(plan));
+    }
+
+    private Optional<String> deletedBackup(Plan plan, Map<String, NodeObservation> view) {
+        for (RollbackSource source : plan.hops().stream().flatMap(hop -> hop.rollbackOf().stream()).toList()) {
+            ClusterData data = DataRecords.of(state.get(), plan.cluster());
+            for (Map.Entry<String, RollbackSource.Backup> e : source.restored().entrySet()) {
+                String hop = data.backupHop(source, e.getKey());
+                if (Optional.ofNullable(view.get(e.getKey()))
+                        .flatMap(NodeObservation::survey)
+                        .filter(survey -> survey.lacksBackup(hop, e.getValue().sha256()))
+                        .isPresent()) {
+                    return Optional.of("backup " + hop + " is no longer on " + e.getKey());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<String> node(

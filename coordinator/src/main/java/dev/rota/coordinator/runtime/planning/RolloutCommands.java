@@ -124,6 +124,12 @@ public final class RolloutCommands {
         return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, reason, now));
     }
 
+    /** Retries or rolls back, and gives up the data that a restore replaces on the held nodes. */
+    public CompletableFuture<RolloutState> controlWithoutBackup(
+            String requestId, String rolloutRef, Event.Control control, String by) {
+        return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, "", true, now));
+    }
+
     /** Records that the failed migration was repaired manually, and continues after it. */
     public CompletableFuture<RolloutState> acceptMigration(
             String requestId, String rolloutRef, String reason, String by) {

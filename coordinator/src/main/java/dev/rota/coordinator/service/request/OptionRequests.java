@@ -2,6 +2,7 @@ package dev.rota.coordinator.service.request;
 
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.Budget;
@@ -53,7 +54,8 @@ final class OptionRequests {
                 binding(q),
                 repository(q.getImage()),
                 new NodeSelection(nodes("--nodes", q.getNodesList()), nodes("--exclude", q.getExcludeList())),
-                q.getDeferFinalize());
+                q.getDeferFinalize(),
+                RestorePolicy.UNGUARDED);
     }
 
     private static String repository(String image) throws Refusal {

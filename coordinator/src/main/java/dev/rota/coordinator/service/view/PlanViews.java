@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.explain.RestoreForecast;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -59,6 +60,7 @@ public final class PlanViews {
                 .putAllBasis(p.basis())
                 .setOperation(p.operation().label())
                 .setRollbackOf(rollbackOf(p))
+                .setReplacedData(RestoreForecast.of(p))
                 .setRestores(restores(p))
                 .setOversight(MonitoringViews.wire(p.oversight()))
                 .addAllPausesBefore(p.turns().pausesBefore())

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.service.view;
 
+import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import dev.rota.wire.operator.v1.ReplacedData;
+import dev.rota.internal.ReplacedFacts;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -144,6 +148,7 @@ public final class RolloutViews {
             }
         }
         b.addAllReloads(ReloadViews.of(s));
+        addReplaced(b, s);
         ScheduleViews.add(b, s);
         return b.build();
     }
@@ -345,5 +350,33 @@ public final class RolloutViews {
                     return b.setCommand(a.command()).build();
                 })
                 .toList();
+    }
+
+    /** Adds where the restores have put the data that they replaced. A later attempt has the current size of a directory. */
+    private static void addReplaced(Rollout.Builder view, RolloutState s) {
+        Map<String, ReplacedData> kept = new LinkedHashMap<>();
+        Set<String> notes = new LinkedHashSet<>();
+        for (StepRecord step : s.history()) {
+            if (step.facts().isEmpty() || step.gate().isPresent()) {
+                continue;
+            }
+            ReplacedFacts facts = ReplacedFacts.of(step.facts());
+            facts.notes().forEach(note -> notes.add(step.node() + ": " + note));
+            facts.locations()
+                    .forEach(location -> kept.put(
+                            step.executor() + ":" + location.path(),
+                            ReplacedData.newBuilder()
+                                    .setCluster(s.plan().cluster())
+                                    .setNode(step.executor())
+                                    .setRollout(s.id())
+                                    .setPath(location.path())
+                                    .setSizeBytes(location.sizeBytes())
+                                    .setKeepUntil(TimeCodec.timestamp(location.keepUntil()))
+                                    .build()));
+        }
+        s.skipped().stream()
+                .filter(skip -> !skip.turn() && (skip.phase() == Phase.BACKUP || skip.phase() == Phase.RESTORE))
+                .forEach(skip -> notes.add(skip.node() + ": " + skip.by() + " gave up " + (skip.phase() == Phase.BACKUP ? "the backup of " : "") + "the replaced data (--no-backup)"));
+        view.addAllReplaced(kept.values()).addAllRestoreNotes(notes);
     }
 }

@@ -64,6 +64,7 @@ public final class PlanFacts {
         add("Expected downtime", plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan));
         add("Also stops", PlanSummary.neighbours(plan));
         add(RollbackStatement.recovers(plan) ? "Data" : "Rollback", RollbackStatement.of(plan));
+        add("Restore", plan.getReplacedData());
         add("Evidence", PlanSummary.evidence(plan));
         add("Duration", PlanSummary.duration(plan));
         add("Migrations", String.join(" ", plan.getMigrationsList()));

@@ -79,6 +79,9 @@ final class Commands {
     }
 
     Output run(String line) {
+        if (line.contains("--no-backup")) {
+            world.steps().waiveBackups();
+        }
         Arguments a = Arguments.of(line.replace(" PLAN", " " + plans.last())
                 .replace(" NEWEST", " " + world.committed().planOrder().stream().reduce("0000", (x, y) -> y))
                 .replace(" UPGRADE", " " + world.newest(OperationKind.UPGRADE))
@@ -199,6 +202,7 @@ final class Commands {
         var q = ControlRolloutRequest.newBuilder()
                 .setRollout(rollout)
                 .setControl(control)
+                .setNoBackup(a.has("--no-backup"))
                 .setReason(a.value("--reason"));
         if (control == RolloutControl.ROLLOUT_CONTROL_RETRY) {
             world.active()
@@ -240,7 +244,7 @@ final class Commands {
             plans.plan(a);
         } else if (a.at(2).equals("accept")) {
             boolean restored = a.has("--restored");
-            if (restored && !shop.runsOnNewerData()) {
+            if (restored && !shop.runsOnNewerData() && shop.server(node).filter(s -> s.runs() && s.store.version > s.running).isEmpty()) {
                 throw new Refusal(Refusal.Kind.USAGE, "the operator restores only data that is newer than the release");
             }
             var q = AcceptNodesRequest.newBuilder()

@@ -49,6 +49,7 @@ final class Events {
             case "stop-agent" -> agent.stop();
             case "lose-jobs" -> agent.loseJobs();
             case "lose-backups" -> s.backups.clear();
+            case "damage-backups" -> s.backups.forEach(b -> s.damaged.add(b.sha256()));
             case "sicken" -> s.sick = s.runs();
             case "break-on-start" -> s.fragile = true;
             case "break" ->
@@ -81,6 +82,7 @@ final class Events {
         world.disarm();
         world.rehearsals("pass");
         for (Server s : shop.servers()) {
+            s.damaged.clear();
             s.sick = false;
             s.mute = false;
             s.locked = false;

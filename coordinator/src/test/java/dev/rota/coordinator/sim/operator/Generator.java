@@ -20,6 +20,8 @@ final class Generator {
             "skip shop",
             "rollback shop",
             "rollback shop --all",
+            "retry shop --no-backup",
+            "rollback shop --no-backup",
             "confirm shop",
             "accept-migration shop --reason repaired",
             "adopt-recipe shop --reason corrected");

@@ -54,6 +54,13 @@ class OperatorSimulationTest {
         check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, trait));
     }
 
+    @ParameterizedTest
+    @Tag("soak")
+    @EnumSource(names = {"OVERWRITES", "OLD_AGENTS"})
+    void noSequenceWithAnotherKindOfRestoreBreaksARule(Trait trait) {
+        check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, trait));
+    }
+
     @Test
     @Tag("core")
     void noSequenceBreaksARule() {

@@ -63,15 +63,6 @@ class RollbackTrialTest {
     }
 
     @Test
-    void aMissingBackupOfAStoppedNodeIsFoundBeforeTheOthersStop() {
-        String trace = afterAnUpgrade("", "crash n3\nlose-backups n3\n" + RECOVERY + " --apply\nsettle\nsleep 1");
-
-        assertThat(trace.substring(0, trace.indexOf("# sleep 1")))
-                .contains("shop-2/n3.stage.1 the backup is missing")
-                .doesNotContain("shop-2/n1.drain", "shop-2/n2.drain");
-    }
-
-    @Test
     void aRehearsalAfterTheUpgradeMakesASavedRollbackStale() {
         String trace = afterAnUpgrade("--nodes n1", """
                 rota plan shop --to 2.0

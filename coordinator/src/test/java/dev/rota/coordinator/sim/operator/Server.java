@@ -1,5 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,9 @@ final class Server {
 
     /** The node that lags behind it, which makes its {@code ok_to_stop} fail; empty if none does. */
     String lagging = "";
+
+    /** Its backups are on the disk, but cannot be read. */
+    final Set<String> damaged = new HashSet<>();
 
     boolean moduleLoaded;
 

@@ -77,6 +77,10 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (ask.getSurvey()) {
             b.setSurveyKnown(true).setInstalledVersion(version(server.installed));
         }
+        if (ask.getSurvey() && !shop.has(Trait.OLD_AGENTS)) {
+            b.getBackupsBuilder().setComplete(true);
+            server.backups.forEach(backup -> b.getBackupsBuilder().addArchives(backup.hop() + "/" + backup.sha256()));
+        }
         if (server.locked && (ask.getInstalls() || ask.getPatches())) {
             b.setStopObjection("apt-get holds the package lock");
         }

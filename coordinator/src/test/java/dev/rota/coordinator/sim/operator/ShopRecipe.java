@@ -82,7 +82,7 @@ final class ShopRecipe {
             text.append("rollback:\n");
         }
         line(Trait.REVERT, phase("migrate", ""));
-        line(Trait.RESTORE, "  restore: {within: 10s, do: [{restore: {from: '${backup.dir}/d.tar.gz', to: /srv}}]}");
+        line(Trait.RESTORE, has(Trait.OVERWRITES) ? phase("restore", "") : "  restore: {within: 10s, do: [{restore: {from: '${backup.dir}/d.tar.gz', to: /srv}}]}");
         return text.toString();
     }
 

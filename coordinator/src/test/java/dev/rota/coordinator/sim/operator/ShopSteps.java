@@ -1,5 +1,8 @@
 package dev.rota.coordinator.sim.operator;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Values;
@@ -30,7 +33,12 @@ final class ShopSteps {
     /** The release that an upgrade has started and nobody has finalized, or 0. */
     private int unfinalized;
 
+    private boolean waived;
+
     private int backups;
+
+    /** The backups that a check has read, each as ROLLOUT/SHA256. */
+    private final Set<String> read = new HashSet<>();
 
     /** The predicates take the id of a rollout: whether it is in a full stop, and whether the operator gave {@code --accept-loss}. */
     ShopSteps(Shop shop, Predicate<String> fullStop, Predicate<String> lossAccepted) {
@@ -61,6 +69,13 @@ final class ShopSteps {
             return "";
         } else if (!order.getBackupSha256().isEmpty() && step.backup().isEmpty()) {
             return "the backup is missing";
+        }
+        List<String> needed = new ArrayList<>(order.getLaterBackupsMap().values());
+        needed.add(order.getBackupSha256());
+        if (needed.stream().anyMatch(step.server.damaged::contains)) {
+            return "the backup is damaged";
+        } else if (step.phase == Phase.CHECK) {
+            needed.forEach(sha256 -> read.add(step.rollout + "/" + sha256));
         }
         String error = step.perform();
         int lost = shop.takeLostWrites();
@@ -122,6 +137,11 @@ final class ShopSteps {
         return order.isPresent();
     }
 
+    /** The operator has used {@code --no-backup}. */
+    void waiveBackups() {
+        waived = true;
+    }
+
     /** The operator has declared that they finalize manually. */
     void finalizeManually() {
         unfinalized = 0;
@@ -153,7 +173,12 @@ final class ShopSteps {
 
         String perform() {
             switch (phase) {
-                case BACKUP -> backUp();
+                case BACKUP -> {
+                    if (shop.has(Trait.OVERWRITES) && !shop.has(Trait.STOPPED_BACKUP) && !server.runs()) {
+                        return "the product does not run";
+                    }
+                    backUp();
+                }
                 case DRAIN -> shop.drain(server);
                 case UNDRAIN -> server.drained = false;
                 case LEAVE -> {
@@ -298,12 +323,30 @@ final class ShopSteps {
                 if (shop.running().stream().anyMatch(s -> s.store == server.store)) {
                     throw new Breach("shared data is restored under a running node", toString());
                 }
+                checkGuards(backup.get());
                 server.store.replaceWith(data);
                 if (shop.has(Trait.JOIN)) {
                     shop.detach(server);
                 }
             });
             return backup.isEmpty() ? "the backup is missing" : "";
+        }
+
+        private void checkGuards(Server.Backup restored) {
+            if (shop.has(Trait.OLD_AGENTS)) {
+                return;
+            } else if (!read.contains(rollout + "/" + restored.sha256())) {
+                throw new Breach("a backup is restored that no check has read", toString());
+            }
+            boolean saved = shop.servers().stream()
+                    .filter(s -> s.store == server.store)
+                    .flatMap(s -> s.backups.stream())
+                    .anyMatch(b -> b.hop().equals(order.getValuesOrThrow(Values.HOP_ID)) && b.data().isPresent());
+            if (order.getDiscardReplaced() && !waived) {
+                throw new Breach("replaced data is discarded without --no-backup", toString());
+            } else if (shop.has(Trait.OVERWRITES) && !saved && !waived) {
+                throw new Breach("a restore overwrites data of which there is no backup", toString());
+            }
         }
 
         private String finalizeRelease() {

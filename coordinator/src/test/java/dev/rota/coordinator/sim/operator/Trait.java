@@ -45,7 +45,11 @@ enum Trait {
     /** Three shards of two nodes, each with its own master. */
     SHARDS,
     /** The hosts also run the {@link Depot}. */
-    SHARED_HOSTS;
+    SHARED_HOSTS,
+    /** The recipe restores with a command of its own, which keeps nothing, and its backup needs the running product. */
+    OVERWRITES,
+    /** The agents cannot guard a restore. */
+    OLD_AGENTS;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -59,6 +63,7 @@ enum Trait {
     boolean fits(Set<Trait> others) {
         return switch (this) {
             case JOIN -> !others.contains(SHARED);
+            case OVERWRITES -> others.contains(RESTORE);
             case SHRINK -> others.contains(JOIN);
             case ONCE -> others.contains(MIGRATE) && others.contains(SHARED);
             case SLOW, REVERT -> others.contains(MIGRATE);
@@ -98,7 +103,7 @@ enum Trait {
             case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
-            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS -> 0;
+            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS -> 0;
         };
     }
 }
