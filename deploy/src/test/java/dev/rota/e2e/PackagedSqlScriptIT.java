@@ -104,6 +104,29 @@ class PackagedSqlScriptIT {
         }
 
         @Test
+        void aRestoreKeepsWhatItReplacesAlsoAfterAFullDiskAndARetry() throws IOException, InterruptedException {
+            assertThat(node.sh("database check /srv yes").lines()).hasSize(2).allMatch(kb -> Long.parseLong(kb) > 0);
+            node.sh("database dump /srv/dump yes; systemctl stop ejabberd");
+            node.apply("hop", "UPDATE counter SET n = 4711").orThrow("apply");
+            String restore = "ROTA_REPLACED_DIR=/srv/kept database restore /srv/dump";
+
+            node.sh("mkdir /srv/kept; mount -t tmpfs -o size=4k kept /srv/kept");
+            assertFails(node.run(restore), "cannot keep");
+            assertThat(counters()).containsExactly("4711", "4711");
+
+            node.sh("mount -o remount,size=20m /srv/kept");
+            node.sh(restore);
+            node.sh(restore);
+            assertThat(counters()).containsExactly("0", "0");
+            String read = switch (database) {
+                case POSTGRESQL -> "pg_restore --data-only --table counter --file - /srv/kept/*.1/chat.dump";
+                case MYSQL -> "cat /srv/kept/*.1/chat.dump";
+                case SQLITE -> "sqlite3 /srv/kept/*.1/*chat.db '.dump counter'";
+            };
+            assertThat(node.sh(read)).contains("4711");
+        }
+
+        @Test
         void aMissingOrDamagedDumpChangesNoDatabase() throws IOException, InterruptedException {
             assertFails(node.run("database restorable /srv/dump"), "has no dump");
             node.sh("database dump /srv/dump yes; truncate -s -100 $(ls /srv/dump/*.dump | tail -n 1)");
