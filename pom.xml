@@ -451,7 +451,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Error Prone and NullAway, which are most of the compile time. deploy/test.sh always uses it. -->
+      <!-- Error Prone and NullAway, which are most of the compile time. The suite lint of deploy/test.sh uses it. -->
       <id>lint</id>
       <build>
         <plugins>

@@ -27,7 +27,7 @@ tree=$("$repo/deploy/lib/released.sh")
 
 # recorder MODULE CLASS [ARGUMENT]...: runs a test class of this tree with the release's classes and test fixtures.
 recorder() {
-    local path=$tree/$1/target/classes:$tree/${1/proto/cli}/target/lib/*:$repo/deploy/target/test-lib/*
+    local path="$tree/$1/target/classes:$tree/${1/proto/cli}/target/lib/*:$repo/deploy/target/test-lib/*"
     javac -J"$ROTA_JAVA_OPTS" -proc:none -d "$work/classes" -cp "$path" -sourcepath "$tree/$1/src/test/java:$repo/$1/src/test/java" \
         "$repo/$1/src/test/java/${2//.//}.java"
     java "$ROTA_JAVA_OPTS" -cp "$work/classes:$tree/$1/src/test/resources:$path" "${@:2}"

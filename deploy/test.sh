@@ -2,14 +2,15 @@
 # Builds Rota, runs suites of tests, and prints what was skipped and why. See deploy/doc/contributing/testing.md.
 set -u
 # Each suite is a JUnit tag, except quick, which has the untagged tests. SuitesTest reads this line.
-suites='quick smoke soak core engine ejabberd chaos web quorum packages'
+suites='lint quick smoke soak core engine ejabberd chaos web quorum packages'
 
 usage() {
   cat << END
-usage: deploy/test.sh                  lint, and the suites quick and smoke
-       deploy/test.sh --soak           also the suite soak, as CI does
-       deploy/test.sh --suite NAME...  only these suites, without lint
-       deploy/test.sh --all            lint, and every suite
+usage: deploy/test.sh                  the suites quick and smoke
+       deploy/test.sh --lint           only the suite lint: formatting, static analysis and the syntax of scripts
+       deploy/test.sh --soak           the suites lint, quick, smoke and soak, as CI does
+       deploy/test.sh --suite NAME...  only these suites
+       deploy/test.sh --all            every suite
 Suites: $suites
 END
 }
@@ -27,20 +28,22 @@ refuse() {
   exit 2
 }
 
-lint=yes
 case $#:${1:-} in
   0:) chosen='quick smoke' ;;
-  1:--soak) chosen='quick smoke soak' ;;
+  1:--lint) chosen=lint ;;
+  1:--soak) chosen='lint quick smoke soak' ;;
   1:--all) chosen=$suites ;;
   1:-h | 1:--help) usage && exit ;;
   1:--suite) refuse "--suite needs a name" ;;
   *:--suite)
     shift
     for suite in "$@"; do among "$suite" "$suites" || refuse "there is no suite '$suite'"; done
-    chosen=$* lint=
+    chosen=$*
     ;;
   *) refuse "invalid arguments: $*" ;;
 esac
+lint=
+if among lint "$chosen"; then lint=yes; fi
 
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
 . "$repo/deploy/lib/build.sh"
@@ -122,9 +125,11 @@ run_maven() {
     smaller='-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800'
     export MAVEN_OPTS="-XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages $later $smaller ${MAVEN_OPTS:-}"
   else
-    set -- "$@" -Dspotless.check.skip
+    # With two threads the coordinator, which takes longest, would wait for the agent and the CLI.
+    set -- "$@" -Dspotless.check.skip -T3
     quick_compiler
   fi
+  [ "$chosen" != lint ] || set -- "$@" -Dexec.skip
   if among core "$chosen"; then set -- "$@" -Dcoordinator.jit= -Dcoordinator.forks=1; fi
   log=${TMPDIR:-/tmp}/rota-test-$$.log
   echo "RUN   mvn $* verify (log: $log)"
@@ -143,9 +148,12 @@ run_maven() {
 }
 
 if need_jdk; then
-  [ -z "$lint" ] || check "ShellCheck" "$repo/deploy/lib/shellcheck.sh"
+  if [ -n "$lint" ]; then
+    check "ShellCheck" "$repo/deploy/lib/shellcheck.sh"
+    for language in Erlang PHP Python awk; do check "the syntax of the recipes' $language" "$repo/deploy/lib/syntax.sh" "$language"; done
+  fi
   case $chosen in
-    quick | smoke | 'quick smoke') ;;
+    lint | quick | smoke | 'quick smoke') ;;
     *) check "bubblewrap and iproute2, for rehearsals" "$install" "bwrap ip" bubblewrap iproute2 ;;
   esac
   if among soak "$chosen"; then

@@ -15,7 +15,7 @@ class CrashIT {
     private static final String INTACT = "violated=0 lostWrites=0 coordinatorsAsked=3";
 
     @Test
-    @Tag("smoke")
+    @Tag("soak")
     void coordinatorsAndAnAgentAreKilled(@TempDir Path directory) throws IOException, InterruptedException {
         Scripts.check(
                 directory, "crash.sh --only leave/leader --only install/all --only join/agent", 0, INTACT + " cells=3");

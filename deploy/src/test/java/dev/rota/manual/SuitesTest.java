@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.annotation.Testable;
 
 /** Every test of every module is run by exactly one suite of {@code deploy/test.sh}. */
+@Tag("lint")
 class SuitesTest {
     private static final String QUICK = "quick";
 

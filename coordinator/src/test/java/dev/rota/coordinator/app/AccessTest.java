@@ -72,6 +72,7 @@ import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
@@ -79,6 +80,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tokens, renewal and revocation on three whole coordinators. Only c1 starts with the authority's key. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("soak")
 class AccessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

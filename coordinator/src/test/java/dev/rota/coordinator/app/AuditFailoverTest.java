@@ -37,10 +37,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three whole coordinators, whose leader is lost for good. */
+@Tag("soak")
 final class AuditFailoverTest {
     @TempDir
     Path directory;

@@ -36,11 +36,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console of whole coordinators, over HTTPS. ConsoleIT covers what needs a browser. */
 @SuppressWarnings("NullAway.Init") // each test starts its own installation
+@Tag("soak")
 final class ConsoleTest {
     private static final String WEB = "web: {listen: \"127.0.0.1:0\"}\n";
     private static final List<String> PAGES =

@@ -113,6 +113,7 @@ class InventoryFailoverTest {
     }
 
     @Test
+    @Tag("soak")
     void changesTakeEffectAtOnceAndOutliveTheLeader() throws Exception {
         String first = leader();
         NodeInventoryGrpc.NodeInventoryBlockingStub admin = NodeInventoryGrpc.newBlockingStub(channel("ada", first));
@@ -167,6 +168,7 @@ class InventoryFailoverTest {
     }
 
     @Test
+    @Tag("soak")
     void aReloadAppliesAValidFileAndDoctorReportsTheRest() throws Exception {
         String leader = leader();
         String changed = CLUSTERS.replace("n2", "n3");

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls every RPC of every service, as every kind of caller, on a whole coordinator. A new RPC needs a row here. */
+@Tag("soak")
 final class RoleTableTest {
     /** The identities of {@link Installation}, in the order of the table's columns, with their roles in the audit log. */
     private static final List<Map.Entry<String, String>> CALLERS = List.of(

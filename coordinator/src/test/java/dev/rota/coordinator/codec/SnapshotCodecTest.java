@@ -32,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCodecTest {
@@ -68,6 +69,7 @@ class SnapshotCodecTest {
     }
 
     @Test
+    @Tag("soak")
     void everyStateOfEveryRunIsReadBackAsItWas() {
         Set<Class<?>> seen = new HashSet<>();
         for (Situation situation : situations()) {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CatalogueEntriesTest {
@@ -231,6 +232,7 @@ class CatalogueEntriesTest {
     }
 
     @Test
+    @Tag("soak")
     void theCatalogueIsBounded() {
         SortedMap<String, Release> most = new TreeMap<>();
         IntStream.range(0, CoordinatorState.MAX_RELEASES)

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CoordinatorStateMachineTest {
@@ -88,6 +89,7 @@ class CoordinatorStateMachineTest {
     }
 
     @Test
+    @Tag("soak")
     void requestsAreForgottenOldestFirst() {
         planned();
         for (int i = 0; i < CoordinatorState.MAX_REQUESTS; i++) {
@@ -99,6 +101,7 @@ class CoordinatorStateMachineTest {
     }
 
     @Test
+    @Tag("soak")
     void aLargeClusterRetainsFewerPlansAndRollouts() {
         Situation large = Situation.of(
                 "shop",

@@ -23,6 +23,7 @@ class BackwardsSimulationTest {
             .toList();
 
     @Test
+    @Tag("soak")
     void noSampledSeedBreaksARule() {
         check(Runs.sample(Runs.seeds(SEEDS)));
     }

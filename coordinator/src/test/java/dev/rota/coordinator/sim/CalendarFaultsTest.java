@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Mistakes in what is made of the calendar are noticed by the rules for it. */
+@Tag("soak")
 class CalendarFaultsTest {
     private static final int SEEDS = 10;
     private static final Nights SOFT = Nights.soft().at(AtClose.FINISH);

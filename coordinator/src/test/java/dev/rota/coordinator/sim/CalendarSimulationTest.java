@@ -41,8 +41,9 @@ class CalendarSimulationTest {
 
     private final Set<Edge> taken = new ConcurrentSkipListSet<>();
 
-    /** {@code -Dsim.night=N} repeats one plan and prints all that happens. */
+    /** {@code -Dgroups=soak -Dsim.night=N} repeats one plan and prints all that happens. */
     @Test
+    @Tag("soak")
     void noPlanLeavesItsWindows() {
         Long one = Long.getLong("sim.night");
         if (one != null) {
@@ -196,7 +197,7 @@ class CalendarSimulationTest {
         } catch (RuntimeException | AssertionError e) {
             List<String> lines = world.lines();
             throw new AssertionError(
-                    e.getMessage() + "\nin " + s.name() + ", " + night.windows() + "; to repeat it: -Dsim.night=" + seed
+                    e.getMessage() + "\nin " + s.name() + ", " + night.windows() + "; to repeat it: -Dgroups=soak -Dsim.night=" + seed
                             + "\n"
                             + String.join("\n", lines.subList(Math.max(0, lines.size() - lastLines), lines.size())),
                     e);

@@ -42,6 +42,7 @@ class ExhaustiveTest {
 
     @ParameterizedTest
     @MethodSource("matrices")
+    @Tag("soak")
     void sampledFaultsEndWell(List<Case> matrix) {
         assertThat(broken(Runs.sample(matrix, SAMPLE_EVERY))).isEmpty();
     }

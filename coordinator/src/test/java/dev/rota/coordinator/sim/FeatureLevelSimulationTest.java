@@ -21,6 +21,7 @@ class FeatureLevelSimulationTest {
             .toList();
 
     @Test
+    @Tag("soak")
     void noSampledSeedBreaksARule() {
         check(Runs.sample(Runs.seeds(SEEDS)));
     }

@@ -24,6 +24,7 @@ class MetricSimulationTest {
     private final Set<String> seen = new ConcurrentSkipListSet<>();
 
     @Test
+    @Tag("soak")
     void noRolloutGoesOnWithoutAVerdict() {
         check(Runs.sample(Runs.seeds(SEEDS)));
     }

@@ -39,6 +39,7 @@ class QuorumSimulationTest {
     }
 
     @Test
+    @Tag("soak")
     void noSampledSeedBreaksARule() {
         check(Runs.sample(Runs.seeds(SEEDS)));
     }

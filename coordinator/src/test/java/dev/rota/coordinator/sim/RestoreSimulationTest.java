@@ -35,6 +35,7 @@ class RestoreSimulationTest {
     private static final int LAST_LINES = 40;
 
     @Test
+    @Tag("soak")
     void evictedIdsAreNotIssuedAgain() {
         simulate(calm(SMALL), world -> {
             finish(world);
@@ -124,6 +125,7 @@ class RestoreSimulationTest {
     }
 
     @Test
+    @Tag("soak")
     void restoresAtRandomMomentsBreakNoRule() {
         restoreAtRandom(100);
     }

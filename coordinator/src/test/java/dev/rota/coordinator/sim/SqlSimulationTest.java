@@ -19,6 +19,7 @@ class SqlSimulationTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("soak")
     void noSampledSeedBreaksARule(Mode mode) {
         check(mode, Runs.sample(Runs.seeds(SEEDS)));
     }

@@ -36,6 +36,7 @@ class StayingSimulationTest {
     }
 
     @Test
+    @Tag("soak")
     void noSampledSeedBreaksARule() {
         check(Runs.sample(Runs.seeds(SEEDS)));
     }
@@ -66,6 +67,7 @@ class StayingSimulationTest {
     }
 
     @Test
+    @Tag("soak")
     void sampledFaultsOfAReloadEndWell() {
         checkCases(Runs.sample(reloadCases()));
     }

@@ -45,8 +45,9 @@ class WatchedTest {
                         List.of())));
     }
 
-    /** {@code -Dsim.watched=N} repeats one seed and prints all that happens. */
+    /** {@code -Dgroups=soak -Dsim.watched=N} repeats one seed and prints all that happens. */
     @Test
+    @Tag("soak")
     void whatIsMeasuredIsTheTruthAndNoNodeGoesAgainstABlocker() {
         Long one = Long.getLong("sim.watched");
         if (one != null) {
@@ -113,7 +114,7 @@ class WatchedTest {
             List<String> lines = world.lines();
             throw new AssertionError(
                     e.getMessage() + "\nin " + scenario(seed).name() + " with " + faults(seed)
-                            + " faults, -Dsim.watched=" + seed + "\n"
+                            + " faults, -Dgroups=soak -Dsim.watched=" + seed + "\n"
                             + String.join("\n", lines.subList(Math.max(0, lines.size() - lastLines), lines.size())),
                     e);
         }

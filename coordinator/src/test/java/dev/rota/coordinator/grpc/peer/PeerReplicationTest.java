@@ -43,10 +43,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two coordinators bring each other artifacts: real sockets, real certificates. */
+@Tag("soak")
 class PeerReplicationTest {
     private static final byte[] BYTES = bytes(1_000_000, 1);
     private static final Instant NOON = Instant.parse("2027-01-01T12:00:00.000005Z");

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -109,6 +110,7 @@ class RecoveryTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("recipesAndModes")
+    @Tag("soak")
     void theStatusAgreesWithTheRollbackPlanAfterAnyFailure(String traits, Mode mode) {
         Drive whole = upgrade(traits, mode).until(r -> r.status().ended());
         Plan plan = whole.rollout().plan();

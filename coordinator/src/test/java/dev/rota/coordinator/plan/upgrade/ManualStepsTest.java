@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Situation;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -188,6 +189,7 @@ class ManualStepsTest {
     }
 
     @Test
+    @Tag("soak")
     void theTextOfAStepIsBounded() {
         Plan plan = notes("You must set `limit` in the file. ".repeat(1_000)).plan();
 

@@ -34,22 +34,31 @@ class OperatorSimulationTest {
     private static final Pattern SHOWN_RULES = Pattern.compile(System.getProperty("sim.rules", ""));
 
     @Test
+    void noneOfAFewSequencesBreaksARule() {
+        check(Runs.seeds(SAMPLE / 10), Session::generate);
+    }
+
+    @Test
+    @Tag("soak")
     void noSampledSequenceBreaksARule() {
         check(Runs.seeds(SAMPLE), Session::generate);
     }
 
     @Test
+    @Tag("soak")
     void noSequenceOnAComposeServiceBreaksARule() {
         check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generateCompose);
     }
 
     @Test
+    @Tag("soak")
     void noSequenceWithAReleasePolicyBreaksARule() {
         check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generatePolicy);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ROLES", "SHARDS", "SHARED_HOSTS"})
+    @Tag("soak")
     void noSequenceWithGroupsOrSharedHostsBreaksARule(Trait trait) {
         check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, trait));
     }
