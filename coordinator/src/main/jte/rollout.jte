@@ -34,6 +34,24 @@
     @if(context.planKept())<a href="${Links.plan(rollout.getPlanId())}">plan</a> ·@endif
     <a href="${path}/report">report</a></p>
   <div id="hold" data-live>
+    @if(!rollout.getServiceDown().isEmpty())
+      <section id="down" class="card edge bad">
+        <h2>The service is down: ${plain(rollout.getServiceDown())}</h2>
+      </section>
+    @endif
+    @for(var slow : rollout.getLongWaitsList())
+      <section class="card edge warn">
+        <h2>${slow.getNode()} waits in ${slow.getPhase()}</h2>
+        <p>${plain(slow.getCondition())}</p>
+        @if(slow.getLogCount() > 0)
+          <div class="log" tabindex="0" role="group" aria-label="The product's log on ${slow.getLogNode()}">
+            @for(var line : slow.getLogList())
+              <div><span class="faint">${slow.getLogNode()}</span> ${plain(line)}</div>
+            @endfor
+          </div>
+        @endif
+      </section>
+    @endfor
     @if(waits && (!actions.isEmpty() || !rollout.getState().equals("succeeded")))
       <section class="card edge ${tone(rollout.getState())}">
         @if(rollout.hasHold())

@@ -251,6 +251,8 @@ final class Holds {
                 o.notStopped(),
                 Optional.empty(),
                 GroupId.NONE,
+                List.of(),
+                false,
                 List.of());
     }
 

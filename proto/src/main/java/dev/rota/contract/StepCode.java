@@ -55,7 +55,9 @@ public enum StepCode {
     /** The step id belongs to another execution: the coordinator's history is older than the agent's. */
     STEP_CONFLICT,
     /** A fault of the agent itself. */
-    INTERNAL;
+    INTERNAL,
+    /** An abort of the rollout ended a wait for a condition. */
+    ABORTED;
 
     /** The code with that name; empty for one that only a newer agent knows. */
     public static Optional<StepCode> of(String name) {
@@ -90,7 +92,8 @@ public enum StepCode {
                     MISSING_VALUE,
                     BAD_REQUEST,
                     STEP_CONFLICT,
-                    INTERNAL -> false;
+                    INTERNAL,
+                    ABORTED -> false;
         };
     }
 }

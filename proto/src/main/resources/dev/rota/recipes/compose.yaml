@@ -69,6 +69,9 @@ phases:
         alive: [{compose: alive}]
         every: 500ms
         within: 10m
+  undrain:
+    estimate: 500ms
+    do:
       - compose: {do: unfence}
   cleanup:
     do:

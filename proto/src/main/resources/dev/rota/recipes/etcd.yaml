@@ -181,6 +181,8 @@ phases:
     within: 1m
     estimate: 100ms
     do:
+      - when: {compose: .+}
+        compose: {do: unfence}
       - title: the member serves reads
         wait: true
         unless: [{run: [sh, "${script.member}", stopped]}]

@@ -317,8 +317,6 @@ phases:
           - {version: "${release.version}"}
         every: 1s
         within: 70m
-      - when: {compose: .+}
-        compose: {do: unfence}
   verify:
     within: 5m
     do:
@@ -336,6 +334,8 @@ phases:
   undrain:
     within: 5m
     do:
+      - when: {compose: .+}
+        compose: {do: unfence}
       - title: return the node to the proxy
         run: ["${proxy}", undrain, "${node.name}"]
         unless: [{run: [test, -z, "${proxy}"]}]

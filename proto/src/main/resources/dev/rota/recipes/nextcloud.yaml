@@ -355,8 +355,6 @@ phases:
           - {version: "${release.version}"}
         every: 500ms
         within: 3m
-      - when: {compose: .+}
-        compose: {do: unfence}
   verify:
     within: 5m
     do:
@@ -370,6 +368,8 @@ phases:
   undrain:
     within: 5m
     do:
+      - when: {compose: .+}
+        compose: {do: unfence}
       - title: enable apps that an abandoned upgrade disabled
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", resume, "", "", ""]
       - title: end maintenance mode and check the login page

@@ -164,6 +164,8 @@ phases:
     within: 2m
     estimate: 100ms
     do:
+      - when: {compose: .+}
+        compose: {do: unfence}
       - title: leave maintenance mode
         run: [sh, "${script.node}", revive]
         unless: [{run: [sh, "${script.node}", mode], expect: ['^regular$']}]

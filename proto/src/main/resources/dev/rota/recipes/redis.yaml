@@ -71,6 +71,7 @@ phases:
     do:
       - title: start the Sentinel and the server
         run: [sh, "${script.node}", start]
+        log: "/var/log/${flavour}/${flavour}-server.log"
       - title: the expected release runs
         wait: true
         until: [{version: "${release.version}"}]

@@ -357,8 +357,6 @@ phases:
         alive: [{compose: alive}]
         until: [{version: "${release.version}"}]
         every: 1s
-      - when: {compose: .+}
-        compose: {do: unfence}
       - title: start the unit of the server
         service: {unit: "${unit}", do: start}
         unless: [{run: [test, -z, "${unit}"]}]
@@ -409,6 +407,8 @@ phases:
   undrain:
     within: 5m
     do:
+      - when: {compose: .+}
+        compose: {do: unfence}
       - title: return the node to the balancer
         when: {balancer: .+}
         proxy: {haproxy: "${balancer}", authorization: "${balancer_authorization}", backend: "${balancer_backend}", server: "${balancer_server}", do: ready}

@@ -1,5 +1,6 @@
 package dev.rota.agent.action;
 
+import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -8,22 +9,31 @@ import dev.rota.agent.action.api.JobCommandRunner;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.PreviewText;
 import dev.rota.agent.exec.CommandLine;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Runs a command that survives an agent restart, at most once per action directory. */
 final class RunAction implements Action<Work.Run> {
     @Override
     public ActionResult perform(Work.Run work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
-        CommandLine command = task.context().commandLine(work);
+        AbortMark abort = new AbortMark(task.directory().resolveSibling(""));
+        CommandLine plain = task.context().commandLine(work);
+        Map<String, String> variables = new TreeMap<>(plain.environment());
+        variables.put(AbortMark.VARIABLE, abort.file().toString());
+        CommandLine command = new CommandLine(plain.argv(), variables, plain.directory(), plain.stdin(), plain.user());
         JobCommandRunner.Ended ended = JobCommandRunner.run(command, task);
         Optional<OutputExpectations.Mismatch> refusal =
                 OutputExpectations.mismatch(command.text(), work, ended.exit(), ended.output());
+        if (refusal.isPresent() && ended.exit() == AbortMark.EXIT_CODE && abort.isSet()) {
+            throw new ActionFailure(StepCode.ABORTED, "the abort ended the wait for the product", ended.output());
+        }
         if (refusal.isPresent()) {
             throw new ActionFailure(refusal.get().code(), refusal.get().text(), ended.output());
         }

@@ -2,6 +2,7 @@ package dev.rota.agent.exec;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,18 +34,18 @@ public final class Daemons {
      *
      * @return whether the daemon has exited
      */
-    public static boolean stop(PidFile file, RunAs user, Instant killAt, Instant giveUpAt)
+    public static boolean stop(PidFile file, RunAs user, Instant killAt, Instant giveUpAt, Clock clock)
             throws IOException, InterruptedException {
         OptionalLong running = file.running();
         if (running.isPresent()) {
             long pid = running.getAsLong();
             Signals.send("TERM", pid, user);
-            if (!gone(file, pid, killAt)) {
+            if (!gone(file, pid, killAt, clock)) {
                 if (ProcessTable.leadsGroup(pid)) {
                     Signals.sendGroup("KILL", pid, user);
                 }
                 Signals.send("KILL", pid, user);
-                if (!gone(file, pid, giveUpAt)) {
+                if (!gone(file, pid, giveUpAt, clock)) {
                     return false;
                 }
             }
@@ -53,11 +54,11 @@ public final class Daemons {
         return true;
     }
 
-    private static boolean gone(PidFile file, long pid, Instant until) throws IOException, InterruptedException {
+    private static boolean gone(PidFile file, long pid, Instant until, Clock clock) throws IOException, InterruptedException {
         while (true) {
             // The product may remove its PID file before it exits.
             boolean runs = file.running().isPresent() || ProcessTable.runs(pid);
-            if (!runs || !Instant.now().isBefore(until)) {
+            if (!runs || !clock.instant().isBefore(until)) {
                 return !runs;
             }
             Thread.sleep(POLL.toMillis());

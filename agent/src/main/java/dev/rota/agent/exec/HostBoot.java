@@ -32,16 +32,18 @@ public final class HostBoot {
 
     /** Waits up to five minutes for systemd to finish booting. Returns at once on a host without systemd. */
     public void awaitEnd() throws IOException, InterruptedException {
-        double seconds = Double.parseDouble(Files.readString(uptime).split(" ", 2)[0]);
-        if (seconds > RECENT.toSeconds()) {
-            return;
-        }
-        CommandLine question = new CommandLine(
-                List.of(systemctl, "is-system-running"), Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
         long end = System.nanoTime() + LIMIT.toNanos();
-        while (UNDER_WAY.contains(CommandRunner.run(question, ANSWER).output().strip())
-                && System.nanoTime() - end < 0) {
+        while (underWay() && System.nanoTime() - end < 0) {
             Thread.sleep(PAUSE.toMillis());
         }
+    }
+
+    /** Whether systemd may be about to start services. */
+    public boolean underWay() throws IOException, InterruptedException {
+        double seconds = Double.parseDouble(Files.readString(uptime).split(" ", 2)[0]);
+        CommandLine question = new CommandLine(
+                List.of(systemctl, "is-system-running"), Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
+        return seconds <= RECENT.toSeconds()
+                && UNDER_WAY.contains(CommandRunner.run(question, ANSWER).output().strip());
     }
 }

@@ -1,16 +1,17 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.Phase;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.exec.ElapsedClock;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.NodeRole;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
@@ -79,6 +80,10 @@ public record ContextFactory(
         if (owner.isPresent()) {
             Files.setAttribute(state(), "unix:uid", owner.get().uid());
         }
+    }
+
+    ContextFactory with(Clock other) {
+        return new ContextFactory(node, recipe, parameters, user, places, source, outputBytes, diskFloorBytes, other);
     }
 
     private Path state() {
@@ -283,6 +288,6 @@ public record ContextFactory(
                 source,
                 Math.max(4096, outputBytes / SHARE),
                 diskFloorBytes,
-                clock);
+                ElapsedClock.from(clock.instant()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.agent.job;
 
 import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.DataLayout;
@@ -26,6 +27,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
+import dev.rota.wire.agent.v1.EndWait;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepHistory;
@@ -148,6 +150,15 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
+    /** Lets a running step end its wait for a condition, now or later. */
+    public synchronized void endWait(EndWait request) throws IOException {
+        for (JobId id : workers.keySet()) {
+            if (id.wire().equals(request.getId()) && terms.admit(request.getTerm())) {
+                new AbortMark(store.directory(id).path()).set(request.getRolloutEnded());
+            }
+        }
+    }
+
     /** Fetches an artifact that a step may need soon, unless steps are running. */
     public synchronized void prefetch(Prefetch order) throws IOException {
         if (closed || !workers.isEmpty() || !terms.admit(order.getTerm())) {
@@ -212,7 +223,7 @@ public final class JobManager implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Refuses a step while another one runs for the same node. An abort or timeout on the coordinator does not end a running step. */
+    /** Refuses a step while another one runs for the same node. No abort or timeout on the coordinator ends a running command. */
     private Optional<Verdict> underWay(JobId id) throws IOException {
         Optional<JobId> other = open.entrySet().stream()
                 .filter(e -> e.getValue().isEmpty())
@@ -295,7 +306,7 @@ public final class JobManager implements AutoCloseable {
             return new JobState.Finished(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""), ledger);
         }
         Recipe.PhaseSpec phase = found.get();
-        StepContext context = about.step(order);
+        StepContext context = about.with(directory.clock(contexts.clock().instant())).step(order);
         prefetcher.yieldTo(context.artifact());
         makeBackupDirectory(context, phase, contexts.backup(order));
         Duration timeout =

@@ -2,6 +2,7 @@ package dev.rota.agent.job;
 
 import dev.rota.agent.action.ActionDispatcher;
 import dev.rota.agent.action.FactParser;
+import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
@@ -214,6 +215,7 @@ final class JobRunner {
         Instant reportAt = now().plus(REPORT_EVERY);
         LivenessCheck lifeline = new LivenessCheck(action.alive(), conditions, context.clock());
         Optional<ConditionEvaluator.Answer> previous = Optional.empty();
+        AbortMark abort = new AbortMark(directory.path());
         while (true) {
             boolean last = deadline.passed();
             Deadline look = new Deadline(later(deadline.at(), now().plus(SHORTEST_LOOK)), context.clock());
@@ -242,11 +244,18 @@ final class JobRunner {
                 reporter.keep(withEvidence(excess > 0 ? "..." + seen.substring(excess) : seen, log));
                 return failed(s, StepCode.NOT_PROVEN, message, reporter.output());
             }
-            if (now().isAfter(reportAt)) {
-                reporter.output("waiting: " + missing.get().found() + "\n");
+            if (abort.ends(Duration.between(s.ended(), now()))) {
+                return failed(
+                        s, StepCode.ABORTED, "the abort ended the wait: " + missing.get().found(), reporter.output());
+            }
+            if (now().plus(action.every()).isAfter(reportAt)) {
+                reporter.output("waiting: " + missing.get().found().replace('\n', ' ') + "\n");
                 reportAt = now().plus(REPORT_EVERY);
             }
-            deadline.pause(action.every());
+            Deadline next = deadline.orEarlier(now().plus(action.every()));
+            do {
+                next.pause(REPORT_EVERY);
+            } while (!next.passed() && !abort.ends(Duration.between(s.ended(), now())));
         }
     }
 

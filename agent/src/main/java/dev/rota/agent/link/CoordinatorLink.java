@@ -278,6 +278,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             }
             case REHEARSE -> copies.rehearse(message.getRehearse());
             case CANCEL_REHEARSAL -> copies.cancel(message.getCancelRehearsal());
+            case END_WAIT -> steps.endWait(message.getEndWait());
             case PREFETCH -> steps.prefetch(message.getPrefetch());
             case RESULT_ACK -> steps.acknowledge(message.getResultAck().getId());
             case OBSERVE -> {

@@ -1,15 +1,16 @@
 package dev.rota.agent.link;
 
-import dev.rota.agent.job.BackupStore;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.EarlyChecks;
+import dev.rota.agent.action.observe.ProductLog;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
+import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
 import dev.rota.wire.agent.v1.Observation;
@@ -137,6 +138,8 @@ final class ObservationQueue {
         Deadline checksEnd = Deadline.in(CHECKS_END.plusMinutes(also.getExtraMinutes()), clock);
         Optional<String> undiscovered = contexts.discover(also.getSurvey());
         StepContext context = contexts.observation();
+        Optional<Future<List<String>>> log =
+                also.getLog() ? Optional.of(pool.submit(() -> ProductLog.tail(context))) : Optional.empty();
         Optional<Future<Survey>> pending =
                 also.getSurvey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
         Optional<Future<RollbackSurvey>> rollback =
@@ -147,6 +150,12 @@ final class ObservationQueue {
                 also.getOkToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
         Observation.Builder b =
                 encode(new ProductObserver(context, pool).observe(also.getReplicas(), also.getMaster()));
+        b.setExited(b.hasNotStopped() && b.getNotStopped().isEmpty() && StopChecks.provesExit(context));
+        if (log.isPresent()) {
+            b.addAllLog(log.get().get());
+        } else if (b.getExited() && also.getMaster()) {
+            b.addAllLog(ProductLog.tail(context));
+        }
         if (also.getSmoke()) {
             boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
             String version = b.getRunningVersion();

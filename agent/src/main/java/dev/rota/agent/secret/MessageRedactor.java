@@ -123,6 +123,8 @@ public final class MessageRedactor {
                 .addAllRollbackVersions(names(o.getRollbackVersionsList()))
                 .clearProblems()
                 .addAllProblems(texts(o.getProblemsList()))
+                .clearLog()
+                .addAllLog(texts(o.getLogList()))
                 .clearWarnings()
                 .addAllWarnings(texts(o.getWarningsList()))
                 .clearReplicas()

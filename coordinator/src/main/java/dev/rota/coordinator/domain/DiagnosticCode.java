@@ -29,6 +29,7 @@ public enum DiagnosticCode {
     RETRYING,
     ROLLOUT_FAILED,
     RUN_STOPPED,
+    SERVICE_DOWN,
     SOURCE_FAILED,
     STALE_MODULES,
     STALLED,

@@ -60,10 +60,12 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
         if (!(state instanceof NodeState.Gating g)) {
             return Optional.empty();
         }
-        // At worst, a gate fails for as long as allowed and then passes for the whole stability period.
+        // At worst, a gate fails for as long as allowed and then passes for the whole stability period. It may relapse once.
         GateStrategy gate = GateStrategy.of(g.purpose());
         return Optional.of(new Stall(
-                gate.notBefore(s, g).plus(gate.longestFailure(s.plan())).plus(gate.stable(s.plan())),
+                g.trace().flips() == 0
+                        ? gate.limit(s, g)
+                        : gate.limit(s, g).plus(gate.longestFailure(s.plan())).plus(gate.stable(s.plan())),
                 Optional.of(node),
                 Optional.of(g.phase()),
                 "the " + g.purpose().label() + " gate of " + node));
@@ -80,7 +82,7 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
         TreeSet<String> silent = new TreeSet<>(s.nodes().keySet());
         silent.removeIf(connected);
         NodeState state = node.map(s.nodes()::get).orElse(new NodeState.Waiting());
-        if (state instanceof NodeState.Gating g && silent.isEmpty()) {
+        if (state instanceof NodeState.Gating g && g.trace().flips() > 1 && silent.isEmpty()) {
             return g.evidence().isEmpty()
                     ? "the gate is flapping, so it neither passes nor fails for long enough"
                     : "the gate fails intermittently: " + g.evidence().get(0);

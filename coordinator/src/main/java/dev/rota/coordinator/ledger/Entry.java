@@ -325,6 +325,9 @@ public sealed interface Entry {
         /** The request id prefix of notifications about releases or a release policy, followed by {@code CODE/UNIQUE}. */
         public static final String RELEASE = "release/";
 
+        /** The request id prefix of the notification that a service is down, followed by the rollout's id. */
+        public static final String SERVICE_DOWN = "service-down/";
+
         /** An announcement by an operator or a script. */
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());

@@ -156,6 +156,12 @@ public final class NotificationRules {
                         e.at(),
                         "rota why " + rollout));
             }
+            if (e.requestId().startsWith(Entry.Announced.SERVICE_DOWN)) {
+                NotificationRules told = new NotificationRules(index, e.at());
+                before.rollout(e.requestId().substring(Entry.Announced.SERVICE_DOWN.length()))
+                        .ifPresent(r -> told.about(r, NotificationKind.HELD, DiagnosticCode.SERVICE_DOWN.name(), "", e.text(), why(r)));
+                return List.copyOf(told.all);
+            }
             if (e.requestId().startsWith(Entry.Announced.REHEARSAL)) {
                 String[] parts = e.requestId().split("/", -1);
                 return List.of(new Notification(

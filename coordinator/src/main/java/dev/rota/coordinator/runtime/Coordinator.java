@@ -36,10 +36,12 @@ import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.calendar.WindowBindings;
 import dev.rota.coordinator.runtime.catalogue.ArtifactReconciler;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.dispatch.ClockSteps;
 import dev.rota.coordinator.runtime.dispatch.Dispatcher;
 import dev.rota.coordinator.runtime.dispatch.LeadershipBarrier;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
 import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
+import dev.rota.coordinator.runtime.dispatch.WaitMonitor;
 import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
 import dev.rota.coordinator.runtime.doctor.ConfigurationDoctor;
 import dev.rota.coordinator.runtime.doctor.Doctor;
@@ -130,6 +132,7 @@ public final class Coordinator implements AutoCloseable {
     private final AgentQueries agentQueries;
     private final ModuleMonitor moduleWatch;
     private final SilentAgentMonitor silentAgents;
+    private final WaitMonitor waits;
     private final Forecasts forecasts;
     private final PlanPreconditions preconditions;
     private final AdmissionCheck admission;
@@ -224,6 +227,9 @@ public final class Coordinator implements AutoCloseable {
         Prober prober = new Prober(checks, config::checks, loop, clock, probeResults::propose, probeResults::holds);
         BlockerPoller blockers = new BlockerPoller(checks, config::checks, clock);
         RolloutProposer changes = new RolloutProposer(proposer, prober::flush);
+        ClockSteps clockSteps = new ClockSteps(clock, replica, probeResults::propose);
+        proposer.beforeDecisions(clockSteps::check);
+        ticks.subscribe(clockSteps::check);
         this.questions = new ScriptChecks(config, checks);
 
         this.clocks = new ClockSkewMonitor(addresses.own(), clock);
@@ -276,6 +282,7 @@ public final class Coordinator implements AutoCloseable {
         this.agentEvents = new AgentInbox(
                 replica, nodes, roster, looks, agentQueries, results, dispatcher, rehearsals, reconcile, post);
         this.silentAgents = new SilentAgentMonitor(state, agents, proposer, clock);
+        this.waits = new WaitMonitor(state, agents, looks, proposer, watchers, clock);
         this.moduleWatch = new ModuleMonitor(config::inventory, replica::state, agents::node, agentQueries, clock);
 
         this.calendar = new CalendarChanges(state, proposer, clock);
@@ -337,6 +344,8 @@ public final class Coordinator implements AutoCloseable {
         proposer.subscribe(duties);
         reconcile.subscribe(duties::reconcileAll);
         elected.subscribe(() -> EventLoops.execute(loop, duties::leadershipChanged));
+        elected.subscribe(waits::reset);
+        ticks.subscribe(waits::check);
         ticks.subscribe(moduleWatch::poll);
         ticks.subscribe(rehearsals::tick);
     }
@@ -615,6 +624,11 @@ public final class Coordinator implements AutoCloseable {
     /** Detects agents that vanish during a step. */
     public SilentAgentMonitor silentAgents() {
         return silentAgents;
+    }
+
+    /** Finds the causes of long waits and outages. */
+    public WaitMonitor waits() {
+        return waits;
     }
 
     /** Schedules plans into windows. */

@@ -131,6 +131,7 @@ final class LeaderDuties implements Proposer.Listener {
                 .filter(roster::matches)
                 .flatMap(tip -> drift.detect(tip, now))
                 .ifPresent(this::recordDrift);
+        dispatcher.endWaits(now);
         silentAgents.check();
         periodicWork.run();
         replica.raiseFeatureLevel(members);

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.StepLogs;
@@ -65,7 +66,7 @@ public final class RolloutStreamService {
     }
 
     /** The state last sent to a watcher. A stall or a forecast alarm is an update even if the rollout has not changed. */
-    private record Seen(RolloutState state, boolean stalled, String alarm, Map<String, TransferProgress> transfers) {}
+    private record Seen(RolloutState state, boolean stalled, String alarm, Map<String, TransferProgress> transfers, LiveCauses causes) {}
 
     /** Follows a rollout until it ends. */
     public Subscription watch(Identity caller, GetRolloutRequest q, Subscriber<Rollout> to) throws Refusal {
@@ -78,7 +79,7 @@ public final class RolloutStreamService {
                     Instant now = clock.now();
                     String alarm = forecasts.of(s).alarm();
                     Optional<Seen> seen =
-                            Optional.of(new Seen(s, Stall.of(s, now).isPresent(), alarm, TransferViews.of(s, agents)));
+                            Optional.of(new Seen(s, Stall.of(s, now).isPresent(), alarm, TransferViews.of(s, agents), views.causes(s)));
                     if (!last.getAndSet(seen).equals(seen)) {
                         Rollout r = views.rollout(s);
                         to.send(ScheduleViews.alarmed(r, alarm));

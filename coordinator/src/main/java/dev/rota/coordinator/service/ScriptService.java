@@ -6,6 +6,7 @@ import static dev.rota.coordinator.service.request.Requests.usage;
 import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -264,7 +265,7 @@ public final class ScriptService {
                     Optional<RolloutState> rollout =
                             r.work().flatMap(w -> state.get().rollout(w.rollout()));
                     Optional<Seen> seen = Optional.of(
-                            new Seen(r, rollout, rollout.map(views::transfers).orElse(Map.of())));
+                            new Seen(r, rollout, rollout.map(views::transfers).orElse(Map.of()), rollout.map(views::causes)));
                     if (!last.getAndSet(seen).equals(seen)) {
                         to.send(views.run(r));
                     }
@@ -274,7 +275,7 @@ public final class ScriptService {
     }
 
     /** The state last sent to a watcher. */
-    private record Seen(Run run, Optional<RolloutState> rollout, Map<String, TransferProgress> transfers) {}
+    private record Seen(Run run, Optional<RolloutState> rollout, Map<String, TransferProgress> transfers, Optional<LiveCauses> causes) {}
 
     /** Confirms a manual step or aborts a run. */
     public CompletableFuture<dev.rota.wire.operator.v1.Run> control(Identity caller, ControlRunRequest q) {

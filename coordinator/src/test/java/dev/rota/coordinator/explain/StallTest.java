@@ -37,12 +37,13 @@ class StallTest {
     }
 
     @Test
-    void aGateThatChangesAgainAndAgainIsAnAlarm() {
+    void aGateThatChangesAgainAndAgainEndsAtItsLimit() {
         Drive d = soft().untilGating("n1", Phase.VERIFY);
         Instant begun = ((Gating) d.rollout().node("n1")).since();
         Duration longest = Duration.ofSeconds(1 + 20 + 3);
         boolean good = false;
-        while (d.now().isBefore(begun.plus(longest).plus(Stall.BOUND).plusSeconds(2))) {
+        while (d.now().isBefore(begun.plus(longest))) {
+            assertThat(d.rollout().node("n1")).isInstanceOf(Gating.class);
             good = !good;
             d.wait(Duration.ofSeconds(2));
             if (good) {
@@ -52,8 +53,12 @@ class StallTest {
             }
         }
 
-        assertThat(d.rollout().node("n1")).isInstanceOf(Gating.class);
-        assertThat(Stall.of(d.rollout(), d.now())).isPresent();
+        assertThat(d.held().code()).isEqualTo("AGENT_SILENT");
+    }
+
+    @Test
+    void aGateThatNobodyChecksIsAnAlarm() {
+        Drive d = soft().untilGating("n1", Phase.VERIFY).wait(Duration.ofHours(1));
         WaitExplanation why = WaitExplanation.explain(d.rollout(), n -> true, d.now());
         assertThat(why.code()).isEqualTo("STALLED");
         assertThat(why.evidence().get(0)).startsWith("likely cause: ");

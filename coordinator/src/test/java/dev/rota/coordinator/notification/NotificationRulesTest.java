@@ -258,4 +258,14 @@ class NotificationRulesTest {
                 .extracting(n -> n.kind().label() + " " + n.code() + " " + n.rollout())
                 .containsExactly("freeze-added  ", "held WINDOW_CLOSED r1");
     }
+
+    @Test
+    void aServiceThatIsDownIsNotifiedOnce() {
+        start(CalendarAdmission.FREE);
+        told.clear();
+        Entry down = new Entry.Announced(Entry.Announced.SERVICE_DOWN + Drive.ID, "chat", "down", T0);
+        drive.apply(down);
+        drive.apply(down);
+        assertThat(news()).containsExactly("held SERVICE_DOWN: down");
+    }
 }

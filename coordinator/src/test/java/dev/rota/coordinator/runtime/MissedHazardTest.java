@@ -134,6 +134,7 @@ class MissedHazardTest {
                 coordinator.recipeAdoption(),
                 coordinator.revisions(),
                 coordinator.journal(),
+                coordinator.waits()::of,
                 coordinator.clock());
         assertThat(views.rollout(soft).getGoingBack()).contains("loses the data written since");
         assertThat(views.outlook(soft).sentence()).contains("loses the data written since");

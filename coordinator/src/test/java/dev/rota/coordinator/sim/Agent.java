@@ -9,6 +9,7 @@ import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.EndWait;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.RunStep;
@@ -19,6 +20,7 @@ import dev.rota.wire.agent.v1.StepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -45,6 +47,10 @@ public final class Agent {
         private boolean performed;
         private boolean acknowledged;
         private boolean timed;
+
+        /** Since when its work is done and it only waits for a condition. */
+        private OptionalLong waitsSinceMs = OptionalLong.empty();
+
         private int toLose;
 
         private Job(StepKey key, RunStep order, long startedMs) {
@@ -140,6 +146,7 @@ public final class Agent {
                                 ? message.getRunStep().toBuilder().clearToken().build()
                                 : message.getRunStep());
             case PREFETCH, CANCEL_REHEARSAL -> {}
+            case END_WAIT -> endWait(message.getEndWait());
             case RESULT_ACK -> acknowledged(message.getResultAck().getId());
             case OBSERVE -> answer(() -> model.observe(message.getObserve()), (to, o) -> to.observation(node, o));
             case LIST_MODULES ->
@@ -153,6 +160,22 @@ public final class Agent {
                                 () -> model.rehearse(message.getRehearse()), (to, r) -> to.rehearsalResult(node, r)));
             default -> throw new IllegalArgumentException(message.toString());
         }
+    }
+
+    private void endWait(EndWait request) {
+        Job job = jobs.get(StepCodec.key(request.getId()).toString());
+        long now = site.schedule().nowMs();
+        if (job != null
+                && admit(request.getTerm())
+                && now - job.waitsSinceMs.orElse(now) >= (request.getRolloutEnded() ? 10_000 : 30_000)) {
+            finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "the abort ended the wait").toBuilder()
+                    .setCode("ABORTED")
+                    .build());
+        }
+    }
+
+    public boolean busy() {
+        return jobs.values().stream().anyMatch(job -> job.result.isEmpty());
     }
 
     /** Reads the node a little later, and sends what it read. */
@@ -240,10 +263,14 @@ public final class Agent {
             }
             case FAILS_BEFORE_EFFECT, FAILS_AFTER_EFFECT ->
                 finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "exit 1"));
-            case TIMES_OUT_BEFORE_EFFECT, TIMES_OUT_AFTER_EFFECT ->
-                later(
-                        leftMs,
-                        () -> finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_TIMED_OUT, "still running")));
+            case TIMES_OUT_BEFORE_EFFECT, TIMES_OUT_AFTER_EFFECT -> {
+                job.waitsSinceMs = never ? OptionalLong.empty() : OptionalLong.of(site.schedule().nowMs());
+                later(leftMs, () -> {
+                    if (never || job.result.isEmpty()) {
+                        finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_TIMED_OUT, "still running"));
+                    }
+                });
+            }
             case AGENT_CRASHES_AFTER_EFFECT -> {
                 crash(2_000);
                 finish(job, done);
@@ -269,6 +296,7 @@ public final class Agent {
     }
 
     private void finish(Job job, StepResult result) {
+        job.waitsSinceMs = OptionalLong.empty();
         Timestamp started = TimeCodec.timestamp(Situation.T0.plusMillis(job.startedMs));
         job.result = Optional.of(model.ends(job.order, result).toBuilder()
                 .setToken(job.order.getToken())

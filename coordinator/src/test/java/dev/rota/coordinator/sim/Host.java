@@ -44,7 +44,7 @@ final class Host {
                 new CoordinatorAddresses(member.name, site.addresses()),
                 settings.recipes(),
                 new NoLogs(),
-                site.schedule()::now,
+                site.clock(),
                 cause -> {
                     throw new Breach("journal", "halted: " + cause);
                 },

@@ -6,10 +6,13 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +45,7 @@ public abstract class Site {
     private final Set<String> happened = new TreeSet<>();
     private final List<String> trace = new ArrayList<>();
     private int instances;
+    private Duration clockError = Duration.ZERO;
 
     /** A site with an empty journal, where only the faults happen that the subclass asks for. */
     protected Site(long seed, List<String> coordinators) {
@@ -134,6 +138,25 @@ public abstract class Site {
     /** The coordinators whose process exists. */
     public final List<Coordinator> coordinators() {
         return hosts.stream().filter(Host::up).map(Host::coordinator).toList();
+    }
+
+    /** Sets the clocks of all coordinators by that much. */
+    public final void stepClock(Duration by) {
+        clockError = clockError.plus(by);
+    }
+
+    final Clock clock() {
+        return new Clock() {
+            @Override
+            public Instant now() {
+                return schedule.now().plus(clockError);
+            }
+
+            @Override
+            public Duration passed() {
+                return Duration.ofMillis(schedule.nowMs());
+            }
+        };
     }
 
     /** Restarts the coordinators whose process is paused. */

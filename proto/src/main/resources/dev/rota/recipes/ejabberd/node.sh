@@ -18,6 +18,8 @@ can_drain() {
   return 1
 }
 
+elapsed() { cut -d . -f 1 /proc/uptime; }
+
 # Keeps a reboot, a restart policy or a package from starting a node whose database is no longer the cluster's.
 add_fence() {
   if in_compose; then compose fence; fi
@@ -68,9 +70,9 @@ stop() {
   if runs; then ctl stop >/dev/null 2>&1 || { pid=$(vm_pid) && kill "$pid"; } || true; fi
   if [ -n "$ROTA_UNIT" ]; then systemctl stop --no-block -- "$ROTA_UNIT"; fi
   # A VM that waits for tables ignores requests to stop. Mnesia recovers from its log.
-  deadline=$(($(date +%s) + 120))
+  deadline=$(($(elapsed) + 120))
   while pid=$(vm_pid); do
-    [ "$(date +%s)" -lt "$deadline" ] || { refuse_namesake "$pid" && kill -KILL "$pid"; }
+    [ "$(elapsed)" -lt "$deadline" ] || { refuse_namesake "$pid" && kill -KILL "$pid"; }
     sleep 0.1
   done
   if [ -n "$ROTA_UNIT" ]; then systemctl stop -- "$ROTA_UNIT"; fi
@@ -94,11 +96,12 @@ start() {
     (launcher=own_scope && ctl start)
   fi
   # ejabberdctl returns before the VM has read its configuration.
-  absent=0 report_at=$(($(date +%s) + 60))
+  absent=0 patient_until=$(($(elapsed) + 30)) report_at=$(($(elapsed) + 60))
   until cause=$(status version 2>&1); do
     if in_compose; then compose alive || exit 1; else runs || absent=$((absent + 1)); fi
     [ "$absent" -lt 15 ] || fail "ejabberd exited during startup"
-    if [ "$(date +%s)" -ge "$report_at" ]; then
+    [ ! -e "${ROTA_ABORTED:-}" ] || [ "$(elapsed)" -lt "$patient_until" ] || exit 75
+    if [ "$(elapsed)" -ge "$report_at" ]; then
       echo "waiting for ejabberd: ${cause#error: }"
       if in_compose; then compose logs || true; fi
       report_at=$((report_at + 300))

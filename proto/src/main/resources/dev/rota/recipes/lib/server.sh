@@ -173,11 +173,12 @@ alive() {
   fi
 }
 
-# Returns when the server answers. After a full stop, that needs the other nodes to start too.
+# Returns when the server answers. After a full stop, that needs the other nodes to start too. An abort ends a long wait.
 start_server() {
   begun=$(date +%s)
   logged=$(stat -L -c %s "$ROTA_LOG" 2>/dev/null) || logged=0
   [ -n "$(servers)" ] || launch
+  patient_until=$(($(cut -d . -f 1 /proc/uptime) + 30))
   until (answers) >/dev/null 2>&1; do
     if ! alive; then
       if [ -n "$ROTA_UNIT" ]; then
@@ -187,9 +188,9 @@ start_server() {
       fi
       fail "$product exited during startup"
     fi
+    [ ! -e "${ROTA_ABORTED:-}" ] || [ "$(cut -d . -f 1 /proc/uptime)" -lt "$patient_until" ] || exit 75
     sleep 0.2
   done
-  if in_compose; then compose unfence; fi
 }
 
 stop_server() {

@@ -16,8 +16,8 @@ request() {
 
 verify() {
   # PHP's code cache may hold the old config.php for a minute.
-  deadline=$(($(date +%s) + 90))
-  while request && [ "$kind" = unavailable ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 1; done
+  deadline=$(($(cut -d . -f 1 /proc/uptime) + 90))
+  while request && [ "$kind" = unavailable ] && [ "$(cut -d . -f 1 /proc/uptime)" -lt "$deadline" ]; do sleep 1; done
   if [ "$kind" = blocked ] && [ ! -e "$reachable" ]; then
     echo "warning: not verified: $text. Check it in a browser"
   else

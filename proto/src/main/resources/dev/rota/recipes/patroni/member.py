@@ -32,6 +32,10 @@ def enabled(value):
     return str(value).lower() in ('true', 'on', 'yes', '1', 'quorum')
 
 
+def promotable(tags):
+    return not tags.get('nofailover') and tags.get('failover_priority') not in (0, '0')
+
+
 def units():
     """The properties of the configured unit, or of all that the package offers."""
     shown = output('systemctl', 'show', '--property=Id,MainPID,ActiveState,InvocationID', '--',
@@ -159,7 +163,7 @@ class Patroni:
     def successor(self):
         """Prefers the newest release, so that the replicas are not older than their leader."""
         synchronous = enabled(self.get('/config').get('synchronous_mode'))
-        fit = [replica for replica in self.replicas() if 'problem' not in replica and not replica.get('tags', {}).get('nofailover')
+        fit = [replica for replica in self.replicas() if 'problem' not in replica and promotable(replica.get('tags', {}))
                and (replica['role'] != 'replica' or not synchronous)]
         if not fit:
             raise Problem(f'no replica can take over from {MEMBER}: it must have caught up, lack the tag nofailover, '
@@ -224,7 +228,9 @@ def health():
 def ok_to_stop():
     patroni = Patroni()
     leads = patroni.leads()
-    others = [replica for replica in patroni.replicas() if replica['name'] != MEMBER]
+    # An asynchronous replica that is never promoted protects nothing while it lags, and may be delayed on purpose.
+    others = [replica for replica in patroni.replicas() if replica['name'] != MEMBER
+              and ('problem' not in replica or replica['role'] != 'replica' or promotable(replica.get('tags', {})))]
     problems = {replica['name']: replica['problem'] for replica in others if 'problem' in replica}
     for name in problems:
         print('cause:', name, flush=True)
@@ -259,7 +265,9 @@ def switchover():
 
 def caught_up():
     patroni = Patroni()
-    if not patroni.leads():
+    tags = patroni.running().get('tags', {})
+    may_lag = not promotable(tags) and (tags.get('noloadbalance') or patroni.setting('postgresql.recovery_conf.recovery_min_apply_delay'))
+    if not patroni.leads() and not may_lag:
         patroni.require_following()
 
 

@@ -77,14 +77,14 @@ sentinels_suffice() {
 in_sync() {
   offset=$(states | awk -v primary="$1" '$1 == primary && $6 == "primary" { print $5 }')
   [ -n "$offset" ] || fail "$1 does not answer as the primary"
-  deadline=$(($(date +%s) + 2))
+  deadline=$(($(cut -d . -f 1 /proc/uptime) + 2))
   while :; do
     replicas=$(states | awk -v primary="$1" -v own="$ROTA_MEMBER" '$1 != primary && $1 != own')
     behind=$(echo "$replicas" | awk -v primary="$1" -v offset="$offset" '
       NF && $6 != primary { print $1 " does not replicate from the primary " primary; exit }
       NF && $5 < offset { printf "the replica %s is %.0f bytes behind the primary %s\n", $1, offset - $5, primary; exit }')
     [ -n "$behind" ] || return 0
-    if [ "$(date +%s)" -ge "$deadline" ]; then
+    if [ "$(cut -d . -f 1 /proc/uptime)" -ge "$deadline" ]; then
       address=${behind#the replica }
       echo "cause: ${address%% *}" >&2
       fail "$behind"

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A deadline in wall-clock time, so that it stays valid across agent restarts. */
+/** A deadline on the clock of a step or observation, which counts elapsed time. */
 public record Deadline(Instant at, Clock clock) {
     public static Deadline in(Duration duration, Clock clock) {
         return new Deadline(clock.instant().plus(duration), clock);

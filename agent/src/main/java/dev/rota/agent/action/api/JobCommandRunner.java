@@ -138,12 +138,13 @@ public final class JobCommandRunner {
     }
 
     private static Ended ended(JobCommand job, ActionTask task) throws IOException {
-        Instant now = task.context().clock().instant();
+        // The files have the system's time, which may have been corrected since the step's clock started.
+        Instant now = Instant.now();
         Instant end = job.endedAt().filter(t -> t.isBefore(now)).orElse(now);
         Instant start = job.startedAt().orElse(end);
         long spent = Math.max(0, Duration.between(start, end).toMillis());
         String output = job.output().text((int) task.context().keepBytes());
-        return new Ended(job.exitCode(), output, spent, end);
+        return new Ended(job.exitCode(), output, spent, task.context().clock().instant().minus(Duration.between(end, now)));
     }
 
     private static ActionFailure lost(JobCommand job, CommandLine command) throws IOException {

@@ -4,10 +4,12 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.packages.PackageLocks;
+import dev.rota.agent.exec.HostBoot;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Work;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The checks around a stop: which members vote, whether the product can spare this node, and whether it has stopped. */
 public final class StopChecks {
@@ -96,10 +99,7 @@ public final class StopChecks {
     static Optional<String> notStopped(StepContext context, Deadline deadline) throws InterruptedException {
         List<Condition> proof = new ArrayList<>();
         List<Work> unproven = new ArrayList<>();
-        for (Recipe.Action action : context.recipe().phase(Phase.STOP, false).stream()
-                .flatMap(stop -> stop.actions().stream())
-                .filter(context.values()::applies)
-                .toList()) {
+        for (Recipe.Action action : actions(context, Phase.STOP).toList()) {
             if (!(action.work() instanceof Work.Wait)) {
                 unproven.add(action.work());
             }
@@ -122,6 +122,37 @@ public final class StopChecks {
         } catch (IllegalArgumentException needsStepValue) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Whether a started product has exited if the conditions of {@code stop} hold. A closed port or a missing file proves nothing, and a
+     * product that nothing has waited for may be slow to appear.
+     */
+    public static boolean provesExit(StepContext context) throws InterruptedException {
+        boolean managed = context.isComposeService()
+                || (actions(context, Phase.START).anyMatch(a -> a.work() instanceof Work.Service)
+                        && actions(context, Phase.STOP).anyMatch(a -> implied(a.work()).isPresent() && a.until().isEmpty()));
+        boolean answered = actions(context, Phase.START, Phase.VERIFY)
+                .flatMap(a -> a.until().stream())
+                .anyMatch(c -> c instanceof Condition.VersionRuns
+                        || c instanceof Condition.HttpAnswers
+                        || c instanceof Condition.TcpPort);
+        boolean asksProcess = actions(context, Phase.STOP)
+                .flatMap(a -> a.until().isEmpty() ? implied(a.work()).stream() : a.until().stream())
+                .anyMatch(c -> c instanceof Condition.ProcessRuns || c instanceof Condition.CommandAnswers);
+        try {
+            return asksProcess && (managed || answered) && !new HostBoot().underWay();
+        } catch (IOException bootUnknown) {
+            return false;
+        }
+    }
+
+    /** The actions of these phases that apply to the node. */
+    static Stream<Recipe.Action> actions(StepContext context, Phase... phases) {
+        return Stream.of(phases)
+                .flatMap(phase -> context.recipe().phase(phase, false).stream())
+                .flatMap(phase -> phase.actions().stream())
+                .filter(context.values()::applies);
     }
 
     /** The condition implied by stopping a unit or a daemon. */

@@ -1,6 +1,7 @@
 package dev.rota.agent.job.store;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rota.agent.exec.ElapsedClock;
 import dev.rota.agent.exec.JobCommand;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.step.JobState;
@@ -12,6 +13,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -136,5 +138,11 @@ public final class JobDirectory {
     /** The directory of an action; each round of a repeated one has its own. */
     public Path action(int index, int round) {
         return path.resolve(round == 0 ? "a" + index : "a" + index + "." + round);
+    }
+
+    /** The clock of the step's deadlines. After a reboot it starts from {@code now}, but not before the step began. */
+    public Clock clock(Instant now) throws IOException {
+        Optional<Instant> begun = progress().map(state -> state.ledger().startedAt());
+        return ElapsedClock.stored(path.resolve("clock"), begun.filter(now::isBefore).orElse(now));
     }
 }

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.agent.TestRecipes;
 import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.secret.KnownSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StopChecksTest {
     private static final String PROVEN = "{run: [x], until: [{file: \"${root}/open\", exists: false}]}";
@@ -20,11 +24,10 @@ class StopChecksTest {
     @TempDir
     Path dir;
 
-    /** What an observation reports if the phase stop has these actions. */
-    private Optional<String> notStopped(String actions) throws InterruptedException {
+    private StepContext context(String phases) {
         StepContext c = new Bench(dir).context;
-        StepContext context = new StepContext(
-                TestRecipes.withPhases("  stop: {do: [" + actions + "]}\n"),
+        return new StepContext(
+                TestRecipes.withPhases(phases),
                 c.values(),
                 c.user(),
                 c.places(),
@@ -33,6 +36,11 @@ class StopChecksTest {
                 65_536,
                 0,
                 c.clock());
+    }
+
+    /** What an observation reports if the phase stop has these actions. */
+    private Optional<String> notStopped(String actions) throws InterruptedException {
+        StepContext context = context("  stop: {do: [" + actions + "]}\n");
         ExecutorService pool = Executors.newCachedThreadPool();
         try {
             return new ProductObserver(context, pool).observe(false).notStopped();
@@ -67,5 +75,27 @@ class StopChecksTest {
         assertThat(notStopped(PROVEN + ", {run: [x]}")).isEmpty();
         Files.createFile(dir.resolve("open"));
         assertThat(notStopped(PROVEN + ", {run: [x]}")).contains(dir + "/open exists");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            service: {unit: a, do: start}     | service: {unit: a, do: stop}                 | true
+            run: [x], until: [{version: "1"}] | run: [x], until: [{run: [gone]}]             | true
+            run: [x]                          | service: {stop: /pid}                        | false
+            run: [x], until: [{version: "1"}] | run: [x], until: [{file: /a, exists: false}] | false
+            """)
+    void onlyAProcessThatWasThereCanHaveExited(String start, String stop, boolean proven) throws InterruptedException {
+        StepContext context = context("  stop: {do: [{" + stop + "}]}\n  start: {do: [{" + start + "}]}\n");
+        assertThat(StopChecks.provesExit(context)).isEqualTo(proven);
+    }
+
+    @Test
+    void theLogOfAServiceIsRedactedBeforeItIsCut() throws IOException, InterruptedException {
+        StepContext context = context("  start: {do: [{service: {start: [x], pid: /pid, log: \"${root}/log\"}}]}\n");
+        assertThat(ProductLog.tail(context)).isEmpty();
+        KnownSecrets.add(List.of("Zq7-long-secret-of-the-log"));
+        String padding = "x".repeat(289) + " ";
+        Files.writeString(dir.resolve("log"), "old\n".repeat(500) + padding + "Zq7-long-secret-of-the-log\n");
+        assertThat(ProductLog.tail(context)).hasSize(10).endsWith(padding + "***");
     }
 }

@@ -6,12 +6,16 @@ import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.cli.view.rollout.TransferNotices;
+import dev.rota.cli.view.rollout.WaitNotices;
+import dev.rota.wire.operator.v1.Rollout;
 
-/** Prints one line per change. Connection messages and the progress of transfers go to standard error. */
+/** Prints one line per change. Connection messages, long waits and the progress of transfers go to standard error. */
 final class PlainOutput<T extends Message> implements WatchOutput<T> {
     private final Console console;
     private final WatchRenderer<T> look;
     private final TransferNotices transfers = new TransferNotices();
+    private final WaitNotices waits = new WaitNotices();
+    private Rollout rollout = Rollout.getDefaultInstance();
 
     PlainOutput(Console console, WatchRenderer<T> look) {
         this.console = console;
@@ -22,10 +26,14 @@ final class PlainOutput<T extends Message> implements WatchOutput<T> {
     public void seen(T now) {
         console.print(look.changes(now, console.page()));
         transfers.due(look.rollout(now), console.page().now()).forEach(console::note);
+        rollout = look.rollout(now);
+        quiet();
     }
 
     @Override
-    public void quiet() {}
+    public void quiet() {
+        waits.due(rollout, console.page()).forEach(console::note);
+    }
 
     @Override
     public void lost(CommandFailure failure) {

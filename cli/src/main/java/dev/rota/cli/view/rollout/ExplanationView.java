@@ -47,6 +47,7 @@ public final class ExplanationView {
         boolean ahead = AHEAD.contains(explanation.getState());
         String code = explanation.getCode().isEmpty() ? "" : " (" + TextWidth.printable(explanation.getCode()) + ")";
         Text head = new Text(page)
+                .indented(0, WaitView.serviceDown(explanation.getServiceDown(), page))
                 .line(page.paint(Tone.STRONG, IdFormat.shown(explanation.getSubject())) + ": "
                         + page.paint(Tone.of(explanation.getState()), TextWidth.orDash(explanation.getState()))
                         + code);
@@ -63,6 +64,7 @@ public final class ExplanationView {
         head.field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")
                 .field("node", explanation.getNode())
                 .field("phase", explanation.getPhase());
+        head.indented(0, WaitView.lines(explanation.getLongWaitsList(), all ? Integer.MAX_VALUE : SCREEN / 2, page));
         ScheduleView.explain(rollout, head);
         RequirementsView.addOpen(explanation.getRequirementsList(), explanation.getWaitingFor(), head);
         RequirementsView.addMet(explanation.getRequirementsList(), head);

@@ -28,7 +28,9 @@ public final class LiveView {
      * @param notice a line about the connection, or empty
      */
     public static List<String> lines(Rollout rollout, String notice, int rows, Page page) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(WaitView.serviceDown(rollout.getServiceDown(), page));
+        List<String> waits = WaitView.lines(rollout.getLongWaitsList(), rows / 2, page).stream().limit(Math.max(1, rows / 2)).toList();
+        int room = rows - lines.size() - waits.size();
         lines.add(title(rollout, page));
         lines.add(progress(rollout, page));
         lines.add("");
@@ -36,12 +38,13 @@ public final class LiveView {
                 rollout,
                 Math.max(
                         FEWEST_NODES,
-                        rows - (rollout.hasBarred() ? 10 : 8) - Math.min(1, rollout.getAmendmentsCount())));
+                        room - (rollout.hasBarred() ? 10 : 8) - Math.min(1, rollout.getAmendmentsCount())));
         lines.addAll(nodes(shown, page).lines(page));
         int hidden = rollout.getNodesCount() - shown.size();
         if (hidden > 0) {
             lines.add("and " + hidden + " more, waiting or done");
         }
+        lines.addAll(waits);
         if (rollout.getAmendmentsCount() > 0) {
             String newest = RolloutView.amendment(rollout.getAmendments(rollout.getAmendmentsCount() - 1));
             lines.add(clipped("amended: " + newest, Tone.WARN, page));

@@ -69,7 +69,9 @@ public final class ObservationCodec {
                                 sorted(s.getFailuresMap()),
                                 List.copyOf(s.getFailedChecksList()))),
                 new GroupId(o.getRole(), o.getShard()),
-                List.copyOf(o.getStopCausesList()));
+                List.copyOf(o.getStopCausesList()),
+                o.getExited(),
+                List.copyOf(o.getLogList()));
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -25,6 +25,8 @@ import org.immutables.value.Value;
  * @param smoke empty if not requested or if the agent is too old; not stored in the journal
  * @param group not stored in the journal
  * @param stopCauses the members that {@code stopObjection} names as its cause; not stored in the journal
+ * @param exited the product's process is proven to be gone; not stored in the journal
+ * @param log the product's last log lines, if the agent sent any; not stored in the journal
  */
 @Value.Builder
 public record NodeObservation(
@@ -47,7 +49,9 @@ public record NodeObservation(
         Optional<String> notStopped,
         Optional<SmokeReport> smoke,
         GroupId group,
-        List<String> stopCauses)
+        List<String> stopCauses,
+        boolean exited,
+        List<String> log)
         implements WithNodeObservation {
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -89,6 +93,8 @@ public record NodeObservation(
                 Optional.empty(),
                 Optional.empty(),
                 GroupId.NONE,
+                List.of(),
+                false,
                 List.of());
     }
 

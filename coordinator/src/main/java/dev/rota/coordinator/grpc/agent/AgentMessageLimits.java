@@ -1,6 +1,5 @@
 package dev.rota.coordinator.grpc.agent;
 
-import java.util.stream.Stream;
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
@@ -19,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Enforces the wire contract's limits on agent messages. Lengths are in characters. */
@@ -93,6 +93,7 @@ final class AgentMessageLimits {
         texts("observation.smoke.failed_checks", o.getSmoke().getFailedChecksList(), 32, VALUE);
         entries("observation.smoke.failures", o.getSmoke().getFailuresMap(), 200);
         texts("observation.installed_version", List.of(o.getInstalledVersion()), 1, 255);
+        texts("observation.log", o.getLogList(), 10, VALUE);
         texts("observation.problems", o.getProblemsList(), 20, 500);
         texts("observation.stale_modules", o.getStaleModulesList(), 100, NAME);
         text("observation.survey_error", o.getSurveyError(), 500);

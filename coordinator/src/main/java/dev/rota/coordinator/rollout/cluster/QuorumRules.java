@@ -70,7 +70,7 @@ public final class QuorumRules {
         return Optional.empty();
     }
 
-    static Optional<Quorum> observed(RolloutState s, NodeGroup group, Map<String, NodeObservation> view) {
+    public static Optional<Quorum> observed(RolloutState s, NodeGroup group, Map<String, NodeObservation> view) {
         SortedMap<String, String> members = new TreeMap<>();
         s.plan().members().stream()
                 .filter(m -> !s.facts().left().contains(m.node()))

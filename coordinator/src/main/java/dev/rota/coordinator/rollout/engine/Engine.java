@@ -11,6 +11,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
 import dev.rota.coordinator.rollout.state.Transition;
 import dev.rota.coordinator.rollout.state.Transition.Accepted;
 import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import dev.rota.coordinator.rollout.turn.Waits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class Engine {
     public static final Duration PERMIT_RETRY = Duration.ofSeconds(30);
 
     /** How long the coordinator waits for a result beyond the step's deadline, so that an agent has time to restart. */
-    public static final Duration ANSWER_GRACE = Duration.ofSeconds(30);
+    public static final Duration ANSWER_GRACE = Waits.ANSWER_GRACE;
 
     private Engine() {}
 
@@ -47,6 +48,11 @@ public final class Engine {
         }
         if (state.batch() < 0 && !(event instanceof Event.Began)) {
             return new Rejected(RefusalCode.NOT_BEGUN, "rollout " + state.id() + " has not started");
+        }
+        if (event instanceof Event.TimePassed e && !e.clockStep().isZero()) {
+            // Nothing starts or ends.
+            RolloutState shifted = Waits.shifted(state, e.clockStep());
+            return new Accepted(shifted.equals(state) ? state : shifted.nextRevision());
         }
         Transition handled = event.accept(new Handlers(WindowCloseRules.noticed(state, event.at())));
         if (!(handled instanceof Accepted accepted)) {

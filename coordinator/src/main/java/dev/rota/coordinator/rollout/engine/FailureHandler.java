@@ -73,7 +73,7 @@ final class FailureHandler {
         return doubled.compareTo(FailurePolicy.MAX_PAUSE) < 0 ? doubled : FailurePolicy.MAX_PAUSE;
     }
 
-    private static Held with(Held held, String line) {
+    static Held with(Held held, String line) {
         List<String> evidence = new ArrayList<>(held.evidence());
         evidence.add(line);
         return new Held(

@@ -45,6 +45,11 @@ public sealed interface GateStrategy permits StepGate, TurnGate {
                 : plan.gate().retry();
     }
 
+    /** The overall limit, which no success resets. From then on, any failure ends a gate that flaps. */
+    default Instant limit(RolloutState s, Gating gate) {
+        return notBefore(s, gate).plus(longestFailure(s.plan())).plus(stable(s.plan()));
+    }
+
     /** Whether the observations must include the replicas, if the plan compares them. */
     default boolean comparesReplicas() {
         return false;

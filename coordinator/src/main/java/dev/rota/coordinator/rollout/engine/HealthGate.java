@@ -102,10 +102,19 @@ final class HealthGate {
     }
 
     void verify() {
+        if (exited(observed)) {
+            add(HoldCode.NODE_UNHEALTHY, "the product on " + node + " has exited", node);
+            return;
+        }
         installedAndServing();
         if (!cures() && reachable()) {
             probe();
         }
+    }
+
+    static boolean exited(Event.GateObserved e) {
+        NodeObservation own = e.view().get(e.node());
+        return own != null && own.exited();
     }
 
     private void probe() {
@@ -296,8 +305,15 @@ final class HealthGate {
         return plan.groups().stream()
                 .allMatch(g -> g.nodes().stream()
                         .anyMatch(n -> n.equals(node)
-                                ? !state.hasAhead(node, Phase.UNDRAIN)
+                                ? !state.hasAhead(node, Phase.UNDRAIN) || neverDrained()
                                 : state.facts().serving(n)));
+    }
+
+    /** A single server's {@code undrain} may only complete its start, as under Compose. One that was down may have been drained earlier. */
+    private boolean neverDrained() {
+        return plan.members().size() == 1
+                && !Compensations.open(state, node, Phase.DRAIN)
+                && !state.monitoring().known(node, HoldCode.NODE_UNHEALTHY);
     }
 
     /** A node that did not serve before the start takes a slot like one that was taken out. */

@@ -17,6 +17,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
+import dev.rota.coordinator.rollout.turn.Waits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -192,7 +193,18 @@ enum StepGate implements GateStrategy {
         /** The node's own turn has failed, so the failure policy applies. */
         @Override
         RolloutState failed(RolloutState s, Gating g, Held held, Event.GateObserved e) {
-            return FailureHandler.failed(s, e.node(), g.stuck(), held, false, e.at());
+            Held quoted = held;
+            for (String line : Optional.ofNullable(e.view().get(e.node())).map(NodeObservation::log).orElse(List.of())) {
+                quoted = FailureHandler.with(quoted, "log: " + line);
+            }
+            return FailureHandler.failed(s, e.node(), g.stuck(), quoted, false, e.at());
+        }
+
+        @Override
+        boolean failsTooLong(
+                Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
+            return (HealthGate.exited(e) && !e.at().isBefore(failing.lastChange().plus(EXIT_CONFIRMED)))
+                    || super.failsTooLong(plan, failing, problems, e, since);
         }
 
         @Override
@@ -210,6 +222,9 @@ enum StepGate implements GateStrategy {
             return plan.gate().retry();
         }
     };
+
+    /** Tolerates a process that is being replaced. */
+    private static final Duration EXIT_CONFIRMED = Duration.ofSeconds(3);
 
     private final String failure;
 
@@ -275,10 +290,16 @@ enum StepGate implements GateStrategy {
         Gating failing = g.failing(e.at(), problems);
         RolloutState t = s.with(e.node(), failing);
         Instant since = Collections.max(List.of(failing.failingSince(), notBefore(s, g)));
-        if (!failsTooLong(s.plan(), failing, problems, e, since)) {
+        boolean over = failsTooLong(s.plan(), failing, problems, e, since)
+                || (failing.trace().flaps() && !e.at().isBefore(limit(s, g)));
+        if (!over && !Waits.endsGate(s, since, e.at())) {
             return t;
         }
         StepRecord record = gateRecord(t, e.node(), failing, Map.of(), StepReport.Outcome.FAILED, e.at());
+        if (!over) {
+            Held ended = FailureHandler.with(hold(t, e.node(), failing, problems, e.at()), Waits.ENDED);
+            return FailureHandler.hold(t.with(record).with(e.node(), failing.stuck()), ended);
+        }
         if (smoke.isPresent()) {
             // No turn is known to have caused the failure, so the failure policy does not apply.
             for (Map.Entry<String, String> fact : smoke.get().facts().entrySet()) {
@@ -292,7 +313,8 @@ enum StepGate implements GateStrategy {
     private Held hold(RolloutState s, String node, Gating g, List<GateProblem> problems, Instant now) {
         GateProblem first = problems.get(0);
         boolean rollback = PendingEffects.rollsBack(s, node, g.step());
-        String sentence = FailureText.gate(node, this, g.phase(), rollback, first.sentence());
+        String sentence = FailureText.gate(node, this, g.phase(), rollback, first.sentence())
+                + (g.trace().flaps() ? "; the gate switched between passing and failing " + g.trace().flips() + " times" : "");
         List<String> faulty = problems.stream()
                 .map(GateProblem::node)
                 .filter(n -> !n.isEmpty())

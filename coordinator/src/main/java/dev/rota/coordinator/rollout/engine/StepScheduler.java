@@ -17,6 +17,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
+import dev.rota.coordinator.rollout.turn.Waits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +114,11 @@ final class StepScheduler {
 
     /** During a hold no new turn starts, but turns in progress continue until their nodes serve. */
     private static RolloutState held(RolloutState s, Instant now) {
-        return BudgetRules.spent(s) ? finish(s, now) : comeBack(s, now);
+        RolloutState t = BudgetRules.spent(s) ? finish(s, now) : comeBack(s, now);
+        return Waits.dueAbort(t)
+                .map(asked -> abort(t, asked.by(), now))
+                .map(aborted -> aborted.status().ended() ? aborted : advance(aborted, now))
+                .orElse(t);
     }
 
     /** Advances the nodes that continue during a budget hold to the next safe point. */

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.domain.plan.Plan;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -105,8 +106,16 @@ public sealed interface Event {
         }
     }
 
-    /** Time has passed, so deadlines are checked. */
-    record TimePassed(Instant at) implements Event {
+    /**
+     * Time has passed, so deadlines are checked.
+     *
+     * @param clockStep unless zero, the leader's clock was set by that much, and the timers move instead; only the outcome is stored
+     */
+    record TimePassed(Instant at, Duration clockStep) implements Event {
+        public TimePassed(Instant at) {
+            this(at, Duration.ZERO);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.timePassed(this);

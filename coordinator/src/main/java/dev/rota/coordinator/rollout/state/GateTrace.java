@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,18 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
 
     public static GateTrace none() {
         return new GateTrace(0, List.of(), Optional.empty());
+    }
+
+    /** For a failing gate: whether it has relapsed at least twice. One relapse can be a change of leader or a restarted agent. */
+    public boolean flaps() {
+        return flips >= 3;
+    }
+
+    GateTrace shifted(Duration by) {
+        return new GateTrace(
+                flips,
+                changes.stream().map(c -> new Change(c.at().plus(by), c.problems())).toList(),
+                sickSince.map(t -> t.plus(by)));
     }
 
     /** Adds the result of an evaluation. */

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout.state;
 
 import dev.rota.contract.Phase;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,12 @@ public sealed interface NodeState {
             implements NodeState {
         public Ready done() {
             return new Ready(step + 1);
+        }
+
+        /** The execution token is derived from {@code since}, so that stays. */
+        @Override
+        public Working shifted(Duration by) {
+            return new Working(step, phase, attempt, executor, peer, since, deadline.plus(by));
         }
 
         /** Opens the health gate after the phase's actions have finished. */
@@ -126,6 +133,25 @@ public sealed interface NodeState {
                     step, phase, purpose, attempt, since, Optional.empty(), from, sentences, trace.and(now, why));
         }
 
+        /** Since when its result has been the same. */
+        public Instant lastChange() {
+            return trace.changes().isEmpty() ? since : trace.changes().get(trace.changes().size() - 1).at();
+        }
+
+        @Override
+        public Gating shifted(Duration by) {
+            return new Gating(
+                    step,
+                    phase,
+                    purpose,
+                    attempt,
+                    since.plus(by),
+                    passingSince.map(t -> t.plus(by)),
+                    failingSince.plus(by),
+                    evidence,
+                    trace.shifted(by));
+        }
+
         /** Opens the leave gate after the take-out gate has passed. */
         public Gating thenGate(GatePurpose next, Instant now) {
             return Gating.begin(step, phase, next, attempt, now);
@@ -153,6 +179,11 @@ public sealed interface NodeState {
      * @param why the failure, in one sentence
      */
     record Retrying(int step, Phase phase, int attempt, Instant until, String why) implements NodeState {
+        @Override
+        public Retrying shifted(Duration by) {
+            return new Retrying(step, phase, attempt, until.plus(by), why);
+        }
+
         public Ready again() {
             return new Ready(step);
         }
@@ -189,6 +220,11 @@ public sealed interface NodeState {
     /** The position in the lane. A lane that has finished or not started counts as past its last step. */
     default int step() {
         return Integer.MAX_VALUE;
+    }
+
+    /** Moves the timers along with a clock that was set by that much. */
+    default NodeState shifted(Duration by) {
+        return this;
     }
 
     /** Dispatches over all states; a new state breaks every caller at compile time. */

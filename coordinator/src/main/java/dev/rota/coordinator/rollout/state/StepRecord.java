@@ -70,7 +70,7 @@ public record StepRecord(
 
     /** Milliseconds from its start to its end as the coordinator saw it. */
     public long tookMs() {
-        return Duration.between(startedAt, finishedAt).toMillis();
+        return Math.max(0, Duration.between(startedAt, finishedAt).toMillis());
     }
 
     /** Milliseconds spent in the product's own commands or waiting for the product, at most {@link #tookMs}. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,6 +111,13 @@ final class AgentJobs {
 
     void answered(String node, StepId step) {
         connection(node).ifPresent(c -> c.unanswered().remove(step));
+    }
+
+    /** Passes each unanswered step with its agent. The wait of a phase that changes shared data may cover work in the background, and is left out. */
+    void forEachEndable(BiConsumer<String, StepId> action) {
+        connections.forEach((agent, c) -> c.unanswered().stream()
+                .filter(id -> !SHARED_DATA.contains(id.getPhase()) )
+                .forEach(id -> action.accept(agent, id)));
     }
 
     /** Forgets the offered steps, because another leader may send steps from now on. */

@@ -37,6 +37,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
+import dev.rota.coordinator.rollout.turn.Waits;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.loop.EventLoops;
@@ -45,6 +46,7 @@ import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.EndWait;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.Prefetch;
@@ -120,6 +122,7 @@ public final class Dispatcher {
     private long term;
     private long settledTerm;
     private Instant leaderSince = Instant.MIN;
+    private Duration hearingEnds = Duration.ZERO;
 
     /**
      * Creates the dispatcher.
@@ -189,6 +192,7 @@ public final class Dispatcher {
     public void lead(long newTerm) {
         term = newTerm;
         leaderSince = clock.now();
+        hearingEnds = clock.passed().plus(HEARING);
         jobs.forgetRollouts();
         Runnable over = () -> settledTerm = Math.max(settledTerm, newTerm);
         var unused = loop.schedule(over, SETTLING.toMillis(), TimeUnit.MILLISECONDS);
@@ -278,22 +282,31 @@ public final class Dispatcher {
                 StepReport.Outcome.REFUSED, StepCode.BUSY.name(), message, "", "", 0, 0, 0, new TreeMap<>());
     }
 
+    /** Tells agents of the committed aborts that concern their steps. Call it periodically: a repeated request changes nothing. */
+    public void endWaits(Instant now) {
+        jobs.forEachEndable((agent, id) -> state.get()
+                .rollout(id.getRolloutId())
+                .filter(s -> term != 0 && (s.status().ended() || Waits.endsStep(s, StepCodec.key(id), now)))
+                .map(s -> EndWait.newBuilder().setId(id).setTerm(term).setRolloutEnded(s.status().ended()))
+                .ifPresent(end -> links.send(agent, CoordinatorMessage.newBuilder().setEndWait(end).build())));
+    }
+
     /** Whether the rollout's deadlines may be applied. A step may have ended in time while there was no leader to report to. */
     public boolean deadlinesApply(RolloutState rollout, Instant now) {
-        return !hearing(now)
+        return !hearing()
                 || rollout.nodes().values().stream()
                         .noneMatch(n -> n instanceof NodeState.Working w && now.isAfter(w.deadline()));
     }
 
     /** A term of 0 also means that the journal has made this member the leader, and {@link #lead} is still to come. */
-    private boolean hearing(Instant now) {
-        return term == 0 || Duration.between(leaderSince, now).abs().compareTo(HEARING) < 0;
+    private boolean hearing() {
+        return term == 0 || clock.passed().compareTo(hearingEnds) < 0;
     }
 
     /** An agent that has not found this leader yet must not fail a gate whose time ran out while nobody observed it. */
     private boolean premature(RolloutState rollout, Effect.ObserveGate look, Instant now) {
         Instant limit = look.notBefore().plus(GateStrategy.of(look.purpose()).longestFailure(rollout.plan()));
-        return hearing(now) && look.notBefore().isBefore(leaderSince) && !now.isBefore(limit);
+        return hearing() && look.notBefore().isBefore(leaderSince) && !now.isBefore(limit);
     }
 
     /**

@@ -57,6 +57,7 @@ public final class Proposer {
     private volatile @Nullable Transaction current;
     private volatile AdmissionGuard guard = (before, after) -> Optional.empty();
 
+    private volatile Runnable preparation = () -> {};
     private final Replica replica;
     private final Supplier<CompletionStage<Void>> barrier;
     private final ScheduledExecutorService loop;
@@ -124,6 +125,17 @@ public final class Proposer {
 
     public void intercept(Interceptor interceptor) {
         interceptors.add(interceptor);
+    }
+
+    /** Sets a task that may propose entries ahead of each transaction and each event of a rollout. */
+    public void beforeDecisions(Runnable task) {
+        preparation = task;
+    }
+
+    void prepareDecision() {
+        if (current == null) {
+            preparation.run();
+        }
     }
 
     /** Sets the guard that every transition of a rollout must pass. */
@@ -371,6 +383,7 @@ public final class Proposer {
             return;
         }
         Runnable retry = () -> EventLoops.execute(loop, () -> attempt(body, reply));
+        prepareDecision();
         Optional<CoordinatorState> tip = replica.tip();
         if (tip.isEmpty()) {
             var unused = replica.quiet().whenComplete((done, failure) -> retry.run());

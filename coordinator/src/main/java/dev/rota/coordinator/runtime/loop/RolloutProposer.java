@@ -36,6 +36,7 @@ public final class RolloutProposer {
      * @return whether the event was evaluated; false if the state is not known yet or the admission guard dropped the event
      */
     public boolean propose(String rolloutId, Event event, Runnable then) {
+        proposer.prepareDecision();
         Optional<CoordinatorState> tip = proposer.tip();
         Optional<RolloutState> s = tip.flatMap(t -> t.rollout(rolloutId));
         if (s.isEmpty()) {

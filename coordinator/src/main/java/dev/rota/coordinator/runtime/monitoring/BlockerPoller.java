@@ -76,7 +76,7 @@ public final class BlockerPoller {
     private void ask(String cluster, ClusterChecks.Blocker b, Consumer<BlockerResult> answer) {
         String key = cluster + "/" + b.name();
         Last last = answers.get(key);
-        if (last != null && Duration.between(last.at(), clock.now()).compareTo(b.every()) < 0) {
+        if (last != null && Duration.between(last.at(), clock.now()).abs().compareTo(b.every()) < 0) {
             answer.accept(last.answer());
             return;
         }

@@ -76,6 +76,11 @@ public final class Prober {
         private final List<ProbeSpan> spans = new ArrayList<>();
         private Instant committed;
         private boolean turned;
+
+        /** When the last probe, and the last failed one, was answered, in {@link Clock#passed} time. */
+        private Duration answeredAt = Duration.ZERO;
+
+        private Duration failedAt = Duration.ZERO;
         private @Nullable ProbeResult sight;
         private @Nullable ScheduledFuture<?> next;
 
@@ -106,7 +111,7 @@ public final class Prober {
 
         /** Whether to commit: the service's status is new or has changed, the buffer is full, or the last commit is too old. */
         boolean due(Instant now) {
-            Duration since = Duration.between(committed, now);
+            Duration since = Duration.between(committed, now).abs();
             return spans.size() >= MAX_SPANS
                     || since.compareTo(LONGEST) >= 0
                     || (turned && since.compareTo(SHORTEST) >= 0);
@@ -151,7 +156,15 @@ public final class Prober {
         Watch w = watches.get(s.id());
         return w == null
                 ? s.plan().oversight().probe().map(p -> new ProbeResult(clock.now(), false, NOT_MINE, Optional.empty()))
-                : Optional.ofNullable(w.sight);
+                : Optional.ofNullable(w.sight)
+                        .map(p -> new ProbeResult(
+                                dated(p.at(), w.answeredAt), p.ok(), p.said(), p.failedAt().map(t -> dated(t, w.failedAt))));
+    }
+
+    /** Corrects a time if the clock was set since. */
+    private Instant dated(Instant recorded, Duration passed) {
+        Duration step = Duration.between(recorded, clock.now().minus(clock.passed().minus(passed)));
+        return recorded.plusSeconds(Math.round(step.toMillis() / 1000.0));
     }
 
     /** Proposes a rollout's buffered probe results now, and returns whether any were proposed. */
@@ -190,11 +203,13 @@ public final class Prober {
             return;
         }
         Instant now = clock.now();
-        if (Duration.between(begun, now).compareTo(w.probe.timeout().plus(LATE)) > 0) {
+        if (now.isBefore(begun) || Duration.between(begun, now).compareTo(w.probe.timeout().plus(LATE)) > 0) {
             again(rolloutId, w, Duration.ZERO);
             return;
         }
         measurements.probed(w.cluster, a.ok());
+        w.answeredAt = clock.passed();
+        w.failedAt = a.ok() ? w.failedAt : w.answeredAt;
         w.saw(a.ok(), begun, now, a.ok() ? "" : a.said());
         if (w.due(now) || (!a.ok() && urgent.test(rolloutId, new Event.Probed(w.spans, now)))) {
             flush(rolloutId);

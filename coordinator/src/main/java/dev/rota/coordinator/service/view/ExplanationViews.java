@@ -85,7 +85,7 @@ public final class ExplanationViews {
     }
 
     private Explanation rollout(RolloutState s) {
-        Explanation.Builder b = RolloutViews.explanation(s.id(), s, rollouts.why(s)).toBuilder();
+        Explanation.Builder b = rollouts.explanation(s.id(), s).toBuilder();
         b.addAllEvidence(TransferViews.evidence(s, agents));
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
         b.addAllRequirements(RequirementViews.of(admission.of(s.plan())));

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service.view;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
 import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.MissedHazards;
@@ -18,10 +19,12 @@ import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.LongWait;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Describes a rollout together with what lies outside it: the agents' recipes and the cluster's later rollouts. Thread-safe. */
 public final class LiveRolloutViews {
@@ -30,6 +33,7 @@ public final class LiveRolloutViews {
     private final RecipeAdoption recipes;
     private final ClusterRecipes revisions;
     private final Journal journal;
+    private final Function<RolloutState, LiveCauses> causes;
     private final Clock clock;
 
     public LiveRolloutViews(
@@ -38,7 +42,9 @@ public final class LiveRolloutViews {
             RecipeAdoption recipes,
             ClusterRecipes revisions,
             Journal journal,
+            Function<RolloutState, LiveCauses> causes,
             Clock clock) {
+        this.causes = causes;
         this.journal = journal;
         this.state = state;
         this.agents = agents;
@@ -52,7 +58,10 @@ public final class LiveRolloutViews {
         Finalization finalization = Finalization.of(state.get(), s);
         MissedHazards missed =
                 revisions.hazards(s.plan(), state.get().registry().rehearsals());
+        LiveCauses live = causes(s);
         Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
+                .setServiceDown(live.serviceDown())
+                .addAllLongWaits(longWaits(live))
                 .setReversibility(RolloutHistory.fromHere(s, missed).label())
                 .setGoingBack(RolloutHistory.sentence(s, missed))
                 .setFinalization(
@@ -68,6 +77,30 @@ public final class LiveRolloutViews {
                     .addAllAnswers(RolloutViews.answers(why.answers()));
         }
         return b.build();
+    }
+
+    public LiveCauses causes(RolloutState s) {
+        return causes.apply(s);
+    }
+
+    private static List<LongWait> longWaits(LiveCauses live) {
+        return live.waits().stream()
+                .map(w -> LongWait.newBuilder()
+                        .setNode(w.node())
+                        .setPhase(w.phase().label())
+                        .setCondition(w.condition())
+                        .setLogNode(w.logNode())
+                        .addAllLog(w.log())
+                        .build())
+                .toList();
+    }
+
+    Explanation explanation(String subject, RolloutState s) {
+        LiveCauses live = causes(s);
+        return RolloutViews.explanation(subject, s, why(s)).toBuilder()
+                .setServiceDown(live.serviceDown())
+                .addAllLongWaits(longWaits(live))
+                .build();
     }
 
     /** What a rollback plan for the rollout would find. */
@@ -106,7 +139,7 @@ public final class LiveRolloutViews {
      * Explains the rollout for one of its nodes. A gate's hold is attributed to the nodes that fail the gate, not to the one that waits.
      */
     Explanation why(RolloutState s, String node) {
-        Explanation why = RolloutViews.explanation(node, s, why(s));
+        Explanation why = explanation(node, s);
         List<String> faulty = faulty(s);
         if (faulty.isEmpty()) {
             return why;

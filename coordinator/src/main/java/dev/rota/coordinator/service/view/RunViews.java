@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.calendar.GlobalPause;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -160,6 +161,10 @@ public final class RunViews {
                 .setStartedAt(TimeCodec.timestamp(w.since()))
                 .setSaid(w.asking() ? "checking its condition" : "")
                 .build();
+    }
+
+    public LiveCauses causes(RolloutState rollout) {
+        return rollouts.causes(rollout);
     }
 
     /** The transfers in progress in a run's rollout, by node. */

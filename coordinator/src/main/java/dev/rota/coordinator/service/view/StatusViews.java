@@ -218,7 +218,10 @@ public final class StatusViews {
                 .map(alarm -> new Alarm(RefusalCode.NEVER_FITS.name(), alarm));
         Stream<Alarm> silent =
                 silentAgents.of(r.id()).stream().map(why -> new Alarm(WaitExplanation.AGENT_SILENT, why));
-        return Stream.of(rollouts.recipeAlarm(r).stream(), silent, stall, calendar, MonitoringViews.alarms(r).stream())
+        Stream<Alarm> down = Stream.of(rollouts.causes(r).serviceDown())
+                .filter(cause -> !cause.isEmpty())
+                .map(cause -> new Alarm(DiagnosticCode.SERVICE_DOWN.name(), "the service is down: " + cause));
+        return Stream.of(down, rollouts.recipeAlarm(r).stream(), silent, stall, calendar, MonitoringViews.alarms(r).stream())
                 .flatMap(alarms -> alarms)
                 .toList();
     }

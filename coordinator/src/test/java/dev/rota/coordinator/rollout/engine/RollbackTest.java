@@ -353,10 +353,10 @@ class RollbackTest {
 
     @ParameterizedTest
     @CsvSource({
-        "STOP, stop start verify",
-        "BACKUP, start verify",
-        "INSTALL, install start verify",
-        "START, stop install restore start verify"
+        "STOP, stop start verify undrain",
+        "BACKUP, start verify undrain",
+        "INSTALL, install start verify undrain",
+        "START, stop install restore start verify undrain"
     })
     void aComposeServiceIsRolledBackInItsFullStop(Phase failing, String steps) {
         Drive d = failedAt(with(Situation.of("compose", "1.0", "2.0", "n1"), 0, Then.ROLLBACK_NODE), "n1", failing);

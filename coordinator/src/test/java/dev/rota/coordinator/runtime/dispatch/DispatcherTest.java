@@ -242,7 +242,7 @@ class DispatcherTest {
         assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now())).isFalse();
         dispatcher.lead(3);
         assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now())).isFalse();
-        assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now().plus(Dispatcher.HEARING)))
+        assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.wait(Dispatcher.HEARING).now()))
                 .isTrue();
     }
 

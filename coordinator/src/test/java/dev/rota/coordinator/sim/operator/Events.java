@@ -56,6 +56,7 @@ final class Events {
                 world.active()
                         .filter(r -> r.status().waitsSince().isPresent() && s.runs() && s.brokenIn.isEmpty())
                         .ifPresent(r -> s.brokenIn = r.id());
+            case "flap" -> s.flaps = true;
             case "lock" -> s.locked = true;
             case "mute" -> s.mute = s.runs();
             case "crash" -> crash(s);
@@ -84,6 +85,7 @@ final class Events {
         for (Server s : shop.servers()) {
             s.damaged.clear();
             s.sick = false;
+            s.flaps = false;
             s.mute = false;
             s.locked = false;
             s.fragile = false;

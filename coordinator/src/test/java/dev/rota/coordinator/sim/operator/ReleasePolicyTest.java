@@ -144,6 +144,8 @@ class ReleasePolicyTest {
                 Optional.empty(),
                 Optional.empty(),
                 GroupId.NONE,
+                List.of(),
+                false,
                 List.of());
         LiveNode node = new LiveNode(
                 true,

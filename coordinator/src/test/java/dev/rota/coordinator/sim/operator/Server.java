@@ -30,6 +30,9 @@ final class Server {
     boolean drained;
     /** It serves, but one of its health checks fails. */
     boolean sick;
+
+    /** With any release but the first, it is healthy for only 5 seconds in every 10. */
+    boolean flaps;
     /** It serves, but does not answer its agent. */
     boolean mute;
     /** Its host and disk are gone for good. */

@@ -62,7 +62,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     public Observation observe(Observe ask) {
         Shop shop = world.shop();
         boolean answers = server.runs() && !server.mute;
-        boolean healthy = answers && !server.sick && shop.hasQuorum();
+        boolean relapsed = server.flaps && server.running > 1 && world.schedule().nowMs() % 10_000 >= 5_000;
+        boolean healthy = answers && !relapsed && !server.sick && shop.hasQuorum();
         Observation.Builder b = Observation.newBuilder()
                 .setRequestId(ask.getRequestId())
                 .setAt(TimeCodec.timestamp(world.schedule().now()))
@@ -73,6 +74,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
                 .setHealthy(healthy)
                 .setUnhealthyReason(healthy ? "" : "/bin/ready failed")
                 .setDiskFreeBytes(1L << 30)
+                .setExited(!server.runs())
+                .addAllLog(ask.getLog() || !server.runs() ? List.of("log of " + server.name) : List.of())
                 .setNotStopped(server.runs() ? "the process of /run/shop.pid runs" : "");
         if (ask.getSurvey()) {
             b.setSurveyKnown(true).setInstalledVersion(version(server.installed));

@@ -83,7 +83,11 @@ final class ShopRecipe {
         }
         line(Trait.REVERT, phase("migrate", ""));
         line(Trait.RESTORE, has(Trait.OVERWRITES) ? phase("restore", "") : "  restore: {within: 10s, do: [{restore: {from: '${backup.dir}/d.tar.gz', to: /srv}}]}");
-        return text.toString();
+        return has(Trait.LONG_WAITS)
+                ? text.toString()
+                        .replace("stable: 0s, retry: 6s", "stable: 20s, retry: 2m")
+                        .replace("start: {within: 10s", "start: {within: 10m")
+                : text.toString();
     }
 
     private void phases() {

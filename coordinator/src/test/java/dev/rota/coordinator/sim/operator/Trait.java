@@ -49,7 +49,9 @@ enum Trait {
     /** The recipe restores with a command of its own, which keeps nothing, and its backup needs the running product. */
     OVERWRITES,
     /** The agents cannot guard a restore. */
-    OLD_AGENTS;
+    OLD_AGENTS,
+    /** A start may take ten minutes, and the health gate has a stable time of 20 seconds and may fail for two minutes. */
+    LONG_WAITS;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -103,7 +105,7 @@ enum Trait {
             case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
-            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS -> 0;
+            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS -> 0;
         };
     }
 }
