@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Unavailable;
@@ -73,12 +74,47 @@ class RestoreIT {
 
             Outcome dry = scene.rota().rota("plan", "shop", "--rollback-of", "shop-1", "--dry-run");
             assertThat(dry.output())
-                    .contains("is not backed up first, because the product is not running there", "full-stop");
+                    .contains("full-stop").containsIgnoringWhitespaces("kept for 14 days");
             scene.apply(made(scene, "plan", "shop", "--rollback-of", "shop-1", "--accept-loss"), Scene.DONE);
             scene.assertRunsBut("1.0", "expected members");
             assertThat(digest(scene)).isEqualTo(before);
             assertThat(scene.product().get("kept")).contains("before the upgrade");
+            assertThat(replaced(scene.rota().rollout())).hasSameSizeAs(scene.product().nodes());
         }
+    }
+
+    @Test
+    void theReplacedDataIsListedAndADeletedBackupIsRefused(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (SampleScene scene = new SampleScene(directory.resolve("scene"), Optional.of(withoutJoin(directory)))) {
+            scene.apply(scene.plan("1.1", "--mode", "full-stop"), Scene.DONE);
+            Path archive = Path.of(Json.text(Json.list(backups(scene), "backups").get(0).getAsJsonObject(), "path"));
+            String[] rollback = {"plan", "shop", "--rollback-of", "shop-1", "--accept-loss"};
+
+            Path elsewhere = Files.move(archive, directory.resolve("copy"));
+            Outcome refused = scene.rota().rota(rollback);
+            assertThat(refused.exit()).isEqualTo(Scene.REFUSED);
+            assertThat(refused.output()).contains("NO_BACKUP", "shop-1.1");
+
+            Files.move(elsewhere, archive);
+            scene.apply(made(scene, rollback), Scene.DONE);
+
+            List<String> kept = replaced(scene.rota().rollout());
+            assertThat(kept).hasSameSizeAs(scene.product().nodes()).allMatch(path -> Files.exists(Path.of(path)));
+            assertThat(replaced(backups(scene))).containsExactlyInAnyOrderElementsOf(kept);
+            assertThat(scene.rota().rota("nodes", "backups").output()).contains(kept);
+            assertThat(scene.rota().rota("rollouts", "show", "shop").output()).contains(kept);
+        }
+    }
+
+    private static JsonObject backups(SampleScene scene) throws IOException, InterruptedException {
+        return Json.parse(scene.rota().rota("nodes", "backups", "--output", "json").output());
+    }
+
+    private static List<String> replaced(JsonObject answer) {
+        List<String> paths = new ArrayList<>();
+        Json.list(answer, "replaced").forEach(data -> paths.add(Json.text(data.getAsJsonObject(), "path")));
+        return paths;
     }
 
     /** Nodes that do not list each other have nothing to join; each has all the data, as far as anybody can see. */

@@ -368,10 +368,10 @@ class EntryCodecTest {
 
     @Test
     void whatThisVersionCannotReadStopsIt() {
-        byte[] newer = EntryRecord.newBuilder().setFormat(9).build().toByteArray();
+        byte[] newer = EntryRecord.newBuilder().setFormat(10).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(newer))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("journal entry of format 9, this version reads up to 8");
+                .hasMessage("journal entry of format 10, this version reads up to 9");
         byte[] nothing = EntryRecord.newBuilder().setFormat(1).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(nothing))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -112,9 +112,9 @@ class JournalStateTest {
     void anOlderCoordinatorSeesTheFormatNumber() throws IOException {
         assertThat(EntryRecord.parseFrom(JournalState.activation(FeatureLevel.SUPPORTED))
                         .getFormat())
-                .isEqualTo(8);
-        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(8);
-        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(8);
+                .isEqualTo(9);
+        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(9);
+        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(9);
     }
 
     @Test
@@ -132,8 +132,8 @@ class JournalStateTest {
     void aRecordAboveTheLevelIsAnError() {
         assertThatThrownBy(() -> initial.apply(record(raised, C1))).hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 5");
         assertThatThrownBy(() -> raised.apply(
-                        OutcomeRecord.newBuilder().setFormat(9).build().toByteArray()))
-                .hasMessage("journal entry of format 9, this version reads up to 8");
+                        OutcomeRecord.newBuilder().setFormat(10).build().toByteArray()))
+                .hasMessage("journal entry of format 10, this version reads up to 9");
     }
 
     @Test
