@@ -72,7 +72,7 @@ class ComposeIT {
             assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways no");
 
             site.add("compose", "2.0", "shop:2.0");
-            assertThat(site.rota(UPGRADE + "--to 2.0", DONE)).contains("db:/data, web:/data");
+            assertThat(site.rota(UPGRADE + "--to 2.0", DONE)).containsPattern("db:/data.*, web:/data");
             assertThat(site.sh(STATE)).isEqualTo("2.0\n2\nbefore\nalways no");
             assertThat(site.sh("cat compose.yaml .env; stat -c %a .env; ls -A"))
                     .isEqualTo(files.replace("TAG=\"1.0\"", "TAG=\"2.0\""));

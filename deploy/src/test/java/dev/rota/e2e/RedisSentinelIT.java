@@ -83,7 +83,7 @@ class RedisSentinelIT {
         assertThat(sh("n1", UPGRADE + " --on-failure rollback-all 2>&1 || echo exit $?"))
                 .endsWith("exit 6");
 
-        assertThat(sh("n2", "head -c 9 /var/lib/redis/dump.rdb.before-rollback"))
+        assertThat(sh("n2", "head -c 9 $(find /var/lib -path '*/.rota-replaced-*/1/var/lib/redis/dump.rdb')"))
                 .as("n2 was upgraded first, and wrote a dump that 7.0 cannot read")
                 .isEqualTo("REDIS0012");
         for (String node : NODES) {

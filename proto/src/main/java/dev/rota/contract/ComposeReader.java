@@ -16,8 +16,11 @@ final class ComposeReader {
     private static final List<String> SECTION_KEYS = List.of("images", "with", "skip");
     private static final List<String> VERSIONS = List.of(Values.RELEASE_VERSION, Values.RELEASE_PREVIOUS);
 
-    private static final String SCRIPT = Stream.of(
-                    "project", "volumes", "images", "files", "commands", "service", "survey", "main")
+    /** Its variable is set only if the recipe has this key, so that messages offer the choice only where it exists. */
+    private static final String RESTORE_SHARED = "restore_shared";
+
+    private static final String SCRIPT = Recipes.resource("lib/replace.sh") + Stream.of(
+                    "project", "volumes", "restore", "images", "files", "commands", "service", "survey", "main")
             .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))
             .collect(Collectors.joining("\n"));
 
@@ -37,7 +40,7 @@ final class ComposeReader {
     /** The recipe's own variables, and those that the script reads. */
     Map<String, String> environment(YamlNode section, Map<String, String> own) {
         YamlMap map = section.map();
-        map.allowOnly(SECTION_KEYS.toArray(String[]::new));
+        map.allowOnly(RequestReader.concat(SECTION_KEYS, List.of(RESTORE_SHARED)).toArray(String[]::new));
         Map<String, String> all = new LinkedHashMap<>(own);
         all.put("ROTA_COMPOSE", templates.value(section, Values.script(Compose.SCRIPT)));
         all.put("ROTA_COMPOSE_SERVICE", templates.value(section, Compose.PARAMETER));
@@ -47,6 +50,7 @@ final class ComposeReader {
                     "ROTA_COMPOSE_" + key.toUpperCase(Locale.ROOT),
                     map.get(key).map(templates::text).orElse(""));
         }
+        map.get(RESTORE_SHARED).ifPresent(node -> all.put("ROTA_COMPOSE_RESTORE_SHARED", templates.text(node)));
         return all;
     }
 

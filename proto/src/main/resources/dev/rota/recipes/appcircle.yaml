@@ -230,13 +230,14 @@ rollback:
       - title: restore the volumes of the containers
         run: [sh, "${script.volumes}", restore, "${snapshot}", "${saved}/restored/volumes", "${saved}/volumes-are-back.${hop.id}"]
       - title: restore the projects
-        run: [sh, -c, '[ -n "$0" ] && rm -rf "$0/projects.rota" && cp -a "$1/projects" "$0/projects.rota" && rm -rf "$0/projects" && mv "$0/projects.rota" "$0/projects"', "${root}", "${saved}/restored"]
+        run: [sh, -c, '. "$0" && [ -n "$2" ] && replace_path "$1/projects" "$2/projects"', "${script.replace-lib}", "${saved}/restored", "${root}"]
       - title: write the settings of the services
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", export]
         dir: "${root}"
         within: 10m
       - remove: {paths: ["${saved}/restored", "${saved}/volumes-are-back.${hop.id}"]}
 scripts:
+  replace-lib: {file: lib/replace.sh}
   images: {file: appcircle/images.sh}
   page: {file: appcircle/page.sh}
   volumes: {file: appcircle/volumes.sh}

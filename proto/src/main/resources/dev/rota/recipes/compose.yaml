@@ -10,10 +10,11 @@ procedure: full-stop
 parameters:
   compose: {about: "The service, as PROJECT/SERVICE."}
   with: {default: auto, about: "Other services that hold its data, separated by spaces; they are stopped and backed up with it. auto: those in its depends_on. Or none."}
-  skip: {default: "", about: "Paths in the containers whose mounts are not backed up or restored, separated by spaces."}
+  skip: {default: "", about: "Paths in the containers that are not backed up or restored, separated by spaces."}
+  restore_shared: {default: "", about: "Paths in the containers whose mounts are restored although other containers can write to them."}
   url: {default: "", about: "An address that answers with a status of 200 to 299 when the service works."}
   installed_version: {default: "", about: "The version of the first image, if neither its tag nor its label is one."}
-compose: {with: "${with}", skip: "${skip}"}
+compose: {with: "${with}", skip: "${skip}", restore_shared: "${restore_shared}"}
 health:
   - {compose: running}
 smoke:
@@ -34,10 +35,6 @@ phases:
     within: 1h
     do:
       - compose: {do: check}
-      - title: there is room for the backup
-        wait: true
-        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
-        within: 1s
   backup:
     stopped: true
     within: 12h
@@ -82,5 +79,7 @@ rollback:
     do:
       - remove: {paths: ["${backup.dir}/restored"]}
       - restore: {from: "${backup.dir}/volumes.tar.zst", to: "${backup.dir}/restored"}
-      - compose: {do: restore, from: "${backup.dir}/restored"}
+      # This is `compose: {do: restore}`. Naming replaced.dir says that the mounts are all the data, so no second backup is needed.
+      - run: [sh, "${script.rota-compose}", restore, "${backup.dir}/restored"]
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
       - remove: {paths: ["${backup.dir}/restored"]}

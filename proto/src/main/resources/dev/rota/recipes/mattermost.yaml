@@ -79,7 +79,8 @@ parameters:
   database_service: {default: "", about: "Under Compose: the service whose client programs dump the database; empty for those of the host."}
   # Optional.
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
-  skip: {default: "", about: "Under Compose: paths in the container whose mounts are not backed up or restored, separated by spaces."}
+  skip: {default: "", about: "Under Compose: paths in the container that are not backed up or restored, separated by spaces."}
+  restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   root: {default: /opt/mattermost, about: The installation directory.}
   user: {default: mattermost, about: Owner of the installation.}
   unit: {default: mattermost, about: "The systemd unit; its TimeoutStartSec bounds how long migrations may take."}
@@ -107,7 +108,7 @@ secrets:
   - {file: "${root}/config/config.json", each: '"\w*(?:Password|Secret|SecretAccessKey|EncryptKey)": *"(?<value>(?:[^"\\]|\\.)++)"'}
 member: "${node.name}"
 members: none
-compose: {images: '(^|/)mattermost(-[a-z]+-edition)?$', skip: "${skip}"}
+compose: {images: '(^|/)mattermost(-[a-z]+-edition)?$', skip: "${skip}", restore_shared: "${restore_shared}"}
 environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_ROOT: "${root}"
@@ -118,6 +119,7 @@ environment:
   ROTA_CAPABILITY: "${script.capability}"
   ROTA_SETTING_AWK: "${script.setting-awk}"
   ROTA_DATA_SOURCE_AWK: "${script.data-source-awk}"
+  ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -546,6 +548,7 @@ modules:
           run: [sh, "${script.plugins}", prove, "${url}", "${root}", "${reloads}/${rollout.id}", "${module.names}", "${reloads}/${rollout.id}/bundles.tar.gz"]
           env: {TOKEN: "${token}"}
 scripts:
+  replace-lib: {file: lib/replace.sh}
   common: {file: mattermost/common.sh}
   container: {file: mattermost/container.sh}
   layout: {file: mattermost/layout.sh}

@@ -48,7 +48,8 @@ parameters:
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE; empty for an installation on the host."}
   config: {default: "${root}/config", about: "Under Compose: where the directory config is on the host."}
   database_service: {default: "", about: "Under Compose: the service whose client programs dump the database; empty for those of the host."}
-  skip: {default: "", about: "Under Compose: paths in the container whose mounts are not backed up or restored, separated by spaces."}
+  skip: {default: "", about: "Under Compose: paths in the container that are not backed up or restored, separated by spaces."}
+  restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   keep_apps: {default: "", about: "Third-party apps that stay enabled during an upgrade, separated by spaces, such as an authentication app."}
   test_authorization: {secret: true, default: "", about: "Authorization header of an account with which the smoke test logs in, such as 'Basic cm90YTpzZWNyZXQ='."}
   releases: {default: "/var/lib/rota-nextcloud/releases", about: Where releases are unpacked before they are installed.}
@@ -59,7 +60,7 @@ secrets:
   - {file: "${database_password}", each: '(?i)^[ \t]*passw(?:or)?d[ \t]*=[ \t]*(["'']?)(?<value>.+?)\1[ \t]*$'}
   - {file: "${config}/config.php", each: '(?:password|passwordsalt|secret)["''] *=> *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
 user: "${user}"
-compose: {images: '(^|/)nextcloud$', skip: "${skip}"}
+compose: {images: '(^|/)nextcloud$', skip: "${skip}", restore_shared: "${restore_shared}"}
 environment:
   ROTA_ROOT: "${root}"
   ROTA_CONFIG: "${config}"
@@ -67,6 +68,7 @@ environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_HOST: "${host}"
   ROTA_LOG: "${log}"
+  ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -602,6 +604,7 @@ modules:
         - title: the restored apps are enabled
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove-back, "${reloads}/${rollout.id}", "${module.names}", ""]
 scripts:
+  replace-lib: {file: lib/replace.sh}
   install: {file: nextcloud/install.sh}
   occ: {file: nextcloud/occ.sh}
   state: {file: nextcloud/state.sh}

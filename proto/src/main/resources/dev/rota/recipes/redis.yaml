@@ -88,8 +88,10 @@ rollback:
     do:
       - title: set the files of a newer series aside
         run: [sh, "${script.node}", set-aside, "${release.version}", "${release.previous}", "${dump}", "${aof}"]
+        env: {ROTA_REPLACE_LIB: "${script.replace-lib}", ROTA_REPLACED_DIR: "${replaced.dir}"}
       - package: {do: install, name: "${package}"}
 scripts:
+  replace-lib: {file: lib/replace.sh}
   server: {file: lib/server.sh}
   common: {file: redis/common.sh}
   node: {file: redis/node.sh}

@@ -104,7 +104,8 @@ parameters:
   releases: {default: "/var/lib/rota-seafile/releases", about: Where releases are unpacked before they are installed.}
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
   database_service: {default: "", about: "Under Compose: the service whose client programs dump the databases; empty for those of the host."}
-  skip: {default: "", about: "Under Compose: paths in the container whose mounts are not backed up or restored, separated by spaces."}
+  skip: {default: "", about: "Under Compose: paths in the container that are not backed up or restored, separated by spaces."}
+  restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   work: {default: "${top}", about: "Where the directory rota is made, for dumps and unpacked backups."}
   test_token: {secret: true, default: "", about: "API token of an account whose libraries the smoke test lists."}
   balancer: {default: "", about: "URL of haproxy's statistics page with administration enabled, or its admin socket; empty: the node is not drained."}
@@ -126,10 +127,11 @@ user: "${user}"
 member: "${node.name}"
 members: none
 roles: [{name: frontend}, {name: backend}]
-compose: {images: '(^|/)seafile(-pro)?-mc$', skip: "${skip}"}
+compose: {images: '(^|/)seafile(-pro)?-mc$', skip: "${skip}", restore_shared: "${restore_shared}"}
 environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_RELEASES: "${releases}"
+  ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -581,6 +583,7 @@ rehearsal:
         run: [sh, "${script.rehearsal}", mixed, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", "${package}-${release.version}"]
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
 scripts:
+  replace-lib: {file: lib/replace.sh}
   container: {file: seafile/container.sh}
   curl: |
     if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then exec sh "$ROTA_COMPOSE" curl "$@"; fi

@@ -187,7 +187,7 @@ class AppcircleScriptsTest {
         Recipe recipe = Recipes.load(null).find("appcircle").orElseThrow();
         assertThat(recipe.phases().values().toString()).doesNotContain(word);
         assertThat(recipe.rollback().values().toString()).doesNotContain(word);
-        assertThat(recipe.scripts().values().toString()).doesNotContain(word);
+        assertThat(recipe.scripts().values().toString()).doesNotContainPattern("(?<! -)" + word);
     }
 
     /** New images are pulled when the services are down, from settings of the new release. */

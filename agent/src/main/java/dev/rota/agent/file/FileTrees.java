@@ -1,5 +1,6 @@
 package dev.rota.agent.file;
 
+import java.util.function.Predicate;
 import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -149,6 +150,11 @@ public final class FileTrees {
 
     /** Visits a tree depth first, each directory before its entries. Skips what is deleted meanwhile. */
     public static void visit(Path tree, Visitor visitor) throws IOException {
+        visit(tree, path -> false, visitor);
+    }
+
+    /** Visits a tree without some paths and what is below them. */
+    public static void visit(Path tree, Predicate<Path> omitted, Visitor visitor) throws IOException {
         Files.walkFileTree(tree, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
@@ -158,12 +164,15 @@ public final class FileTrees {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (omitted.test(file)) {
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
                 return visitor.visit(file, attributes) ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-                if (e instanceof NoSuchFileException) {
+                if (e instanceof NoSuchFileException || omitted.test(file)) {
                     return FileVisitResult.CONTINUE;
                 }
                 throw e;

@@ -326,6 +326,11 @@ public final class JobManager implements AutoCloseable {
             return new JobState.Finished(
                     unfit, StepMeasurements.begin(contexts.clock().instant()));
         }
+        RoomCheck room = new RoomCheck(order, id.phase(), context, new Progress(contexts.clock(), reporter::transfer));
+        Optional<Verdict> noRoom = directory.progress().isEmpty() ? room.beforeActions() : Optional.empty();
+        if (noRoom.isPresent()) {
+            return new JobState.Finished(noRoom.get(), StepMeasurements.begin(contexts.clock().instant()));
+        }
         if (BEGIN_A_TURN.contains(id.phase()) && order.getId().getNode().equals(about.node())) {
             new SystemdUnits(about.places()).remember(order.getId().getRolloutId());
         }
@@ -354,6 +359,10 @@ public final class JobManager implements AutoCloseable {
                 end.verdict(), end.ledger().withWork(0, backups.replaced().end(order, context)));
         if (end.verdict().outcome() != Outcome.DONE) {
             return end;
+        }
+        noRoom = room.afterActions();
+        if (noRoom.isPresent()) {
+            return new JobState.Finished(noRoom.get(), end.ledger());
         }
         if (id.phase() == Phase.INSTALL) {
             Optional<Verdict> unwritten = flush(Path.of(context.values().text(recipe.installed())));

@@ -36,6 +36,7 @@ final class Scene implements JobListener, AutoCloseable {
     ArtifactSource source = (sha256, offset, limit, sink) -> {
         throw new ArtifactSource.UnavailableException("there is none");
     };
+    long diskFloorBytes;
     Clock clock = Clock.systemUTC();
     private Optional<JobManager> jobs = Optional.empty();
 
@@ -109,7 +110,7 @@ final class Scene implements JobListener, AutoCloseable {
     JobManager jobs() throws IOException {
         Path data = Files.createDirectories(root.resolve("data"));
         ContextFactory contexts = new ContextFactory(
-                "n1", recipe, parameters, RunAs.self(), new DataLayout(data), source, 1024 * 1024, 0, clock);
+                "n1", recipe, parameters, RunAs.self(), new DataLayout(data), source, 1024 * 1024, diskFloorBytes, clock);
         JobManager opened = new JobManager(contexts, new TermStore(data), 10, this);
         jobs = Optional.of(opened);
         return opened;

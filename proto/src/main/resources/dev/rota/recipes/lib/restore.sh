@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154 # the caller sets the variables below
 # Restores data that nodes share. All nodes restore at the same time: the first to claim the hop in the table rota_restore uses its
-# backup, and the others wait. Needs database.sh, and:
+# backup, and the others wait. Needs database.sh, replace.sh, and:
 #   restored   the unpacked backup
 #   hop, node  the ids of the hop and of this node
 
@@ -10,16 +10,16 @@ keep_secret() {
   if [ ! -s "$secret" ]; then
     secret=$saved_secret
   elif [ -f "$saved_secret" ]; then
-    cp -p "$secret" "$saved_secret" || exit 1
+    cmp -s "$secret" "$saved_secret" || cp -p "$secret" "$saved_secret" || exit 1
     secret=$saved_secret
   fi
 }
 
-# Whether all in a directory can be copied and deleted; lost+found is the file system's, and a server that runs deletes files meanwhile.
+# Whether all in a directory can be copied and moved; lost+found is the file system's, and a server that runs deletes files meanwhile.
 require_access() {
   # The exit status of the search is useless while files come and go.
   find / -prune -readable >/dev/null || { echo "error: cannot check access to $1: install GNU findutils"; exit 1; }
-  other=$(find "$1/" -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
+  other=$(find "$1/" -name '.rota-replaced-*' -prune -o -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
     -exec test -e {} \; -print -quit 2>/dev/null)
   [ -z "$other" ] || { echo "error: $(id -un), who restores backups, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
 }
@@ -31,7 +31,7 @@ require_replaceable() {
     *) echo "error: '$1' is not a directory that can be restored"; exit 1 ;;
   esac
   case $(readlink -m "$restored")/ in
-    "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: choose another location"; exit 1 ;;
+    "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be replaced with it: choose another location"; exit 1 ;;
   esac
   require_access "$1"
 }
@@ -46,13 +46,11 @@ restore_directory() {
   # A directory that is restored read-only could not be replaced by the next attempt.
   find "$saved/" -type d -readable ! -writable -exec chmod u+w {} + 2>/dev/null
   require_access "$saved"
-  find "$saved/" -mindepth 2 -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
+  find "$saved/" -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
   echo "== $directory"
-  find "$directory/" -name lost+found ! -readable -prune -o ! -type d -exec rm -f {} + || exit 1
-  # Those on which something is mounted stay.
-  find "$directory/" -mindepth 1 -readable -empty -delete 2>/dev/null
-  find "$saved/" -mindepth 1 -maxdepth 1 -name lost+found ! -readable -prune -o -exec cp -a -t "$directory/" {} + &&
-    sync -f "$directory" && echo "$hop" >"$directory/.rota-restore" || exit 1
+  replace_path "$saved" "$directory" || exit 1
+  # The backup may have an earlier marker, to which this one is linked now.
+  rm -f "$directory/.rota-restore" && echo "$hop" >"$directory/.rota-restore" || exit 1
 }
 
 restore_directories() { for one; do restore_directory "$one" "$restored/$(basename "$one")"; done; }

@@ -17,12 +17,16 @@ if [ -n "${ROTA_COMPOSE_SERVICE:-}" ] && [ "$type" = sqlite ]; then
 fi
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source=../lib/replace.sh
+. "$ROTA_REPLACE_LIB"
 # shellcheck source=../lib/restore.sh
 . "$ROTA_RESTORE_LIB"
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
 restore_files() {
+  # The first is config, in the web root.
+  [ $# = 0 ] || replace_exposed=$(readlink -m "$(dirname "$1")")
   restore_directories "$@"
   # Apps in other directories. Their markers stay, because their paths are not known later.
   apps=${restored:?}/apps-of-others

@@ -189,15 +189,17 @@ stop() {
   systemctl stop -- "$product-sentinel"
 }
 
-# set_aside RELEASE PREVIOUS PATH...: an older series starts empty, and copies the data from the primary.
-set_aside() {
+# drop_newer_data RELEASE PREVIOUS PATH...: an older series starts empty, and copies the data from the primary.
+drop_newer_data() {
   newer "$2" "$1" || return 0
   follows_primary "$1"
   states | grep -q ' primary$' || fail "no primary answers, from which $1 could copy the data"
   shift 2
+  # shellcheck source=../lib/replace.sh
+  . "$ROTA_REPLACE_LIB"
   for path in "$@"; do
     [ -n "$path" ] || fail "the server's files were never discovered; set the parameters dump and aof"
-    if [ -e "$path" ]; then rm -rf "$path.before-rollback" && mv -v "$path" "$path.before-rollback"; fi
+    set_aside "$path" || fail "cannot move $path aside"
   done
 }
 
@@ -216,7 +218,7 @@ case $action in
   handed-over) handed_over || fail "the server is still the primary" ;;
   stop) stop "$1" ;;
   stopped) for ROTA_UNIT in "$product-server" "$product-sentinel"; do server_stopped; done ;;
-  set-aside) set_aside "$@" ;;
+  set-aside) drop_newer_data "$@" ;;
   start) for ROTA_UNIT in "$product-sentinel" "$product-server"; do start_server; done ;;
   *) fail "unknown command $action" ;;
 esac

@@ -12,6 +12,8 @@ case $command in
 esac
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source=../lib/replace.sh
+. "$ROTA_REPLACE_LIB"
 # shellcheck source=../lib/restore.sh
 . "$ROTA_RESTORE_LIB"
 
@@ -53,7 +55,7 @@ restore() {
     files=$(cd "$dumps/sqlite" && find . -name '*.db') || fail "the backup has no readable SQLite databases: check the parameter databases"
   fi
   keep_secret
-  [ ! -e "$dumps/seahub_settings.py" ] || cp -fp "$dumps/seahub_settings.py" "$top/" || exit 1
+  [ ! -e "$dumps/seahub_settings.py" ] || replace_path "$dumps/seahub_settings.py" "$top/seahub_settings.py" || exit 1
   if [ "$type" = mysql ]; then restore_once restore_shared "$@"; fi
   restore_directories "$@"
   if [ "$type" = sqlite ]; then

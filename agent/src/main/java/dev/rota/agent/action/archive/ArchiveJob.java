@@ -1,5 +1,6 @@
 package dev.rota.agent.action.archive;
 
+import java.util.Map;
 import dev.rota.agent.action.api.StepContext;
 import java.net.URI;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The part of an action that reads or writes a whole archive. It is plain data, so that a worker process can run it.
  *
- * @param paths what to archive, or the empty directory to extract into
+ * @param paths what to archive, or the directory to extract into and then the paths in it to omit
  * @param sha256 the digest that an existing backup must have
  * @param data the agent's data directory
  */
@@ -19,12 +20,17 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
         CREATE,
         VERIFY,
         COMPARE_DIGEST,
+        MEASURE,
         RESTORE,
         UNPACK
     }
 
-    /** The digest and file count of a created or verified backup. */
-    record Result(String sha256, long files) {}
+    /** The digest and file count of a created or verified backup, or the room that each top-level entry of a measured one needs. */
+    record Result(String sha256, long files, Map<Path, Long> sizes) {
+        Result(String sha256, long files) {
+            this(sha256, files, Map.of());
+        }
+    }
 
     /** Receives the progress of a job's passes, which follow one another. */
     interface Listener {
@@ -36,6 +42,15 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
     static ArchiveJob of(Operation operation, Path archive, List<Path> paths, String sha256, StepContext context) {
         return new ArchiveJob(
                 operation, archive, paths, sha256, context.places().data(), context.diskFloorBytes());
+    }
+
+    /** The paths of a job that extracts all but some entries. */
+    static List<Path> into(Path directory, List<Path> omitted) {
+        return Stream.concat(Stream.of(directory), omitted.stream().map(directory::resolve)).toList();
+    }
+
+    List<Path> omitted() {
+        return paths.stream().skip(1).map(paths.get(0)::relativize).toList();
     }
 
     /** Encodes paths as URIs, which preserve their bytes in any locale. */

@@ -1,5 +1,10 @@
 package dev.rota.agent.action.archive;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.Optional;
+import dev.rota.archive.EntrySink;
+import dev.rota.archive.ArchiveEntry;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.archive.ArchiveJob.Result;
 import dev.rota.agent.file.Digests;
@@ -45,6 +50,7 @@ final class ArchiveOperations {
                 case CREATE -> create();
                 case VERIFY -> withDigestCheck(() -> verify(archive), StepCode.BACKUP_CHANGED);
                 case COMPARE_DIGEST -> compareDigest();
+                case MEASURE -> measure();
                 case RESTORE -> withDigestCheck(() -> extract(true), StepCode.DIGEST_MISMATCH);
                 case UNPACK -> new Result("", extract(false));
             };
@@ -53,7 +59,7 @@ final class ArchiveOperations {
                 case UNPACK ->
                     new ActionFailure(StepCode.BAD_ARCHIVE, name() + " cannot be unpacked: " + e.getMessage());
                 case RESTORE -> unrestorable(StepCode.BAD_ARCHIVE, e);
-                case CREATE, VERIFY, COMPARE_DIGEST -> unrestorable(StepCode.BACKUP_UNREADABLE, e);
+                case CREATE, VERIFY, COMPARE_DIGEST, MEASURE -> unrestorable(StepCode.BACKUP_UNREADABLE, e);
             };
         } catch (ArchiveWriter.ShrunkException e) {
             throw new ActionFailure(StepCode.CHANGED, String.valueOf(e.getMessage()));
@@ -92,9 +98,10 @@ final class ArchiveOperations {
         if (zstd) {
             ZstdLibrary.load(job.data());
         }
+        BackupSource source = new BackupSource(job.paths());
         long total = 0;
         for (Path path : job.paths()) {
-            total += FileTrees.size(path.toRealPath());
+            total += source.size(path);
         }
         listener.start("archiving " + name(), total);
         DiskSpace space = new DiskSpace(archive, job.diskFloorBytes());
@@ -107,7 +114,7 @@ final class ArchiveOperations {
                         zstd ? ArchiveWriter.zstd(file, parallel) : new GZIPOutputStream(file, Digests.BUFFER);
                 ArchiveWriter writer = new ArchiveWriter(compressed, FileTrees.beside(archive), progress)) {
             for (Path path : job.paths()) {
-                writer.add(path);
+                writer.add(path, source);
             }
             writer.addManifest();
         }
@@ -120,13 +127,31 @@ final class ArchiveOperations {
     }
 
     private long extract(boolean backup) throws IOException {
-        Path into = job.paths().get(0);
-        Extractor extractor = new Extractor(into, new DiskSpace(into, job.diskFloorBytes()), backup);
-        read(
-                backup ? "restoring " : "unpacking ",
-                archive,
-                backup ? EntryRules.ofBackup(extractor) : EntryRules.ofRelease(extractor));
+        Extractor extractor = new Extractor(job.paths().get(0), job.diskFloorBytes(), backup);
+        if (backup) {
+            readSelected("restoring ", extractor);
+        } else {
+            read("unpacking ", archive, EntryRules.ofRelease(extractor));
+        }
         return extractor.finish();
+    }
+
+    private Result measure() throws IOException {
+        Map<Path, Long> sizes = new TreeMap<>();
+        readSelected("measuring ", (entry, content) -> {
+            long bytes = entry.kind() == ArchiveEntry.Kind.DIRECTORY ? 1 : content.transferTo(OutputStream.nullOutputStream());
+            sizes.merge(entry.name().toPath().getName(0), BackupSource.blocks(bytes), Long::sum);
+        });
+        return new Result("", 0, sizes);
+    }
+
+    private void readSelected(String verb, EntrySink sink) throws IOException {
+        EntrySelection selection = new EntrySelection(sink, job.omitted());
+        read(verb, archive, EntryRules.ofBackup(selection));
+        Optional<EntrySink> again = selection.secondPass();
+        if (again.isPresent()) {
+            read(verb + "hard links of ", archive, EntryRules.ofBackup(again.get()));
+        }
     }
 
     private void read(String verb, Path file, EntryRules rules) throws IOException {

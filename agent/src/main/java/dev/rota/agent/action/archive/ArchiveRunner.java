@@ -2,12 +2,14 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rota.archive.RawPath;
+import java.util.Map;
+import java.util.TreeMap;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.ProgressMeter;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.WorkerProcess;
-import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.ArchiveFormat;
 import dev.rota.contract.StepCode;
 import java.io.IOException;
@@ -31,6 +33,7 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
 
     private final Progress progress;
     private final StringBuilder output = new StringBuilder();
+    private final Map<Path, Long> sizes = new TreeMap<>();
     private volatile ProgressMeter meter;
     private ArchiveJob.@Nullable Result result;
     private @Nullable ActionFailure failure;
@@ -61,9 +64,10 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
             // Even a tiny xz file may ask for a dictionary that exceeds the agent's heap.
             return Files.size(job.archive()) < SMALL_BYTES && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;
         }
+        BackupSource source = new BackupSource(job.paths());
         AtomicLong bytes = new AtomicLong();
         for (Path path : job.paths()) {
-            FileTrees.visit(
+            source.visit(
                     path.toRealPath(), (file, found) -> bytes.addAndGet(found.size() + BYTES_PER_ENTRY) < SMALL_BYTES);
         }
         return bytes.get() < SMALL_BYTES;
@@ -89,7 +93,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
         switch (words.length == 3 ? words[0] : "") {
             case ArchiveWorker.STARTED -> start(URLDecoder.decode(words[2], UTF_8), Long.parseLong(words[1]));
             case ArchiveWorker.ADVANCED -> add(Long.parseLong(words[1]));
-            case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]));
+            case ArchiveWorker.MEASURED -> sizes.put(new RawPath(URLDecoder.decode(words[2], UTF_8)).toPath(), Long.parseLong(words[1]));
+            case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]), sizes);
             case ArchiveWorker.FAILED ->
                 failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));
             default -> {

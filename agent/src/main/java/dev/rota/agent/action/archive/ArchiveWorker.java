@@ -2,6 +2,7 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rota.archive.RawPath;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.contract.StepCode;
@@ -12,6 +13,7 @@ import java.net.URLEncoder;
 public final class ArchiveWorker implements ArchiveJob.Listener {
     static final String STARTED = "started";
     static final String ADVANCED = "advanced";
+    static final String MEASURED = "measured";
     static final String DONE = "done";
     static final String FAILED = "failed";
 
@@ -28,6 +30,7 @@ public final class ArchiveWorker implements ArchiveJob.Listener {
         try {
             ArchiveJob.Result result = new ArchiveOperations(ArchiveJob.parse(arguments), worker, true).run();
             worker.flush();
+            result.sizes().forEach((name, bytes) -> send(MEASURED, bytes, RawPath.of(name).bytes()));
             send(DONE, result.files(), result.sha256());
         } catch (ActionFailure e) {
             send(FAILED, e.code().name(), e.message());

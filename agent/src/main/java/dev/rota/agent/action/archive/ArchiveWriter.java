@@ -85,11 +85,11 @@ final class ArchiveWriter implements Closeable {
     }
 
     /** Adds a file or a tree under its last name, following only the path itself if it is a link. */
-    void add(Path path) throws IOException {
+    void add(Path path, BackupSource source) throws IOException {
         Path start = path.toRealPath();
         String name = RawPath.of(path.getFileName()).bytes();
         int prefix = RawPath.of(start).bytes().length();
-        FileTrees.visit(start, (file, attributes) -> {
+        source.visit(start, (file, attributes) -> {
             addFound(file, new RawPath(name + RawPath.of(file).bytes().substring(prefix)), attributes);
             return true;
         });

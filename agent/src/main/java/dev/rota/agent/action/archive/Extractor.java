@@ -2,6 +2,11 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.nio.file.DirectoryStream;
+import java.util.Set;
+import java.util.HashSet;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
@@ -22,10 +27,15 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Writes entries that have passed {@link EntryRules} into an empty directory that no other process writes to. */
+/**
+ * Writes entries that have passed {@link EntryRules} into a private directory. It is empty but for links to empty directories, each of which
+ * receives the top-level directory of its name.
+ */
 final class Extractor implements EntrySink {
     private final Path root;
-    private final DiskSpace space;
+    private final Destination ordinary;
+    private final Map<Path, Destination> redirected = new HashMap<>();
+    private final Set<Path> unused = new HashSet<>();
     private final boolean backup;
     private final boolean privileged = RunAs.agentIsRoot();
     private final byte[] buffer = new byte[Digests.BUFFER];
@@ -40,23 +50,46 @@ final class Extractor implements EntrySink {
 
     private long files;
 
+    private record Destination(Path directory, DiskSpace space) {}
+
     private record Directory(Path path, int mode, FileTime modified) {}
 
     /** A backup keeps owners and exact modes. A release keeps the nine permission bits, and its owner may always write. */
-    Extractor(Path root, DiskSpace space, boolean backup) {
+    Extractor(Path root, long diskFloorBytes, boolean backup) throws IOException {
         this.root = root;
-        this.space = space;
+        this.ordinary = new Destination(root, new DiskSpace(root, diskFloorBytes));
         this.backup = backup;
+        try (DirectoryStream<Path> links = Files.newDirectoryStream(root, Files::isSymbolicLink)) {
+            for (Path link : links) {
+                Path directory = link.toRealPath();
+                unused.add(link.getFileName());
+                redirected.put(link.getFileName(), new Destination(directory, new DiskSpace(directory, diskFloorBytes)));
+            }
+        }
+    }
+
+    private Path resolve(RawPath name) {
+        Path path = name.toPath();
+        Destination other = redirected.get(path.getName(0));
+        return other == null ? root.resolve(path) : other.directory().resolve(path.getName(0).relativize(path));
     }
 
     @Override
     public void impliedDirectory(RawPath name) throws IOException {
-        Files.createDirectory(root.resolve(name.toPath()));
+        if (redirected.containsKey(name.toPath())) {
+            unused.remove(name.toPath());
+        } else {
+            Files.createDirectory(resolve(name));
+        }
     }
 
     @Override
     public void accept(ArchiveEntry entry, InputStream content) throws IOException {
-        Path path = root.resolve(entry.name().toPath());
+        Path name = entry.name().toPath();
+        if (unused.remove(name) && entry.kind() != ArchiveEntry.Kind.DIRECTORY) {
+            dropLink(name);
+        }
+        Path path = resolve(entry.name());
         if (backup && path.equals(root)) {
             return; // The staging directory stays private.
         }
@@ -64,7 +97,7 @@ final class Extractor implements EntrySink {
         switch (entry.kind()) {
             case DIRECTORY -> directory(path, entry);
             case FILE -> file(path, entry, content);
-            case HARD_LINK -> Files.createLink(path, root.resolve(entry.target().toPath()));
+            case HARD_LINK -> hardLink(path, entry);
             case SYMBOLIC_LINK ->
                 restoreOwner(Files.createSymbolicLink(path, entry.target().toPath()), entry);
         }
@@ -73,10 +106,35 @@ final class Extractor implements EntrySink {
     /** Completes the directories after the last entry, and returns the number of files written. */
     long finish() throws IOException {
         leaveDirectoriesFor(root);
+        // An empty directory must not pass for the backup of one that the archive lacks.
+        for (Path name : unused) {
+            dropLink(name);
+        }
         for (Directory directory : restricted) {
             FileModes.set(directory.path(), directory.mode());
         }
         return files;
+    }
+
+    private void dropLink(Path name) throws IOException {
+        redirected.remove(name);
+        Files.delete(root.resolve(name).toRealPath());
+        Files.delete(root.resolve(name));
+    }
+
+    private void hardLink(Path path, ArchiveEntry entry) throws IOException {
+        Path first = resolve(entry.target());
+        try {
+            Files.createLink(path, first);
+        } catch (FileSystemException e) {
+            if (redirected.isEmpty()) {
+                throw e;
+            }
+            // The two names are on different file systems now.
+            try (InputStream content = Files.newInputStream(first, NOFOLLOW_LINKS)) {
+                file(path, entry, content);
+            }
+        }
     }
 
     private void leaveDirectoriesFor(Path next) throws IOException {
@@ -101,6 +159,7 @@ final class Extractor implements EntrySink {
     }
 
     private void file(Path path, ArchiveEntry entry, InputStream content) throws IOException {
+        DiskSpace space = redirected.getOrDefault(entry.name().toPath().getName(0), ordinary).space();
         try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
             for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
                 space.use(n);

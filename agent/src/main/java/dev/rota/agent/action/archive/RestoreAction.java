@@ -2,6 +2,13 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import java.util.Set;
+import java.util.HashSet;
+import dev.rota.agent.exec.BundledScripts;
+import dev.rota.agent.exec.CommandLine;
+import dev.rota.agent.action.api.Deadline;
+import java.util.Map;
+import java.time.Duration;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -15,28 +22,40 @@ import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Restores a backup archive. Extracts everything next to its destination and checks the digest, and only then
- * replaces each path. If a destination is a symbolic link, replaces the link's target.
+ * Restores a backup archive. Extracts each path on the file system of its destination and checks the digest, and only then
+ * replaces it with {@code lib/replace.sh}, which keeps what was there. If a destination is a symbolic link, replaces the link's target.
  */
 public final class RestoreAction implements Action<Work.Restore> {
     private static final String STAGING = "restore";
+    private static final String LIBRARY = BundledScripts.load(Work.class, "/dev/rota/recipes/lib/replace.sh");
+    private static final Duration DISCARD_LIMIT = Duration.ofHours(1);
+
+    private static final String REDIRECT = """
+            for name; do unpack_beside "$(readlink -e "$to/$name")" "$fresh/$name" || exit 1; done
+            """;
+    private static final String REPLACE = """
+            for entry in "$fresh"/* "$fresh"/.[!.]* "$fresh"/..?*; do
+              if [ -L "$entry" ] && ! is_unpacked "$entry"; then
+                set_aside "$to/${entry##*/}" && move_into "$to" "$entry" || exit 1
+              elif [ -e "$entry" ]; then
+                replace_path "$entry" "$to/${entry##*/}" || exit 1
+              fi
+            done
+            """;
 
     @Override
     public ActionResult perform(Work.Restore work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
-        Path from = locate(work.from());
-        Path to = Path.of(work.to()).toAbsolutePath();
+        Path from = locate(Path.of(work.from()));
+        Path to = Path.of(work.to()).toAbsolutePath().normalize();
         String sha256 = recordedDigest(from);
         makeRoom(to, task.context().user());
         Path place = to.resolve(STAGING);
@@ -44,23 +63,91 @@ public final class RestoreAction implements Action<Work.Restore> {
         Path fresh = FileTrees.beside(place);
         try {
             DurableFiles.directory(fresh);
-            ArchiveRunner.run(
-                    ArchiveJob.of(ArchiveJob.Operation.RESTORE, from, List.of(fresh), sha256, task.context()),
-                    task.progress());
-            FileSystemSync.sync(fresh);
-            for (Path entry : entries(fresh)) {
-                replace(entry, to.resolve(entry.getFileName()));
-            }
-            DurableFiles.sync(to);
+            restore(from, sha256, new Staging(fresh, to, task));
         } catch (IOException e) {
             if (DiskSpace.isFull(e)) {
                 throw new ActionFailure(StepCode.DISK_FULL, "restoring " + from + ": " + e.getMessage());
             }
             throw e;
         } finally {
-            FileTrees.delete(fresh);
+            new Staging(fresh, to, task).discard();
         }
         return ActionResult.at(task.context().clock().instant());
+    }
+
+    private static void restore(Path from, String sha256, Staging staging)
+            throws ActionFailure, IOException, InterruptedException {
+        ActionTask task = staging.task();
+        Path to = staging.to();
+        Path fresh = staging.fresh();
+        RestoreLayout layout = new RestoreLayout(task.context());
+        boolean scratch = layout.isScratch(to);
+        List<Path> omitted = new ArrayList<>(List.of(Path.of(Manifest.NAME)));
+        if (layout.holdsMounts(to)) {
+            omitted.addAll(layout.omittedMounts(Optional.of(fresh), task.deadline()));
+        } else if (!scratch) {
+            staging.redirect(layout.origins());
+        }
+        ArchiveRunner.run(
+                ArchiveJob.of(ArchiveJob.Operation.RESTORE, from, ArchiveJob.into(fresh, omitted), sha256, task.context()),
+                task.progress());
+        FileSystemSync.sync(fresh);
+        for (Path entry : entries(fresh)) {
+            Path target = to.resolve(entry.getFileName());
+            boolean linked = Files.isSymbolicLink(entry);
+            if (linked && Files.isDirectory(entry)) {
+                FileSystemSync.sync(entry);
+            }
+            if (scratch && (linked || !Files.isSymbolicLink(target))) {
+                FileTrees.delete(target);
+            }
+            if (!FileTrees.exists(target) && (scratch || !linked)) {
+                move(entry, target);
+            }
+        }
+        if (!entries(fresh).isEmpty()) {
+            staging.run(REPLACE, List.of(), task.deadline());
+        }
+        DurableFiles.sync(to);
+    }
+
+    /** The private directory {@code fresh}, whose entries are to replace those of {@code to}. */
+    private record Staging(Path fresh, Path to, ActionTask task) {
+        /** Lets the directories that the recipe archives be unpacked on their own file systems. */
+        void redirect(List<Path> origins) throws ActionFailure, IOException, InterruptedException {
+            List<String> names = new ArrayList<>();
+            Set<Path> targets = new HashSet<>();
+            for (Path origin : origins) {
+                Path target = to.resolve(origin.getFileName());
+                if (Files.isDirectory(target) && targets.add(target.toRealPath())) {
+                    names.add(String.valueOf(origin.getFileName()));
+                }
+            }
+            if (!names.isEmpty()) {
+                run(REDIRECT, names, task.deadline());
+            }
+        }
+
+        void discard() throws ActionFailure, IOException, InterruptedException {
+            if (Files.isDirectory(fresh) && entries(fresh).stream().anyMatch(Files::isSymbolicLink)) {
+                run("discard_unpacked \"$fresh\"", List.of(), Deadline.in(DISCARD_LIMIT, task.context().clock()));
+            }
+            FileTrees.delete(fresh);
+        }
+
+        /** The lock waits for a script that has outlived a killed agent. */
+        void run(String script, List<String> arguments, Deadline deadline)
+                throws ActionFailure, IOException, InterruptedException {
+            Path lock = Files.createDirectories(task.directory().resolveSibling("")).resolve("restore.lock");
+            List<String> words = new ArrayList<>(List.of("flock", lock.toString(), "sh", "-c", LIBRARY + "\n" + script, "restore"));
+            words.addAll(arguments);
+            Map<String, String> variables = Map.of(
+                    "fresh", fresh.toString(),
+                    "to", to.toString(),
+                    "ROTA_REPLACED_DIR", task.context().replaced().map(Path::toString).orElse(""));
+            task.output().accept(RestoreLayout.run(
+                    new CommandLine(words, variables, Optional.empty(), Optional.empty(), RunAs.self()), deadline));
+        }
     }
 
     @Override
@@ -82,13 +169,16 @@ public final class RestoreAction implements Action<Work.Restore> {
     }
 
     /** Another revision of the recipe may have made the backup with the other compression. */
-    private static Path locate(String name) {
-        String stem = name.replaceFirst("\\.tar\\.(zst|gz)$", "");
-        return Stream.of(name, stem + ArchiveAction.ZSTD, stem + ArchiveAction.GZIP)
+    static Path locate(Path archive) {
+        return Stream.of(archive.toString(), stem(archive) + ArchiveAction.ZSTD, stem(archive) + ArchiveAction.GZIP)
                 .map(Path::of)
                 .filter(FileTrees::exists)
                 .findFirst()
-                .orElse(Path.of(name));
+                .orElse(archive);
+    }
+
+    static String stem(Path archive) {
+        return archive.toString().replaceFirst("\\.tar\\.(zst|gz)$", "");
     }
 
     private static String recordedDigest(Path from) throws IOException, ActionFailure {
@@ -103,44 +193,21 @@ public final class RestoreAction implements Action<Work.Restore> {
     }
 
     private static List<Path> entries(Path directory) throws IOException {
-        List<Path> entries = new ArrayList<>();
-        try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
-            for (Path entry : stream) {
-                if (!entry.endsWith(Manifest.NAME)) {
-                    entries.add(entry);
-                }
-            }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.toList();
         }
-        return entries;
     }
 
-    private static void replace(Path saved, Path place) throws IOException, InterruptedException {
-        boolean throughLink = Files.isSymbolicLink(place) && !Files.isSymbolicLink(saved) && Files.exists(place);
-        Path target = throughLink ? place.toRealPath() : place;
-        Path beside = FileTrees.beside(target);
-        try {
-            // Moving a directory to another parent needs write permission on it.
-            boolean readOnly = Files.isDirectory(saved, NOFOLLOW_LINKS) && !Files.isWritable(saved);
-            int mode = FileModes.of(saved);
-            if (readOnly) {
-                FileModes.set(saved, mode | 0200);
-            }
-            try {
-                Files.move(saved, beside, StandardCopyOption.ATOMIC_MOVE);
-            } catch (AtomicMoveNotSupportedException otherFileSystem) {
-                FileTrees.copy(saved, beside, bytes -> {});
-                FileSystemSync.sync(place);
-            }
-            if (readOnly) {
-                FileModes.set(beside, mode);
-            }
-            FileTrees.replace(beside, target);
-        } finally {
-            FileTrees.delete(beside);
+    private static void move(Path saved, Path target) throws IOException {
+        // Moving a directory to another parent needs write permission on it.
+        boolean readOnly = Files.isDirectory(saved, NOFOLLOW_LINKS) && !Files.isWritable(saved);
+        int mode = FileModes.of(saved);
+        if (readOnly) {
+            FileModes.set(saved, mode | 0200);
         }
-        // Sweeping that name would delete the entries that are still to come.
-        if (!target.endsWith(STAGING)) {
-            FileTrees.sweep(target);
+        Files.move(saved, target);
+        if (readOnly) {
+            FileModes.set(target, mode);
         }
     }
 }

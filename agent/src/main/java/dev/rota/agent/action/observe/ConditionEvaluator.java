@@ -2,6 +2,7 @@ package dev.rota.agent.action.observe;
 
 import static dev.rota.contract.Text.size;
 
+import dev.rota.agent.action.archive.BackupSource;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
@@ -181,9 +182,10 @@ public final class ConditionEvaluator {
         Path backups = context.places().backups();
         List<String> paths = ArchiveAction.entries(c.paths());
         ArchiveAction.checkPaths(paths, backups);
+        BackupSource source = new BackupSource(paths.stream().map(Path::of).toList());
         long needed = 0;
         for (String text : ArchiveAction.distinct(paths)) {
-            needed += FileTrees.size(Path.of(text).toRealPath());
+            needed += source.size(Path.of(text));
         }
         long free = DiskSpace.free(backups);
         return compared(

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -74,7 +75,7 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
         new Thread(own, "survey").start();
         try {
             List<Map.Entry<String, String>> pairs =
-                    new ArrayList<>(product.pairs(Compose.query("survey"), deadline, "the Compose project"));
+                    new ArrayList<>(product.pairs(Compose.query("survey", new RestoreLayout(context).movesMounts() ? "restores" : ""), deadline, "the Compose project"));
             if (pairs.stream().noneMatch(pair -> pair.getKey().equals(UNSUPPORTED))) {
                 pairs.addAll(own.get());
             }

@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A line of {@code /proc/self/mountinfo}. */
-record MountEntry(Path point, String type, boolean writable) {
+public record MountEntry(Path point, String type, boolean writable) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     /** The mounts of this process, without those whose names Java cannot represent. */
-    static List<MountEntry> all() throws IOException {
+    public static List<MountEntry> all() throws IOException {
         List<MountEntry> all = new ArrayList<>();
         String table = new String(Files.readAllBytes(Path.of("/proc/self/mountinfo")), StandardCharsets.UTF_8);
         for (String line : table.lines().toList()) {

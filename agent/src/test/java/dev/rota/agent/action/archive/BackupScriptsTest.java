@@ -20,7 +20,7 @@ class BackupScriptsTest {
             """;
     private static final String RESTORE = """
             mkdir data; touch data/stale\374
-            hop=1 sh -c '. "$0"; restore_directories "$PWD/data"' "$recipes/lib/restore.sh" || echo failed
+            hop=1 sh -c '. "$0/replace.sh"; . "$0/restore.sh"; restore_directories "$PWD/data"' "$recipes/lib" || echo failed
             """;
     private static final String COLLECT = """
             cat >common <<'END'

@@ -7,13 +7,14 @@ case $ROTA_COMPOSE_SERVICE in
   ?*/?*) mkdir -p "$state" ;;
   *) fail "the parameter compose must be PROJECT/SERVICE, not '$ROTA_COMPOSE_SERVICE'" ;;
 esac
-case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes) locate ;; esac
+case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes | targets) locate ;; esac
 case $command in
   survey | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
   fence) fence "$service" ;;
   stop) stop_service "$@" ;;
   stopped) require_stopped ;;
   install) install_release "$1" ;;
+  targets) restore_targets "$@" ;;
   restore) restore_volumes "$1" ;;
   start) start_service "$@" ;;
   alive)

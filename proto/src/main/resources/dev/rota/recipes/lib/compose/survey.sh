@@ -79,24 +79,26 @@ require_applied() {
 
 # For a product whose data is all of its mounts.
 require_named_volumes() {
-  saved_mounts "$all" | while IFS='|' read -r owner path _ kind; do require_lasting "$owner" "$path" "$kind"; done
+  saved_mounts "$(data_mounts "$all")" | while IFS='|' read -r owner path _ kind; do require_lasting "$owner" "$path" "$kind"; done
 }
 
 warnings() {
   docker ps --format '{{.Names}} {{.Image}}' | sed -nE 's,^([^ ]+) .*(watchtower|ouroboros|whats-up-docker|getwud/|dockcheck|tugtainer).*,warning=the container \1 is another updater: exclude this service from it\, or it may replace the image without a backup,p'
   [ -f "$state/stopped" ] || [ -z "$(ls "$state/fenced" 2>/dev/null)" ] ||
     echo "warning=an unfinished rollout has cleared the restart policy of $project/$service, so it would not start after a reboot; 'rota restart' restores it"
-  [ -z "${ROTA_COMPOSE_WITH:-}" ] && return
-  saved=$(saved_mounts "$all")
-  printf '%s\n' "$saved" | awk -F '|' 'NF { list = list sep $1 ":" $2; sep = ", " }
-    END { print "warning=" (list ? "a rollback replaces the content of " list : "the service has no volume, so nothing is backed up") }'
+  [ -n "${ROTA_COMPOSE_WITH:-}$1" ] || return 0
+  mounted=$(data_mounts "$all")
+  saved=$(saved_mounts "$mounted")
+  [ -z "$1" ] || rollback_warnings "$all" "$mounted" "$saved"
+  [ -n "${ROTA_COMPOSE_WITH:-}" ] || return 0
+  [ -n "$saved" ] || echo "warning=the service has no volume, so nothing is backed up"
   # shellcheck disable=SC2046 # ids are words
   mounts $(listed --all | cut -d ' ' -f 1) | while IFS='|' read -r owner path source writable kind; do
     if [ "$writable" = true ] && [ "$kind" != bind ] && ! printf '%s\n' "$saved" | grep -qF "|$source|"; then echo "warning=$owner:$path is not backed up"; fi
   done
 }
 
-# Reports a refusal as a fact.
+# survey [restores]: reports a refusal as a fact. The argument says that the recipe's rollback restores the mounts.
 survey() {
   set +e
   problem=$(
@@ -104,7 +106,7 @@ survey() {
     exec 2>&1
     require_supported
     [ -z "${ROTA_COMPOSE_WITH:-}" ] || require_named_volumes
-    warnings
+    warnings "${1:-}"
   )
   code=$?
   set -e

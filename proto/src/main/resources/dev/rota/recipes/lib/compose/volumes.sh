@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154 # project.sh comes first
 # Where a service's data is on the host.
-#   ROTA_COMPOSE_SKIP   paths in containers whose mounts are not backed up
+#   ROTA_COMPOSE_SKIP   paths in containers that are neither backed up nor restored
 
 # mounts ID...: SERVICE|PATH|SOURCE|WRITABLE|KIND for each bind mount and volume. KIND is bind, volume, anonymous or remote.
 mounts() (
@@ -47,20 +47,42 @@ END
   done
 }
 
-# saved_mounts CONFIGURATION: the mounts that belong in a backup. One that is inside another is left out.
-saved_mounts() (
+# data_mounts CONFIGURATION: the mounts of the services that are backed up, with their real sources.
+data_mounts() (
   ids=$(containers "$(sharing "$1") $(data_services "$1")" --all)
   [ -n "$ids" ] || no_container "$service"
   # shellcheck disable=SC2086 # ids are words
   all=$(mounts $ids) || exit
   printf '%s\n' "$all" | while IFS='|' read -r owner path source writable kind; do
-    if [ "$writable" = true ] && ! among "$path" "${ROTA_COMPOSE_SKIP:-}" && { [ -d "$source" ] || [ -f "$source" ]; }; then
-      case $source/ in /dev/* | /proc/* | /sys/* | /run/* | /var/run/* | /etc/localtime/ | /etc/timezone/) continue ;; esac
-      printf '%s\n' "$owner|$path|$(readlink -f "$source")|$kind"
+    case $source/ in / | /dev/* | /proc/* | /sys/* | /run/* | /var/run/* | /etc/localtime/ | /etc/timezone/) continue ;; esac
+    printf '%s\n' "$owner|$path|$(readlink -m "$source")|$writable|$kind"
+  done
+)
+
+# skipped_paths MOUNTS: where the skipped paths are on the host. Each is a mount, or inside one.
+skipped_paths() {
+  printf '%s\n' "$1" | awk -F '|' -v skip="${ROTA_COMPOSE_SKIP:-}" 'BEGIN { split(skip, paths, " "); for (i in paths) sub(/\/+$/, "", paths[i]) }
+    NF { for (i in paths) if (index(paths[i] "/", $2 "/") == 1) found[$1, i] = $3 substr(paths[i], length($2) + 1) }
+    END { for (key in found) print found[key] }' | sort -u
+}
+
+# saved_mounts MOUNTS: SERVICE|PATH|SOURCE|KIND for those that belong in a backup. One that is saved with another is left out.
+saved_mounts() (
+  skipped=$(skipped_paths "$1")
+  printf '%s\n' "$1" | while IFS='|' read -r owner path source writable kind; do
+    if [ "$writable" != true ] || has_path "$skipped" "$source"; then continue; fi
+    # An interrupted restore may have moved a file aside.
+    if [ -d "$source" ] || [ -f "$source" ] || { [ -n "${restoring:-}" ] && [ ! -e "$source" ]; }; then
+      printf '%s\n' "$owner|$path|$source|$kind"
     fi
-  done | awk -F '|' '{ line[NR] = $0; source[NR] = $3 "/" }
+  done | SKIPPED=$skipped awk -F '|' 'BEGIN { split(ENVIRON["SKIPPED"], skipped, "\n") }
+    function covers(outer, inner,  k) {
+      for (k in skipped) if (index(skipped[k], outer) == 1 && index(inner, skipped[k] "/") == 1) return 0
+      return index(inner, outer) == 1
+    }
+    { line[NR] = $0; source[NR] = $3 "/" }
     END { for (i = 1; i <= NR; i++) {
-      for (j = 1; j <= NR; j++) if (j != i && index(source[i], source[j]) == 1 && (j < i || source[i] != source[j])) break
+      for (j = 1; j <= NR; j++) if (j != i && covers(source[j], source[i]) && (j < i || source[i] != source[j])) break
       if (j > NR) print line[i] } }'
 )
 
@@ -75,47 +97,27 @@ companions() (
       END { for (i = 1; i <= NR; i++) if (source[i] in own) print owner[i] }'
 )
 
-# Links each mount of a backup in $state/volumes, for the action archive. A link's name is that of the mount in the backup.
+# entry_name SERVICE PATH: a mount's name in a backup.
+entry_name() { printf '%s\n' "$1$2" | sed 's/+/++/g; s,/,+,g'; }
+
+# Links each mount of a backup in $state/volumes, for the action archive. $state/skipped-mounts names those that are left out.
 link_volumes() {
-  saved=$(saved_mounts "$1")
+  mounted=$(data_mounts "$1")
+  saved=$(saved_mounts "$mounted") skipped=$(skipped_paths "$mounted")
+  printf '%s\n' "$mounted" | while IFS='|' read -r owner path source _; do
+    if [ -n "$owner" ] && has_path "$skipped" "$source"; then entry_name "$owner" "$path"; fi
+  done | store "$state/skipped-mounts"
   rm -rf "$state/volumes.new" && mkdir -p "$state/volumes.new"
   # An archive cannot be empty.
   printf '%s\n' "$saved" >"$state/volumes.new/mounts.txt"
+  printf '%s\n' "$skipped" >"$state/volumes.new/.rota-skip"
   printf '%s\n' "$saved" | while IFS='|' read -r owner path source kind; do
     [ -n "$owner" ] || continue
     [ "$kind" = anonymous ] || require_lasting "$owner" "$path" "$kind"
     case $state/ in "${source%/}"/*) fail "$path of the service $owner contains the agent's own data; add it to the parameter skip" ;; esac
-    ln -sT "$source" "$state/volumes.new/$owner$(printf %s "$path" | sed 's/+/++/g; s,/,+,g')"
+    # Release 1.1.0 would delete a skipped path inside a mount. It refuses a backup with a name like this.
+    if has_path_below "$skipped" "$source"; then : >"$state/volumes.new/needs+rota-1.2"; fi
+    ln -sT "$source" "$state/volumes.new/$(entry_name "$owner" "$path")"
   done
   rm -rf "$state/volumes" && mv "$state/volumes.new" "$state/volumes"
-}
-
-# restore_volumes DIRECTORY: replaces the content of each mount with that of an unpacked backup. The mounts themselves stay.
-restore_volumes() {
-  fence "$(cat "$state/stopped" 2>/dev/null || true)"
-  require_stopped
-  # A retry may find no container.
-  [ -z "$(containers "$service" --all)" ] || link_volumes "$(configuration)"
-  [ -f "$1/mounts.txt" ] || fail "the backup was not made of a Compose service"
-  for saved in "$1"/*+*; do
-    [ ! -e "$saved" ] || [ -L "$state/volumes/${saved##*/}" ] || fail "the backup has the mount ${saved##*/}, but the service no longer does"
-  done
-  while IFS='|' read -r owner path before _; do
-    now=$(awk -F '|' -v owner="$owner" -v path="$path" '$1 == owner && $2 == path { print $3 }' "$state/volumes/mounts.txt")
-    [ "$now" = "$before" ] || [ "$now" = "$(readlink -f "$before")" ] ||
-      fail "$path of the service $owner was backed up from $before, and is now $now, which a restore would overwrite. Undo that edit and run 'docker compose create'; or if the data has only moved, link the old path to the new"
-  done <"$1/mounts.txt"
-  for link in "$state"/volumes/*+*; do
-    saved=$1/${link##*/} source=$(readlink "$link") || continue
-    if [ -d "$saved" ]; then
-      find "$source/" ! -type d -exec rm -f {} +
-      find "$source/" -mindepth 1 -empty -delete 2>/dev/null || true # mount points stay
-      cp -a --reflink=auto "$saved/." "$source/"
-    elif [ -f "$saved" ]; then
-      cp -p "$saved" "$source"
-    else
-      echo "warning: $source is not in the backup, and stays as it is"
-    fi
-    sync -f "$source"
-  done
 }

@@ -1,0 +1,154 @@
+package dev.rota.agent.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rota.agent.TestRecipes;
+import dev.rota.agent.file.DiskSpace;
+import dev.rota.contract.BackupResult;
+import dev.rota.contract.Values;
+import dev.rota.internal.ReplacedFacts;
+import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepResult;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an operator's recipe gets from the actions {@code archive} and {@code restore} alone: room checks, and kept data. */
+class RestoreStepTest {
+    private static final String BACKUP = """
+              stop: {do: [{run: [touch, "${root}/stopped"]}]}
+              backup: {do: [{archive: {paths: ["${root}/live/*"], to: "${backup.dir}/b.tar.zst"}}]}
+            """;
+    private static final String CHECK = "  check: {do: [{run: [\"true\"]}]}\n";
+    private static final Map<String, String> ROLLBACKS = Map.of(
+            "none",
+            "",
+            "direct",
+            "rollback: {restore: {do: [{restore: {from: '${backup.dir}/b.tar.zst', to: '${root}/live'}}]}}",
+            "script",
+            """
+            rollback:
+              restore:
+                do:
+                  - restore: {from: "${backup.dir}/b.tar.zst", to: "${root}/scratch"}
+                  - run: [cp, -a, "${root}/scratch", "${root}/seen"]
+                  - remove: {paths: ["${root}/scratch"]}
+            """);
+
+    @TempDir
+    Path dir;
+
+    private String recipe = BACKUP + CHECK + ROLLBACKS.get("direct");
+    private long floor;
+    private int attempt;
+
+    @ParameterizedTest
+    @CsvSource({"none,70,yes,''", "none,150,yes,DISK_FULL", "direct,70,yes,DISK_FULL", "direct,150,'',''", "direct,40,yes,''", "script,40,yes,DISK_FULL"})
+    void anUpgradeNeedsRoomForWhatItsRollbackWrites(String rollback, int percent, String backup, String code) throws IOException {
+        recipe = BACKUP + CHECK + ROLLBACKS.get(rollback);
+        Files.createLink(dir.resolve("live/files/link"), sparse("live/files/large", percent));
+        assertThat(run("check", order -> order.putValues(Values.HOP_BACKUP, backup)).getCode()).isEqualTo(code);
+    }
+
+    @Test
+    void withoutPreparationsTheStopChecksUnlessItBelongsToTheRollback() throws IOException {
+        recipe = BACKUP;
+        sparse("live/large", 150);
+        Consumer<RunStep.Builder> hop = order -> order.putValues(Values.HOP_BACKUP, Values.STOPPED_BACKUP);
+        assertThat(run("stop", hop).getCode()).isEqualTo("DISK_FULL");
+        assertThat(dir.resolve("stopped")).doesNotExist();
+        assertThat(run("stop", hop.andThen(order -> order.setBack(true).putValues(Values.HOP_ID, "r1.1.back"))).getCode()).isEmpty();
+    }
+
+    @Test
+    void aRollbackChecksTheRoomForItsBackupsContent() throws IOException {
+        Path file = write("live/files/a", "x".repeat(3 << 20));
+        String sha256 = run("backup", order -> {}).getFactsOrThrow(BackupResult.SHA256);
+        Files.delete(file);
+        Consumer<RunStep.Builder> rollback = order -> order.setBack(true).setBackupHop("r1").setBackupSha256(sha256);
+        assertThat(run("check", rollback).getCode()).isEmpty();
+        floor = 2 * DiskSpace.free(dir);
+        StepResult result = run("check", rollback);
+        assertThat(result.getCode()).isEqualTo("DISK_FULL");
+        assertThat(result.getMessage()).contains(" 3 MB ");
+    }
+
+    @Test
+    void whatARestoreReplacesIsKept() throws IOException {
+        Files.createLink(write("live/more/b", "old").resolveSibling("link"), write("live/files/a", "old"));
+        write("live/config", "old");
+        run("backup", order -> {});
+        write("live/files/a", "new");
+        write("live/config", "new");
+
+        StepResult result = run("restore", order -> order.setBack(true));
+
+        assertThat(result.getMessage()).isEmpty();
+        Path kept = dir.resolve("data/backups/r1/.rota-replaced-r1-n1");
+        for (String name : new String[] {"live/files/a", "live/config"}) {
+            assertThat(dir.resolve(name)).hasContent("old");
+            assertThat(kept.resolve("1" + dir).resolve(name)).hasContent("new");
+        }
+        assertThat(kept.toFile().list()).containsExactly("1");
+        assertThat(Files.isSameFile(dir.resolve("live/files/a"), dir.resolve("live/more/link"))).isTrue();
+    }
+
+    @Test
+    void aDirectoryThatTheBackupLacksIsNotEmptied() throws IOException {
+        write("live/files/a", "old");
+        run("backup", order -> {});
+        Path added = write("live/later/a", "new");
+        assertThat(run("restore", order -> order.setBack(true)).getMessage()).isEmpty();
+        assertThat(added).exists();
+    }
+
+    @Test
+    void skippedAndReplacedDataIsNotArchivedAndScratchIsNotKept() throws IOException {
+        recipe = BACKUP + ROLLBACKS.get("script");
+        write("live/files/a", "old");
+        write("live/files/.rota-replaced-earlier/a", "kept");
+        write("live/.rota-replaced-earlier/a", "kept");
+        write("live/.rota-skip", write("live/files/media/a", "film").getParent() + "\n");
+        write("scratch/files/stale", "");
+        run("backup", order -> {});
+
+        StepResult result = run("restore", order -> order.setBack(true));
+
+        assertThat(dir.resolve("seen").toFile().list()).containsExactlyInAnyOrder("files", ".rota-skip");
+        assertThat(dir.resolve("seen/files").toFile().list()).containsExactly("a");
+        assertThat(ReplacedFacts.of(result.getFactsMap()).locations()).isEmpty();
+    }
+
+    private StepResult run(String phase, Consumer<RunStep.Builder> details) throws IOException {
+        try (Scene scene = new Scene(dir, TestRecipes.withPhases(recipe), Map.of("root", dir.toString()))) {
+            scene.diskFloorBytes = floor;
+            RunStep.Builder order = scene.order(phase).toBuilder();
+            order.getIdBuilder().setAttempt(++attempt);
+            details.accept(order);
+            scene.jobs().run(order.build());
+            await().atMost(Duration.ofSeconds(60)).until(() -> !scene.results.isEmpty());
+            return scene.results.get(0);
+        }
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(dir.resolve(name).resolveSibling(""));
+        return Files.writeString(dir.resolve(name), text);
+    }
+
+    private Path sparse(String name, int percentOfFreeSpace) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(write(name, "").toFile(), "rw")) {
+            file.setLength(DiskSpace.free(dir) / 100 * percentOfFreeSpace);
+        }
+        return dir.resolve(name);
+    }
+}
