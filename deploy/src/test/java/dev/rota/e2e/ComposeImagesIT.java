@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("engine")
 class ComposeImagesIT {
     private static final String PROJECT = """
+            sed -i '/^review:/d' /etc/rota/coordinator.yaml; systemctl restart rota-coordinator
             image vault/server:1.0 1.0; image moved/server:5.0 5.0 'exit 1'; image moved/server:6.0 6.0
             for version in 1.0 2.0 3.0 4.0; do image other/server:$version 9.0; done
             for version in 3.0 4.0; do
@@ -40,12 +41,8 @@ class ComposeImagesIT {
                     site.joinCommand("vault") + " --recipe compose --parameter compose=project/web"
                             + " --parameter url=http://127.0.0.1:8080/version");
             String before = site.sh(STATE);
-            site.add("compose", "1.0", "other/server:1.0");
-            site.add("compose", "2.0", "other/server:2.0");
-            site.sh("for v in 3.0 4.0; do rota releases add compose $v --file /srv/$v.tar*;"
-                    + " rota releases review compose $v --accept; done");
-            site.add("compose", "5.0", "moved/server:5.0");
-            site.add("compose", "6.0", "moved/server:6.0");
+            site.sh("for v in 1.0 2.0; do rota releases add compose $v --image http://$registry/other/server:$v; done");
+            site.sh("for v in 3.0 4.0; do rota releases add compose $v --file /srv/$v.tar*; done");
 
             assertThat(site.rota(UPGRADE + "2.0", REFUSED))
                     .contains("OTHER_IMAGE", "other/server:2.0", "vault/server:1.0");

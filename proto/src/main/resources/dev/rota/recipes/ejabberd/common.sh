@@ -273,9 +273,9 @@ mnesia_state() { listing=$(mnesia_files "$1" -printf '%p %s %T@\n') && printf '%
 replace_offline() (
   [ -n "${ROTA_REPLACED_DIR:-}" ] || { evaluate_offline "$@"; exit; }
   ! vm_pid >/dev/null || fail "$ROTA_NODE is still running"
-  spool=$(on_host "$ROTA_SPOOL") && state=$(mnesia_state "$spool") || exit
-  if [ -n "$state" ] && [ "$state" != "$(cat "$ROTA_REPLACED_DIR/.mnesia" 2>/dev/null)" ]; then keep_replaced mnesia copy_mnesia "$spool" || exit; fi
-  trap '[ ! -d "$ROTA_REPLACED_DIR/mnesia.1" ] || mnesia_state "$spool" >"$ROTA_REPLACED_DIR/.mnesia"' EXIT
+  host_spool=$(on_host "$ROTA_SPOOL") && state=$(mnesia_state "$host_spool") || exit
+  if [ -n "$state" ] && [ "$state" != "$(cat "$ROTA_REPLACED_DIR/.mnesia" 2>/dev/null)" ]; then keep_replaced mnesia copy_mnesia "$host_spool" || exit; fi
+  trap '[ ! -d "$ROTA_REPLACED_DIR/mnesia.1" ] || mnesia_state "$host_spool" >"$ROTA_REPLACED_DIR/.mnesia"' EXIT
   evaluate_offline "$@"
 )
 
