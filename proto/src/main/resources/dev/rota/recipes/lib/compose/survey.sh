@@ -125,10 +125,8 @@ check() {
   draft_files
 }
 
-# require_own_release VERSION: all services of the generic recipe share one catalogue, and it cannot ask a service for its version.
+# require_own_release VERSION: the generic recipe cannot ask a service for its version.
 require_own_release() {
-  [ "$(repository "${reference##*/}")" = "$(repository "${own##*/}")" ] ||
-    fail "release $1 is the image $reference, but the service $service runs $own"
   tagged=$(key "$(tag "$reference" | versions)")
   if [ -z "$tagged" ] || [ "$(cut -d ' ' -f 5 "$state/releases/$(key "$1")")" = - ]; then return; fi
   # The tag 2.5 may be release 2.5.3.
