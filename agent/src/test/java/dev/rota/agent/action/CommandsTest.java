@@ -78,8 +78,8 @@ class CommandsTest {
                 .map(line -> line.split("=", 2)[0])
                 .toList();
         assertThat(names)
-                .contains("OWN", "ROOT", "PATH", "LANG")
-                .isSubsetOf("OWN", "ROOT", "PATH", "LANG", "HOME", "USER", "LOGNAME", "TZ", "PWD", "_");
+                .contains("OWN", "ROOT", "ROTA_ABORTED", "PATH", "LANG")
+                .isSubsetOf("OWN", "ROOT", "ROTA_ABORTED", "PATH", "LANG", "HOME", "USER", "LOGNAME", "TZ", "PWD", "_");
         assertThat(bench.perform(Bench.run("pwd")).output()).isEqualTo("/\n");
     }
 

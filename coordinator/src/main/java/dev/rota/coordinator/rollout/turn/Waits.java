@@ -80,7 +80,7 @@ public final class Waits {
         return s.lane(node).stream().skip(index).findFirst();
     }
 
-    /** The abort that has ended a wait, once no parallel node is on its way back. Its hold needs no operator. */
+    /** The abort that has ended a wait, once no parallel node is still returning to service. Its hold needs no operator. */
     public static Optional<RolloutStatus.Stopping> dueAbort(RolloutState s) {
         return abort(s).filter(asked -> s.status() instanceof RolloutStatus.Held h
                 && h.evidence().contains(ENDED)
