@@ -29,7 +29,7 @@ class ReleasedComposeIT {
             site.sh("service_and_agent; tar -C /srv -xf /shared/compose.tar.gz");
             site.sh("write_contents later; touch uploads/new");
 
-            site.sh("for name in stop restore start; do phase $name --back; done");
+            site.sh("for name in stop restore start undrain; do phase $name --back; done");
 
             assertThat(site.sh("cat \"${contents[@]}\"; stat -c '%n %u:%g %a' uploads/*; policies"))
                     .isEqualTo("before\n".repeat(4) + "uploads/row 33:34 640\nalways");

@@ -131,7 +131,7 @@ public record RestoreLayout(StepContext context) {
     }
 
     /**
-     * Looks at the Compose mounts, and returns the entries of a backup that are not restored.
+     * Inspects the Compose mounts, and returns the entries of a backup that are not restored.
      *
      * @param staging gets a link for each mount, to a directory on that mount's file system; empty when a rollout is checked
      */
