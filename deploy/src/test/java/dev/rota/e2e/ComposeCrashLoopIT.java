@@ -33,7 +33,7 @@ class ComposeCrashLoopIT {
                     .contains("has exited", "rolled back");
             assertThat(site.sh("policies")).isEqualTo("always");
 
-            site.sh("rota restart shop --mode full-stop --stable 10m --apply");
+            site.sh("rota apply $(rota restart shop --mode full-stop --stable 10m | awk 'NR == 1 { print $2 }')");
             site.awaitOn(ComposeSite.FIRST, "rota why shop | grep 'keep passing'");
             site.sh("docker compose exec web busybox ash -c 'echo last words > /proc/1/fd/1'; docker compose kill");
             assertThat(site.rota("rollouts watch shop", Scene.HELD)).contains("NODE_UNHEALTHY", "log: last words");
