@@ -27,7 +27,8 @@ class ComposeCrashLoopIT {
                     image shop:3.0 3.0 'busybox sleep 10; echo "out of luck"; exit 1'
                     docker compose --progress quiet up -d --wait
                     """);
-            site.join(ComposeSite.FIRST, site.joinCommand("shop") + " --recipe compose --parameter compose=project/web");
+            site.join(
+                    ComposeSite.FIRST, site.joinCommand("shop") + " --recipe compose --parameter compose=project/web");
             site.add("compose", "3.0", "shop:3.0");
             assertThat(site.rota("upgrade shop --yes --to 3.0 --stable 15s", Scene.ENDED_BADLY))
                     .contains("has exited", "rolled back");

@@ -55,7 +55,8 @@ class ComposeImagesIT {
             assertThat(site.sh(STATE)).isEqualTo(before);
 
             site.rota(UPGRADE + "6.0 --image http://n1:5000/moved/server:6.0", DONE);
-            assertThat(site.sh(STATE)).isEqualTo(before.replace("vault", "moved").replace("1.0", "6.0"));
+            assertThat(site.sh(STATE))
+                    .isEqualTo(before.replace("vault", "moved").replace("1.0", "6.0"));
             site.apply("vault --rollback-of vault --accept-loss", DONE);
             assertThat(site.sh(STATE)).isEqualTo(before);
             assertThat(site.sh("docker image ls")).doesNotContain("other/server");

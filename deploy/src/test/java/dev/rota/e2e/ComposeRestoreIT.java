@@ -25,7 +25,8 @@ class ComposeRestoreIT {
                     .contains("web:/data (31 MB)", "does not restore web:/downloads", "restore_shared")
                     .contains("web:/downloads was not restored", "/srv/disk/.rota-replaced-");
             assertRestored(site);
-            assertThat(site.sh("cat $disk/.rota-replaced-*/1$disk/{settings,data/schema}")).isEqualTo("3\n3");
+            assertThat(site.sh("cat $disk/.rota-replaced-*/1$disk/{settings,data/schema}"))
+                    .isEqualTo("3\n3");
 
             site.sh("touch /srv/pause");
             site.sh("begin_failing_upgrade");
@@ -91,15 +92,18 @@ class ComposeRestoreIT {
 
     private static void prepare(ComposeSite site) throws IOException, InterruptedException {
         site.sh("project");
-        site.join(FIRST, site.joinCommand("tv") + " --recipe compose --parameter compose=project/web"
-                + " --parameter url=http://127.0.0.1:8080/version --parameter skip=/media --parameter restore_shared=/cache");
+        site.join(
+                FIRST,
+                site.joinCommand("tv") + " --recipe compose --parameter compose=project/web"
+                        + " --parameter url=http://127.0.0.1:8080/version --parameter skip=/media --parameter restore_shared=/cache");
         site.add("compose", "3.0", "tv:3.0");
         site.sh("start_writers");
     }
 
     private static void assertRestored(ComposeSite site) throws IOException, InterruptedException {
         assertThat(site.sh("state")).isEqualTo("1.0 1 old old film");
-        assertThat(site.sh("lost; find $disk /var/lib/rota-agent -name '.unpacked-*' -o -name '.new-*'")).isEmpty();
+        assertThat(site.sh("lost; find $disk /var/lib/rota-agent -name '.unpacked-*' -o -name '.new-*'"))
+                .isEmpty();
         site.sh("[ $disk/tv/film -ef $disk/downloads/film ]");
     }
 }

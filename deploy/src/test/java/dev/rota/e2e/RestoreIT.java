@@ -73,13 +73,13 @@ class RestoreIT {
             scene.rota().rota("rollouts", "abort", "shop").orThrow("rota rollouts abort");
 
             Outcome dry = scene.rota().rota("plan", "shop", "--rollback-of", "shop-1", "--dry-run");
-            assertThat(dry.output())
-                    .contains("full-stop").containsIgnoringWhitespaces("kept for 14 days");
+            assertThat(dry.output()).contains("full-stop").containsIgnoringWhitespaces("kept for 14 days");
             scene.apply(made(scene, "plan", "shop", "--rollback-of", "shop-1", "--accept-loss"), Scene.DONE);
             scene.assertRunsBut("1.0", "expected members");
             assertThat(digest(scene)).isEqualTo(before);
             assertThat(scene.product().get("kept")).contains("before the upgrade");
-            assertThat(replaced(scene.rota().rollout())).hasSameSizeAs(scene.product().nodes());
+            assertThat(replaced(scene.rota().rollout()))
+                    .hasSameSizeAs(scene.product().nodes());
         }
     }
 
@@ -88,7 +88,8 @@ class RestoreIT {
             throws IOException, InterruptedException, Unavailable {
         try (SampleScene scene = new SampleScene(directory.resolve("scene"), Optional.of(withoutJoin(directory)))) {
             scene.apply(scene.plan("1.1", "--mode", "full-stop"), Scene.DONE);
-            Path archive = Path.of(Json.text(Json.list(backups(scene), "backups").get(0).getAsJsonObject(), "path"));
+            Path archive = Path.of(
+                    Json.text(Json.list(backups(scene), "backups").get(0).getAsJsonObject(), "path"));
             String[] rollback = {"plan", "shop", "--rollback-of", "shop-1", "--accept-loss"};
 
             Path elsewhere = Files.move(archive, directory.resolve("copy"));
@@ -108,7 +109,8 @@ class RestoreIT {
     }
 
     private static JsonObject backups(SampleScene scene) throws IOException, InterruptedException {
-        return Json.parse(scene.rota().rota("nodes", "backups", "--output", "json").output());
+        return Json.parse(
+                scene.rota().rota("nodes", "backups", "--output", "json").output());
     }
 
     private static List<String> replaced(JsonObject answer) {

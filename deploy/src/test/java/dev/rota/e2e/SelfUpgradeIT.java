@@ -123,8 +123,8 @@ class SelfUpgradeIT {
 
         String plan = rota("self-upgrade --package " + RotaPackages.share(hosts(), deb))
                 .orThrow("self-upgrade");
-        List<String> order = Pattern.compile(
-                        "(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +" + Pattern.quote(previous) + " +" + Pattern.quote(version) + "$")
+        List<String> order = Pattern.compile("(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +"
+                        + Pattern.quote(previous) + " +" + Pattern.quote(version) + "$")
                 .matcher(plan)
                 .results()
                 .map(row -> row.group(1))

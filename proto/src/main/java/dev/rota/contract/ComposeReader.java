@@ -19,10 +19,10 @@ final class ComposeReader {
     /** Its variable is set only if the recipe has this key, so that messages offer the choice only where it exists. */
     private static final String RESTORE_SHARED = "restore_shared";
 
-    private static final String SCRIPT = Recipes.resource("lib/replace.sh") + Stream.of(
-                    "project", "volumes", "restore", "images", "files", "commands", "service", "survey", "main")
-            .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))
-            .collect(Collectors.joining("\n"));
+    private static final String SCRIPT = Recipes.resource("lib/replace.sh")
+            + Stream.of("project", "volumes", "restore", "images", "files", "commands", "service", "survey", "main")
+                    .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))
+                    .collect(Collectors.joining("\n"));
 
     private final TemplateCheck templates;
 
@@ -40,7 +40,8 @@ final class ComposeReader {
     /** The recipe's own variables, and those that the script reads. */
     Map<String, String> environment(YamlNode section, Map<String, String> own) {
         YamlMap map = section.map();
-        map.allowOnly(RequestReader.concat(SECTION_KEYS, List.of(RESTORE_SHARED)).toArray(String[]::new));
+        map.allowOnly(
+                RequestReader.concat(SECTION_KEYS, List.of(RESTORE_SHARED)).toArray(String[]::new));
         Map<String, String> all = new LinkedHashMap<>(own);
         all.put("ROTA_COMPOSE", templates.value(section, Values.script(Compose.SCRIPT)));
         all.put("ROTA_COMPOSE_SERVICE", templates.value(section, Compose.PARAMETER));

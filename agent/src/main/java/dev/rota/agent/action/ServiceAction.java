@@ -123,7 +123,12 @@ final class ServiceAction implements Action<Work.Service> {
         Duration left = task.deadline().remaining();
         Duration ahead = left.dividedBy(2).compareTo(KILL_AHEAD) < 0 ? left.dividedBy(2) : KILL_AHEAD;
         Instant giveUp = task.deadline().at();
-        if (!Daemons.stop(file, task.context().user(), giveUp.minus(ahead), giveUp, task.context().clock())) {
+        if (!Daemons.stop(
+                file,
+                task.context().user(),
+                giveUp.minus(ahead),
+                giveUp,
+                task.context().clock())) {
             throw new ActionFailure(
                     StepCode.TIMED_OUT, "the process in " + work.pidFile().orElse("") + " is still running after KILL");
         }

@@ -1,6 +1,5 @@
 package dev.rota.agent.app;
 
-import dev.rota.internal.ReplacedFacts;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.action.observe.ProductObserver;
@@ -11,6 +10,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.yaml.Units;
+import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;

@@ -54,7 +54,8 @@ public final class Daemons {
         return true;
     }
 
-    private static boolean gone(PidFile file, long pid, Instant until, Clock clock) throws IOException, InterruptedException {
+    private static boolean gone(PidFile file, long pid, Instant until, Clock clock)
+            throws IOException, InterruptedException {
         while (true) {
             // The product may remove its PID file before it exits.
             boolean runs = file.running().isPresent() || ProcessTable.runs(pid);

@@ -44,6 +44,7 @@ public final class HostBoot {
         CommandLine question = new CommandLine(
                 List.of(systemctl, "is-system-running"), Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
         return seconds <= RECENT.toSeconds()
-                && UNDER_WAY.contains(CommandRunner.run(question, ANSWER).output().strip());
+                && UNDER_WAY.contains(
+                        CommandRunner.run(question, ANSWER).output().strip());
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.agent.file;
 
-import java.util.function.Predicate;
 import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Copies, replaces, deletes and changes the owner of directory trees. Never follows symbolic links. */
 public final class FileTrees {

@@ -1,8 +1,5 @@
 package dev.rota.agent.job;
 
-import java.nio.file.DirectoryIteratorException;
-import dev.rota.wire.agent.v1.BackupInventory;
-import dev.rota.internal.ReplacedFacts;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -15,10 +12,13 @@ import dev.rota.contract.BackupResult;
 import dev.rota.contract.Phase;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
+import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
+import dev.rota.wire.agent.v1.BackupInventory;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -225,7 +225,9 @@ public final class BackupStore {
         int kept = 0;
         for (Backup b : recorded(new ArrayList<>())) {
             kept++;
-            if (kept > keep && !neededRollouts.contains(b.getRollout()) && b.getKeepUntil().getSeconds() <= now.getEpochSecond()) {
+            if (kept > keep
+                    && !neededRollouts.contains(b.getRollout())
+                    && b.getKeepUntil().getSeconds() <= now.getEpochSecond()) {
                 remove(b);
             }
         }

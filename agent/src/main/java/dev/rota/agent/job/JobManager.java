@@ -306,7 +306,8 @@ public final class JobManager implements AutoCloseable {
             return new JobState.Finished(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""), ledger);
         }
         Recipe.PhaseSpec phase = found.get();
-        StepContext context = about.with(directory.clock(contexts.clock().instant())).step(order);
+        StepContext context =
+                about.with(directory.clock(contexts.clock().instant())).step(order);
         prefetcher.yieldTo(context.artifact());
         makeBackupDirectory(context, phase, contexts.backup(order));
         Duration timeout =
@@ -329,7 +330,8 @@ public final class JobManager implements AutoCloseable {
         RoomCheck room = new RoomCheck(order, id.phase(), context, new Progress(contexts.clock(), reporter::transfer));
         Optional<Verdict> noRoom = directory.progress().isEmpty() ? room.beforeActions() : Optional.empty();
         if (noRoom.isPresent()) {
-            return new JobState.Finished(noRoom.get(), StepMeasurements.begin(contexts.clock().instant()));
+            return new JobState.Finished(
+                    noRoom.get(), StepMeasurements.begin(contexts.clock().instant()));
         }
         if (BEGIN_A_TURN.contains(id.phase()) && order.getId().getNode().equals(about.node())) {
             new SystemdUnits(about.places()).remember(order.getId().getRolloutId());
@@ -371,8 +373,10 @@ public final class JobManager implements AutoCloseable {
             }
         }
         moduleSteps.done(order, id.phase(), end.ledger().facts());
-        Map<String, String> kept = backups.done(order, id.phase(), end.ledger().facts(), contexts.clock().instant());
-        return new JobState.Finished(end.verdict(), end.ledger().withWork(0, restorable).withWork(0, kept));
+        Map<String, String> kept = backups.done(
+                order, id.phase(), end.ledger().facts(), contexts.clock().instant());
+        return new JobState.Finished(
+                end.verdict(), end.ledger().withWork(0, restorable).withWork(0, kept));
     }
 
     /** Syncs the installed files. A step recorded as done is not repeated, so a power failure must not leave them empty. */

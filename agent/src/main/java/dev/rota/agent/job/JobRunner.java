@@ -246,7 +246,10 @@ final class JobRunner {
             }
             if (abort.ends(Duration.between(s.ended(), now()))) {
                 return failed(
-                        s, StepCode.ABORTED, "the abort ended the wait: " + missing.get().found(), reporter.output());
+                        s,
+                        StepCode.ABORTED,
+                        "the abort ended the wait: " + missing.get().found(),
+                        reporter.output());
             }
             if (now().plus(action.every()).isAfter(reportAt)) {
                 reporter.output("waiting: " + missing.get().found().replace('\n', ' ') + "\n");

@@ -1,5 +1,7 @@
 package dev.rota.agent.job;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.RunAs;
@@ -24,7 +26,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 /**
  * Lists and expires the data that restores have replaced. A rollback has one directory per hop and node. A link in it that leads to a

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 public final class MessageRedactor {
     /** The facts of a step that the coordinator acts on. */
-    private static final Pattern STEP_FACT = Pattern.compile("(backup|migration|module|patch)\\..*|replaced\\.\\d+\\.(path|bytes|until)");
+    private static final Pattern STEP_FACT =
+            Pattern.compile("(backup|migration|module|patch)\\..*|replaced\\.\\d+\\.(path|bytes|until)");
 
     /** A survey's value that hazards and release notes may be matched against. */
     private static final Pattern WORDS = Pattern.compile("[\\w.,+-]*");
@@ -154,7 +155,8 @@ public final class MessageRedactor {
                 .clearBackups()
                 .addAllBackups(list.getBackupsList().stream().map(this::redact).toList())
                 .clearReplaced()
-                .addAllReplaced(list.getReplacedList().stream().map(this::redact).toList())
+                .addAllReplaced(
+                        list.getReplacedList().stream().map(this::redact).toList())
                 .clearProblems()
                 .addAllProblems(texts(list.getProblemsList()))
                 .build();

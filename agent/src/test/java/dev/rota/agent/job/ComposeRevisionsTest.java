@@ -34,7 +34,15 @@ class ComposeRevisionsTest {
     private RestoreLayout layout(Recipe recipe) {
         Map<String, String> parameters = Map.of("compose", "project/web");
         return new RestoreLayout(new ContextFactory(
-                        "n1", recipe, parameters, RunAs.self(), new DataLayout(dir), Bench.nowhere(), 0, 0, Clock.systemUTC())
+                        "n1",
+                        recipe,
+                        parameters,
+                        RunAs.self(),
+                        new DataLayout(dir),
+                        Bench.nowhere(),
+                        0,
+                        0,
+                        Clock.systemUTC())
                 .observation());
     }
 }

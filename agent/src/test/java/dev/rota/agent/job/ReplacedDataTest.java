@@ -1,5 +1,9 @@
 package dev.rota.agent.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
 import dev.rota.agent.TestRecipes;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.FileTrees;
@@ -20,9 +24,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 class ReplacedDataTest {
     private static final String PHASES = """
@@ -165,7 +166,8 @@ class ReplacedDataTest {
     private void cleanUpAfter(int days) throws IOException {
         RunStep.Builder cleanup = step("cleanup");
         cleanup.getIdBuilder().setRolloutId("r2");
-        jobs.backups().done(cleanup.build(), Phase.CLEANUP, Map.of(), Instant.now().plus(Duration.ofDays(days)));
+        jobs.backups()
+                .done(cleanup.build(), Phase.CLEANUP, Map.of(), Instant.now().plus(Duration.ofDays(days)));
     }
 
     private List<Backup> listed() {

@@ -52,11 +52,21 @@ class RestoreStepTest {
     private int attempt;
 
     @ParameterizedTest
-    @CsvSource({"none,70,yes,''", "none,150,yes,DISK_FULL", "direct,70,yes,DISK_FULL", "direct,150,'',''", "direct,40,yes,''", "script,40,yes,DISK_FULL"})
-    void anUpgradeNeedsRoomForWhatItsRollbackWrites(String rollback, int percent, String backup, String code) throws IOException {
+    @CsvSource({
+        "none,70,yes,''",
+        "none,150,yes,DISK_FULL",
+        "direct,70,yes,DISK_FULL",
+        "direct,150,'',''",
+        "direct,40,yes,''",
+        "script,40,yes,DISK_FULL"
+    })
+    void anUpgradeNeedsRoomForWhatItsRollbackWrites(String rollback, int percent, String backup, String code)
+            throws IOException {
         recipe = BACKUP + CHECK + ROLLBACKS.get(rollback);
         Files.createLink(dir.resolve("live/files/link"), sparse("live/files/large", percent));
-        assertThat(run("check", order -> order.putValues(Values.HOP_BACKUP, backup)).getCode()).isEqualTo(code);
+        assertThat(run("check", order -> order.putValues(Values.HOP_BACKUP, backup))
+                        .getCode())
+                .isEqualTo(code);
     }
 
     @Test
@@ -66,7 +76,9 @@ class RestoreStepTest {
         Consumer<RunStep.Builder> hop = order -> order.putValues(Values.HOP_BACKUP, Values.STOPPED_BACKUP);
         assertThat(run("stop", hop).getCode()).isEqualTo("DISK_FULL");
         assertThat(dir.resolve("stopped")).doesNotExist();
-        assertThat(run("stop", hop.andThen(order -> order.setBack(true).putValues(Values.HOP_ID, "r1.1.back"))).getCode()).isEmpty();
+        assertThat(run("stop", hop.andThen(order -> order.setBack(true).putValues(Values.HOP_ID, "r1.1.back")))
+                        .getCode())
+                .isEmpty();
     }
 
     @Test
@@ -74,7 +86,8 @@ class RestoreStepTest {
         Path file = write("live/files/a", "x".repeat(3 << 20));
         String sha256 = run("backup", order -> {}).getFactsOrThrow(BackupResult.SHA256);
         Files.delete(file);
-        Consumer<RunStep.Builder> rollback = order -> order.setBack(true).setBackupHop("r1").setBackupSha256(sha256);
+        Consumer<RunStep.Builder> rollback =
+                order -> order.setBack(true).setBackupHop("r1").setBackupSha256(sha256);
         assertThat(run("check", rollback).getCode()).isEmpty();
         floor = 2 * DiskSpace.free(dir);
         StepResult result = run("check", rollback);
@@ -99,7 +112,8 @@ class RestoreStepTest {
             assertThat(kept.resolve("1" + dir).resolve(name)).hasContent("new");
         }
         assertThat(kept.toFile().list()).containsExactly("1");
-        assertThat(Files.isSameFile(dir.resolve("live/files/a"), dir.resolve("live/more/link"))).isTrue();
+        assertThat(Files.isSameFile(dir.resolve("live/files/a"), dir.resolve("live/more/link")))
+                .isTrue();
     }
 
     @Test

@@ -110,7 +110,15 @@ final class Scene implements JobListener, AutoCloseable {
     JobManager jobs() throws IOException {
         Path data = Files.createDirectories(root.resolve("data"));
         ContextFactory contexts = new ContextFactory(
-                "n1", recipe, parameters, RunAs.self(), new DataLayout(data), source, 1024 * 1024, diskFloorBytes, clock);
+                "n1",
+                recipe,
+                parameters,
+                RunAs.self(),
+                new DataLayout(data),
+                source,
+                1024 * 1024,
+                diskFloorBytes,
+                clock);
         JobManager opened = new JobManager(contexts, new TermStore(data), 10, this);
         jobs = Optional.of(opened);
         return opened;

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How waits meet aborts and clock steps. Runs real processes. */
 class WaitTest {
     private static final String WAIT = "- {run: [\"true\"], until: [{file: \"${root}/ready\"}], within: 60s}";
-    private static final EndWait END = EndWait.newBuilder().setId(Scene.ID).setTerm(1).build();
+    private static final EndWait END =
+            EndWait.newBuilder().setId(Scene.ID).setTerm(1).build();
 
     @TempDir
     Path dir;
@@ -56,7 +57,8 @@ class WaitTest {
     @ParameterizedTest
     @CsvSource({"0,STEP_OUTCOME_DONE,false", "1,STEP_OUTCOME_FAILED,false", "75,STEP_OUTCOME_FAILED,true"})
     void aCommandIsToldOfTheAbortAndRunsToItsEnd(int exit, StepOutcome outcome, boolean aborted) throws IOException {
-        try (Scene scene = new Scene(dir, "- run: [sh, -c, 'until [ -e $ROTA_ABORTED ]; do sleep 0.1; done; exit " + exit + "']")) {
+        try (Scene scene = new Scene(
+                dir, "- run: [sh, -c, 'until [ -e $ROTA_ABORTED ]; do sleep 0.1; done; exit " + exit + "']")) {
             JobManager jobs = scene.jobs();
             jobs.run(scene.order());
             jobs.endWait(END);

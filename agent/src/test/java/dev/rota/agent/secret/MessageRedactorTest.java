@@ -18,7 +18,18 @@ class MessageRedactorTest {
 
     /** These come from the coordinator or from the agent's own code. */
     private static final Set<String> KEPT = Set.of(
-            "hello", "id", "token", "code", "recipe", "rollout", "hop", "node", "sha256", "archives", "stage", "failed_stage");
+            "hello",
+            "id",
+            "token",
+            "code",
+            "recipe",
+            "rollout",
+            "hop",
+            "node",
+            "sha256",
+            "archives",
+            "stage",
+            "failed_stage");
 
     /** A new text field fails this test until it is redacted or listed. */
     @Test

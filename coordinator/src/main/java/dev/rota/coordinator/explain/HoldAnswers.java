@@ -1,10 +1,10 @@
 package dev.rota.coordinator.explain;
 
-import dev.rota.coordinator.rollout.cluster.BackupWaiver;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.rollout.cluster.BackupWaiver;
 import dev.rota.coordinator.rollout.engine.FailedMigrations;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.SkipRules;
@@ -51,7 +51,9 @@ public final class HoldAnswers {
                                 || NodeRollbackSteps.obstacle(s, n).isEmpty());
         if (back) {
             answers.add(new Answer(
-                    "rollback", backwards(s, stuck) + andTheOthers(s, false) + loss(s, stuck), "rota rollouts rollback " + id));
+                    "rollback",
+                    backwards(s, stuck) + andTheOthers(s, false) + loss(s, stuck),
+                    "rota rollouts rollback " + id));
             if (!othersToGoBack(s).isEmpty()
                     && !alreadyAll(s)
                     && !othersAreDown(s, stuck)
@@ -70,7 +72,8 @@ public final class HoldAnswers {
                     "retry-no-backup",
                     "continue without this backup; the restore "
                             + (s.plan().options().restores().backsUp()
-                                    ? "may then destroy the current data of " + NameLists.text(unsaved) + ", so copy it yourself first"
+                                    ? "may then destroy the current data of " + NameLists.text(unsaved)
+                                            + ", so copy it yourself first"
                                     : "still moves the data that it replaces aside"),
                     "rota rollouts retry " + id + " --no-backup"));
         }

@@ -59,7 +59,8 @@ public final class ServiceOutage {
         return Optional.of(group)
                 .filter(NodeGroup::keepsQuorum)
                 .flatMap(g -> QuorumRules.observed(s, g, view))
-                .filter(q -> q.size() - names.stream().filter(q.voting()::contains).count() < q.majority())
+                .filter(q ->
+                        q.size() - names.stream().filter(q.voting()::contains).count() < q.majority())
                 .map(q -> "the quorum is lost" + group.id().where() + " without " + NameLists.text(names) + reason);
     }
 }

@@ -60,7 +60,8 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
         if (!(state instanceof NodeState.Gating g)) {
             return Optional.empty();
         }
-        // At worst, a gate fails for as long as allowed and then passes for the whole stability period. It may relapse once.
+        // At worst, a gate fails for as long as allowed and then passes for the whole stability period. It may relapse
+        // once.
         GateStrategy gate = GateStrategy.of(g.purpose());
         return Optional.of(new Stall(
                 g.trace().flips() == 0

@@ -159,7 +159,8 @@ public final class NotificationRules {
             if (e.requestId().startsWith(Entry.Announced.SERVICE_DOWN)) {
                 NotificationRules told = new NotificationRules(index, e.at());
                 before.rollout(e.requestId().substring(Entry.Announced.SERVICE_DOWN.length()))
-                        .ifPresent(r -> told.about(r, NotificationKind.HELD, DiagnosticCode.SERVICE_DOWN.name(), "", e.text(), why(r)));
+                        .ifPresent(r -> told.about(
+                                r, NotificationKind.HELD, DiagnosticCode.SERVICE_DOWN.name(), "", e.text(), why(r)));
                 return List.copyOf(told.all);
             }
             if (e.requestId().startsWith(Entry.Announced.REHEARSAL)) {

@@ -35,7 +35,8 @@ public record ImageGuard(SortedMap<String, String> running, Map<String, List<Str
         List<Release> own = in.releases().stream()
                 .filter(r -> isOwn(r.artifact())
                         || target.map(to -> to.equals(r.version()) || !runs(in, r.version()))
-                                .orElseGet(() -> fits(r.artifact(), request.options().image())))
+                                .orElseGet(() ->
+                                        fits(r.artifact(), request.options().image())))
                 .toList();
         Optional<Refused> wrongTarget = target.flatMap(to -> refusal(in, request, List.of(to)));
         PlanResult result = wrongTarget.isPresent() ? wrongTarget.get() : planner.plan(in.withReleases(own), request);
@@ -53,8 +54,7 @@ public record ImageGuard(SortedMap<String, String> running, Map<String, List<Str
     }
 
     private boolean isOwn(Release.ArtifactRef artifact) {
-        return ran.contains(artifact.sha256())
-                || running.values().stream().anyMatch(image -> fits(artifact, image));
+        return ran.contains(artifact.sha256()) || running.values().stream().anyMatch(image -> fits(artifact, image));
     }
 
     private boolean fits(Release.ArtifactRef artifact, String image) {

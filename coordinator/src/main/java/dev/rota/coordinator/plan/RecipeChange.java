@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,7 +51,8 @@ public final class RecipeChange {
         if (!recipe.availability().okToStop().isEmpty() && !plan.safeguards().okToStop() && plan.maxUnavailable() > 1) {
             return Optional.of("it adds 'ok_to_stop', and the plan takes nodes out in parallel");
         }
-        if (plan.options().restores() == RestorePolicy.MOVE_ASIDE && RestorePolicy.of(recipe).backsUp()) {
+        if (plan.options().restores() == RestorePolicy.MOVE_ASIDE
+                && RestorePolicy.of(recipe).backsUp()) {
             return Optional.of("its restore no longer keeps what it replaces in ${replaced.dir}, as the plan promises");
         }
         return steps(batch)

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service;
 
-import java.util.stream.Stream;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Lists the backups on the nodes. See {@link OperatorApi} for the contract. */
 public final class BackupService {
@@ -65,7 +65,9 @@ public final class BackupService {
                 list.getBackupsList().forEach(b -> all.addBackups(view(cluster, b)));
                 Stream.concat(
                                 list.getReplacedList().stream(),
-                                list.getBackupsList().stream().filter(b -> b.hasKeepUntil() && b.getProblem().isEmpty()))
+                                list.getBackupsList().stream()
+                                        .filter(b -> b.hasKeepUntil()
+                                                && b.getProblem().isEmpty()))
                         .forEach(b -> all.addReplacedBuilder()
                                 .setCluster(cluster)
                                 .setNode(node)

@@ -39,8 +39,8 @@ public final class OperatorWiring {
 
         StateStreams streams = new StateStreams(state, c.reads(), c.members(), c.watchers(), c.handover(), executor);
         CoordinatorViews coordinators = new CoordinatorViews(c.members(), c.journal());
-        LiveRolloutViews rollouts =
-                new LiveRolloutViews(state, c.agents(), c.recipeAdoption(), c.revisions(), c.journal(), c.waits()::of, clock);
+        LiveRolloutViews rollouts = new LiveRolloutViews(
+                state, c.agents(), c.recipeAdoption(), c.revisions(), c.journal(), c.waits()::of, clock);
         RunViews runs = new RunViews(state, c.agents(), rollouts, clock);
         StatusViews status = new StatusViews(
                 state,

@@ -3,7 +3,6 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
-import java.util.Set;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.rollout.state.Event;
@@ -31,6 +30,7 @@ import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
 import dev.rota.wire.operator.v1.RolloutList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Starts, shows and controls rollouts. See {@link OperatorApi} for the contract. */
@@ -125,10 +125,12 @@ public final class RolloutService {
                     throw usage("a control must be given: pause, resume, abort, retry, rollback, skip or confirm");
             };
             if (q.getNoBackup()) {
-                if (!Set.of(Event.Control.RETRY, Event.Control.ROLLBACK, Event.Control.ROLLBACK_ALL).contains(control)) {
+                if (!Set.of(Event.Control.RETRY, Event.Control.ROLLBACK, Event.Control.ROLLBACK_ALL)
+                        .contains(control)) {
                     throw usage("--no-backup goes only with retry and rollback");
                 }
-                return gate.respond(rollouts.controlWithoutBackup(q.getRequestId(), q.getRollout(), control, by), this::view);
+                return gate.respond(
+                        rollouts.controlWithoutBackup(q.getRequestId(), q.getRollout(), control, by), this::view);
             }
             return gate.respond(rollouts.control(q.getRequestId(), q.getRollout(), control, by), this::view);
         });

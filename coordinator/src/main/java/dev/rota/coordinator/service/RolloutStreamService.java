@@ -66,7 +66,12 @@ public final class RolloutStreamService {
     }
 
     /** The state last sent to a watcher. A stall or a forecast alarm is an update even if the rollout has not changed. */
-    private record Seen(RolloutState state, boolean stalled, String alarm, Map<String, TransferProgress> transfers, LiveCauses causes) {}
+    private record Seen(
+            RolloutState state,
+            boolean stalled,
+            String alarm,
+            Map<String, TransferProgress> transfers,
+            LiveCauses causes) {}
 
     /** Follows a rollout until it ends. */
     public Subscription watch(Identity caller, GetRolloutRequest q, Subscriber<Rollout> to) throws Refusal {
@@ -78,8 +83,8 @@ public final class RolloutStreamService {
                 s -> {
                     Instant now = clock.now();
                     String alarm = forecasts.of(s).alarm();
-                    Optional<Seen> seen =
-                            Optional.of(new Seen(s, Stall.of(s, now).isPresent(), alarm, TransferViews.of(s, agents), views.causes(s)));
+                    Optional<Seen> seen = Optional.of(new Seen(
+                            s, Stall.of(s, now).isPresent(), alarm, TransferViews.of(s, agents), views.causes(s)));
                     if (!last.getAndSet(seen).equals(seen)) {
                         Rollout r = views.rollout(s);
                         to.send(ScheduleViews.alarmed(r, alarm));

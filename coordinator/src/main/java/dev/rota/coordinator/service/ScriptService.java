@@ -264,8 +264,8 @@ public final class ScriptService {
                 r -> {
                     Optional<RolloutState> rollout =
                             r.work().flatMap(w -> state.get().rollout(w.rollout()));
-                    Optional<Seen> seen = Optional.of(
-                            new Seen(r, rollout, rollout.map(views::transfers).orElse(Map.of()), rollout.map(views::causes)));
+                    Optional<Seen> seen = Optional.of(new Seen(
+                            r, rollout, rollout.map(views::transfers).orElse(Map.of()), rollout.map(views::causes)));
                     if (!last.getAndSet(seen).equals(seen)) {
                         to.send(views.run(r));
                     }
@@ -275,7 +275,11 @@ public final class ScriptService {
     }
 
     /** The state last sent to a watcher. */
-    private record Seen(Run run, Optional<RolloutState> rollout, Map<String, TransferProgress> transfers, Optional<LiveCauses> causes) {}
+    private record Seen(
+            Run run,
+            Optional<RolloutState> rollout,
+            Map<String, TransferProgress> transfers,
+            Optional<LiveCauses> causes) {}
 
     /** Confirms a manual step or aborts a run. */
     public CompletableFuture<dev.rota.wire.operator.v1.Run> control(Identity caller, ControlRunRequest q) {

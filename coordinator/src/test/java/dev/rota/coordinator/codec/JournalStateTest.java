@@ -130,7 +130,8 @@ class JournalStateTest {
 
     @Test
     void aRecordAboveTheLevelIsAnError() {
-        assertThatThrownBy(() -> initial.apply(record(raised, C1))).hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 5");
+        assertThatThrownBy(() -> initial.apply(record(raised, C1)))
+                .hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 5");
         assertThatThrownBy(() -> raised.apply(
                         OutcomeRecord.newBuilder().setFormat(10).build().toByteArray()))
                 .hasMessage("journal entry of format 10, this version reads up to 9");

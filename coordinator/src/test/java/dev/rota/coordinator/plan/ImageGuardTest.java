@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
-import dev.rota.coordinator.plan.upgrade.UpgradePlanner;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.plan.upgrade.UpgradePlanner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,9 @@ class ImageGuardTest {
     /** The fixture derives a digest from the length of a version. */
     private static final List<String> VERSIONS = List.of("29.0.1", "30.0.10", "31.0.100");
 
-    private final Situation cloud =
-            Situation.of("nextcloud", "29.0.1", "31.0.100", "n1").catalogue("29.0.1").catalogue("30.0.10");
+    private final Situation cloud = Situation.of("nextcloud", "29.0.1", "31.0.100", "n1")
+            .catalogue("29.0.1")
+            .catalogue("30.0.10");
 
     @ParameterizedTest
     @CsvSource({
@@ -53,11 +54,15 @@ class ImageGuardTest {
     private PlanResult plan(String named, String... repositories) {
         Map<String, List<String>> offered = new HashMap<>();
         for (int i = 0; i < repositories.length; i++) {
-            offered.put(cloud.release(VERSIONS.get(i)).artifact().sha256(), List.of(repositories[i] + ":" + VERSIONS.get(i)));
+            offered.put(
+                    cloud.release(VERSIONS.get(i)).artifact().sha256(),
+                    List.of(repositories[i] + ":" + VERSIONS.get(i)));
         }
         return new ImageGuard(new TreeMap<>(Map.of("n1", "nextcloud:29")), offered, Set.of())
-                .guarding((in, request) ->
-                        UpgradePlanner.plan(in, request, (OperationRequest.Upgrade) request.operation(), Rehearsals.NONE))
-                .plan(cloud.inputs(), cloud.request().with(cloud.request().options().withImage(named)));
+                .guarding((in, request) -> UpgradePlanner.plan(
+                        in, request, (OperationRequest.Upgrade) request.operation(), Rehearsals.NONE))
+                .plan(
+                        cloud.inputs(),
+                        cloud.request().with(cloud.request().options().withImage(named)));
     }
 }

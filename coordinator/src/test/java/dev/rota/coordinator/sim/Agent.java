@@ -168,9 +168,11 @@ public final class Agent {
         if (job != null
                 && admit(request.getTerm())
                 && now - job.waitsSinceMs.orElse(now) >= (request.getRolloutEnded() ? 10_000 : 30_000)) {
-            finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "the abort ended the wait").toBuilder()
-                    .setCode("ABORTED")
-                    .build());
+            finish(
+                    job,
+                    Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "the abort ended the wait").toBuilder()
+                            .setCode("ABORTED")
+                            .build());
         }
     }
 
@@ -264,7 +266,9 @@ public final class Agent {
             case FAILS_BEFORE_EFFECT, FAILS_AFTER_EFFECT ->
                 finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "exit 1"));
             case TIMES_OUT_BEFORE_EFFECT, TIMES_OUT_AFTER_EFFECT -> {
-                job.waitsSinceMs = never ? OptionalLong.empty() : OptionalLong.of(site.schedule().nowMs());
+                job.waitsSinceMs = never
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(site.schedule().nowMs());
                 later(leftMs, () -> {
                     if (never || job.result.isEmpty()) {
                         finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_TIMED_OUT, "still running"));

@@ -197,7 +197,8 @@ class CalendarSimulationTest {
         } catch (RuntimeException | AssertionError e) {
             List<String> lines = world.lines();
             throw new AssertionError(
-                    e.getMessage() + "\nin " + s.name() + ", " + night.windows() + "; to repeat it: -Dgroups=soak -Dsim.night=" + seed
+                    e.getMessage() + "\nin " + s.name() + ", " + night.windows()
+                            + "; to repeat it: -Dgroups=soak -Dsim.night=" + seed
                             + "\n"
                             + String.join("\n", lines.subList(Math.max(0, lines.size() - lastLines), lines.size())),
                     e);

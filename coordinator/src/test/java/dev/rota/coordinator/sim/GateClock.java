@@ -92,7 +92,8 @@ final class GateClock {
         if (!stuck && !passing && !settings.stable().isZero()) {
             throw new Breach(RULE, node + " has passed its gate while it failed");
         }
-        boolean aborted = before.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
+        boolean aborted =
+                before.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
         if (stuck && !aborted && !c.gate().trace().flaps() && !passing && took.compareTo(settings.retry()) < 0) {
             throw new Breach(RULE, node + " was held after " + took);
         }

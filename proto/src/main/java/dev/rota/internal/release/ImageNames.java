@@ -26,7 +26,8 @@ public final class ImageNames {
     private static final int MAX_BYTES = 1 << 20;
 
     /** What {@code docker save} writes before the manifest. Any other entry ends the search. */
-    private static final Pattern SAVED = Pattern.compile("blobs/.*|\\p{XDigit}{64}.*|index\\.json|oci-layout|repositories");
+    private static final Pattern SAVED =
+            Pattern.compile("blobs/.*|\\p{XDigit}{64}.*|index\\.json|oci-layout|repositories");
 
     private ImageNames() {}
 
@@ -66,5 +67,6 @@ public final class ImageNames {
         return new String(entry.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
     }
 
-    private record Saved(@SerializedName("RepoTags") @Nullable List<String> tags) {}
+    private record Saved(
+            @SerializedName("RepoTags") @Nullable List<String> tags) {}
 }

@@ -144,7 +144,8 @@ public final class JobCommandRunner {
         Instant start = job.startedAt().orElse(end);
         long spent = Math.max(0, Duration.between(start, end).toMillis());
         String output = job.output().text((int) task.context().keepBytes());
-        return new Ended(job.exitCode(), output, spent, task.context().clock().instant().minus(Duration.between(end, now)));
+        return new Ended(
+                job.exitCode(), output, spent, task.context().clock().instant().minus(Duration.between(end, now)));
     }
 
     private static ActionFailure lost(JobCommand job, CommandLine command) throws IOException {

@@ -59,7 +59,10 @@ public final class ArchiveAction implements Action<Work.Archive> {
         for (String path : paths) {
             if (path.startsWith("/") && path.endsWith("/*")) {
                 try (Stream<Path> entries = Files.list(Path.of(path).resolveSibling(""))) {
-                    entries.filter(entry -> !BackupSource.isReplacedData(entry)).map(Path::toString).sorted().forEach(all::add);
+                    entries.filter(entry -> !BackupSource.isReplacedData(entry))
+                            .map(Path::toString)
+                            .sorted()
+                            .forEach(all::add);
                 }
             } else {
                 all.add(path);

@@ -1,11 +1,11 @@
 package dev.rota.agent.action.archive;
 
-import java.util.Map;
 import dev.rota.agent.action.api.StepContext;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +46,8 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
 
     /** The paths of a job that extracts all but some entries. */
     static List<Path> into(Path directory, List<Path> omitted) {
-        return Stream.concat(Stream.of(directory), omitted.stream().map(directory::resolve)).toList();
+        return Stream.concat(Stream.of(directory), omitted.stream().map(directory::resolve))
+                .toList();
     }
 
     List<Path> omitted() {

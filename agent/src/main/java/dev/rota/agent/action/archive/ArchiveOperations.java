@@ -1,20 +1,17 @@
 package dev.rota.agent.action.archive;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Optional;
-import dev.rota.archive.EntrySink;
-import dev.rota.archive.ArchiveEntry;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.archive.ArchiveJob.Result;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.ArchiveFormat;
 import dev.rota.archive.ArchiveReader;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntryRules;
+import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
 import dev.rota.archive.ZstdLibrary;
 import dev.rota.contract.StepCode;
@@ -23,6 +20,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -139,7 +139,9 @@ final class ArchiveOperations {
     private Result measure() throws IOException {
         Map<Path, Long> sizes = new TreeMap<>();
         readSelected("measuring ", (entry, content) -> {
-            long bytes = entry.kind() == ArchiveEntry.Kind.DIRECTORY ? 1 : content.transferTo(OutputStream.nullOutputStream());
+            long bytes = entry.kind() == ArchiveEntry.Kind.DIRECTORY
+                    ? 1
+                    : content.transferTo(OutputStream.nullOutputStream());
             sizes.merge(entry.name().toPath().getName(0), BackupSource.blocks(bytes), Long::sum);
         });
         return new Result("", 0, sizes);

@@ -2,21 +2,21 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rota.archive.RawPath;
-import java.util.Map;
-import java.util.TreeMap;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.ProgressMeter;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.archive.ArchiveFormat;
+import dev.rota.archive.RawPath;
 import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
         switch (words.length == 3 ? words[0] : "") {
             case ArchiveWorker.STARTED -> start(URLDecoder.decode(words[2], UTF_8), Long.parseLong(words[1]));
             case ArchiveWorker.ADVANCED -> add(Long.parseLong(words[1]));
-            case ArchiveWorker.MEASURED -> sizes.put(new RawPath(URLDecoder.decode(words[2], UTF_8)).toPath(), Long.parseLong(words[1]));
+            case ArchiveWorker.MEASURED ->
+                sizes.put(new RawPath(URLDecoder.decode(words[2], UTF_8)).toPath(), Long.parseLong(words[1]));
             case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]), sizes);
             case ArchiveWorker.FAILED ->
                 failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));

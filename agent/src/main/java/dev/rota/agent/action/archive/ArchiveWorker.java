@@ -2,9 +2,9 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rota.archive.RawPath;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.exec.WorkerProcess;
+import dev.rota.archive.RawPath;
 import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -30,7 +30,9 @@ public final class ArchiveWorker implements ArchiveJob.Listener {
         try {
             ArchiveJob.Result result = new ArchiveOperations(ArchiveJob.parse(arguments), worker, true).run();
             worker.flush();
-            result.sizes().forEach((name, bytes) -> send(MEASURED, bytes, RawPath.of(name).bytes()));
+            result.sizes()
+                    .forEach((name, bytes) ->
+                            send(MEASURED, bytes, RawPath.of(name).bytes()));
             send(DONE, result.files(), result.sha256());
         } catch (ActionFailure e) {
             send(FAILED, e.code().name(), e.message());

@@ -43,11 +43,7 @@ public final class BackupSource {
 
     void visit(Path start, FileTrees.Visitor visitor) throws IOException {
         FileTrees.visit(
-                start,
-                path -> !path.equals(start)
-                        && (skipped.contains(path)
-                                || isReplacedData(path)),
-                visitor);
+                start, path -> !path.equals(start) && (skipped.contains(path) || isReplacedData(path)), visitor);
     }
 
     /** The bytes of a path's files. A hard link to a file that this object has already counted adds nothing. */

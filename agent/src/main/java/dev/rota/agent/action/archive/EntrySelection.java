@@ -55,7 +55,8 @@ final class EntrySelection implements EntrySink {
         for (RawPath name : names) {
             Kind kind = name.equals(names.get(0)) ? file.kind() : Kind.HARD_LINK;
             RawPath target = name.equals(names.get(0)) ? file.target() : names.get(0);
-            sink.accept(new ArchiveEntry(kind, name, target, file.mode(), file.modified(), file.owner(), false), content);
+            sink.accept(
+                    new ArchiveEntry(kind, name, target, file.mode(), file.modified(), file.owner(), false), content);
         }
     }
 

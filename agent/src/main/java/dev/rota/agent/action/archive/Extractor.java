@@ -2,11 +2,6 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.nio.file.DirectoryStream;
-import java.util.Set;
-import java.util.HashSet;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
@@ -19,6 +14,7 @@ import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +22,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Writes entries that have passed {@link EntryRules} into a private directory. It is empty but for links to empty directories, each of which
@@ -63,7 +63,8 @@ final class Extractor implements EntrySink {
             for (Path link : links) {
                 Path directory = link.toRealPath();
                 unused.add(link.getFileName());
-                redirected.put(link.getFileName(), new Destination(directory, new DiskSpace(directory, diskFloorBytes)));
+                redirected.put(
+                        link.getFileName(), new Destination(directory, new DiskSpace(directory, diskFloorBytes)));
             }
         }
     }
@@ -71,7 +72,9 @@ final class Extractor implements EntrySink {
     private Path resolve(RawPath name) {
         Path path = name.toPath();
         Destination other = redirected.get(path.getName(0));
-        return other == null ? root.resolve(path) : other.directory().resolve(path.getName(0).relativize(path));
+        return other == null
+                ? root.resolve(path)
+                : other.directory().resolve(path.getName(0).relativize(path));
     }
 
     @Override
@@ -159,7 +162,9 @@ final class Extractor implements EntrySink {
     }
 
     private void file(Path path, ArchiveEntry entry, InputStream content) throws IOException {
-        DiskSpace space = redirected.getOrDefault(entry.name().toPath().getName(0), ordinary).space();
+        DiskSpace space = redirected
+                .getOrDefault(entry.name().toPath().getName(0), ordinary)
+                .space();
         try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
             for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
                 space.use(n);

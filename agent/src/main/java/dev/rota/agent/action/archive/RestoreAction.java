@@ -2,17 +2,13 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import java.util.Set;
-import java.util.HashSet;
-import dev.rota.agent.exec.BundledScripts;
-import dev.rota.agent.exec.CommandLine;
-import dev.rota.agent.action.api.Deadline;
-import java.util.Map;
-import java.time.Duration;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.exec.BundledScripts;
+import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
@@ -24,9 +20,13 @@ import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +89,8 @@ public final class RestoreAction implements Action<Work.Restore> {
             staging.redirect(layout.origins());
         }
         ArchiveRunner.run(
-                ArchiveJob.of(ArchiveJob.Operation.RESTORE, from, ArchiveJob.into(fresh, omitted), sha256, task.context()),
+                ArchiveJob.of(
+                        ArchiveJob.Operation.RESTORE, from, ArchiveJob.into(fresh, omitted), sha256, task.context()),
                 task.progress());
         FileSystemSync.sync(fresh);
         for (Path entry : entries(fresh)) {
@@ -130,7 +131,10 @@ public final class RestoreAction implements Action<Work.Restore> {
 
         void discard() throws ActionFailure, IOException, InterruptedException {
             if (Files.isDirectory(fresh) && entries(fresh).stream().anyMatch(Files::isSymbolicLink)) {
-                run("discard_unpacked \"$fresh\"", List.of(), Deadline.in(DISCARD_LIMIT, task.context().clock()));
+                run(
+                        "discard_unpacked \"$fresh\"",
+                        List.of(),
+                        Deadline.in(DISCARD_LIMIT, task.context().clock()));
             }
             FileTrees.delete(fresh);
         }
@@ -138,15 +142,20 @@ public final class RestoreAction implements Action<Work.Restore> {
         /** The lock waits for a script that has outlived a killed agent. */
         void run(String script, List<String> arguments, Deadline deadline)
                 throws ActionFailure, IOException, InterruptedException {
-            Path lock = Files.createDirectories(task.directory().resolveSibling("")).resolve("restore.lock");
-            List<String> words = new ArrayList<>(List.of("flock", lock.toString(), "sh", "-c", LIBRARY + "\n" + script, "restore"));
+            Path lock =
+                    Files.createDirectories(task.directory().resolveSibling("")).resolve("restore.lock");
+            List<String> words =
+                    new ArrayList<>(List.of("flock", lock.toString(), "sh", "-c", LIBRARY + "\n" + script, "restore"));
             words.addAll(arguments);
             Map<String, String> variables = Map.of(
                     "fresh", fresh.toString(),
                     "to", to.toString(),
-                    "ROTA_REPLACED_DIR", task.context().replaced().map(Path::toString).orElse(""));
-            task.output().accept(RestoreLayout.run(
-                    new CommandLine(words, variables, Optional.empty(), Optional.empty(), RunAs.self()), deadline));
+                    "ROTA_REPLACED_DIR",
+                            task.context().replaced().map(Path::toString).orElse(""));
+            task.output()
+                    .accept(RestoreLayout.run(
+                            new CommandLine(words, variables, Optional.empty(), Optional.empty(), RunAs.self()),
+                            deadline));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.file.DiskSpace;
@@ -11,7 +12,6 @@ import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
-import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import java.io.IOException;
@@ -111,7 +111,8 @@ public record RestoreLayout(StepContext context) {
         List<Path> all = new ArrayList<>();
         for (String template : archive.paths()) {
             try {
-                ArchiveAction.entries(path(template).map(Path::toString).stream().toList())
+                ArchiveAction.entries(
+                                path(template).map(Path::toString).stream().toList())
                         .forEach(entry -> all.add(Path.of(entry)));
             } catch (NoSuchFileException notYet) {
                 // The directory has no entries.
@@ -140,7 +141,10 @@ public record RestoreLayout(StepContext context) {
         List<String> words = new ArrayList<>(
                 Compose.command(List.of("targets")).expand(context.values()).command());
         words.add(staging.map(Path::toString).orElse(undoesTurn() ? "continue" : "begin"));
-        return run(new CommandLine(words, context.environment(), Optional.empty(), Optional.empty(), context.user()), deadline)
+        return run(
+                        new CommandLine(
+                                words, context.environment(), Optional.empty(), Optional.empty(), context.user()),
+                        deadline)
                 .lines()
                 .filter(line -> line.startsWith(OMIT))
                 .map(line -> Path.of(line.substring(OMIT.length())))

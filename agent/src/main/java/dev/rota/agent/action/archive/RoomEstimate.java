@@ -128,7 +128,8 @@ public final class RoomEstimate {
         } else {
             add(to.get(), "the unpacked backup", bytes);
             // These scripts link the unpacked files into place, or copy them to another file system.
-            if (origin.isPresent() && context.recipe().scripts().keySet().containsAll(Set.of("restore-lib", "replace-lib"))) {
+            if (origin.isPresent()
+                    && context.recipe().scripts().keySet().containsAll(Set.of("restore-lib", "replace-lib"))) {
                 addTarget(origin.get(), fileSystem(origin.get()).equals(fileSystem(to.get())) ? 0 : bytes);
             }
         }
@@ -139,7 +140,11 @@ public final class RoomEstimate {
         Path real = FileTrees.realPath(directory);
         add(real, "the restored files", bytes);
         BackupSource source = new BackupSource(origins);
-        for (Path point : mounts.stream().filter(MountEntry::writable).map(MountEntry::point).distinct().toList()) {
+        for (Path point : mounts.stream()
+                .filter(MountEntry::writable)
+                .map(MountEntry::point)
+                .distinct()
+                .toList()) {
             if (point.startsWith(real) && !point.equals(real) && !source.omits(real, point)) {
                 add(point, "the restored files", source.sizeOnDisk(point));
             }
@@ -168,6 +173,8 @@ public final class RoomEstimate {
     }
 
     private static Path existing(Path path) {
-        return Files.exists(path) ? path : existing(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+        return Files.exists(path)
+                ? path
+                : existing(Objects.requireNonNull(path.toAbsolutePath().getParent()));
     }
 }

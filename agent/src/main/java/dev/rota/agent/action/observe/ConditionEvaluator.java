@@ -2,12 +2,12 @@ package dev.rota.agent.action.observe;
 
 import static dev.rota.contract.Text.size;
 
-import dev.rota.agent.action.archive.BackupSource;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.ArchiveAction;
+import dev.rota.agent.action.archive.BackupSource;
 import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;

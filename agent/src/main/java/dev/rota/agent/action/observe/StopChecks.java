@@ -131,7 +131,9 @@ public final class StopChecks {
     public static boolean provesExit(StepContext context) throws InterruptedException {
         boolean managed = context.isComposeService()
                 || (actions(context, Phase.START).anyMatch(a -> a.work() instanceof Work.Service)
-                        && actions(context, Phase.STOP).anyMatch(a -> implied(a.work()).isPresent() && a.until().isEmpty()));
+                        && actions(context, Phase.STOP)
+                                .anyMatch(a -> implied(a.work()).isPresent()
+                                        && a.until().isEmpty()));
         boolean answered = actions(context, Phase.START, Phase.VERIFY)
                 .flatMap(a -> a.until().stream())
                 .anyMatch(c -> c instanceof Condition.VersionRuns

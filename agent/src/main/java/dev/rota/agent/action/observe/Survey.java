@@ -1,9 +1,9 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
@@ -74,8 +74,10 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
                 () -> query.isEmpty() ? List.of() : product.pairs(query.get(), deadline, "the installation"));
         new Thread(own, "survey").start();
         try {
-            List<Map.Entry<String, String>> pairs =
-                    new ArrayList<>(product.pairs(Compose.query("survey", new RestoreLayout(context).movesMounts() ? "restores" : ""), deadline, "the Compose project"));
+            List<Map.Entry<String, String>> pairs = new ArrayList<>(product.pairs(
+                    Compose.query("survey", new RestoreLayout(context).movesMounts() ? "restores" : ""),
+                    deadline,
+                    "the Compose project"));
             if (pairs.stream().noneMatch(pair -> pair.getKey().equals(UNSUPPORTED))) {
                 pairs.addAll(own.get());
             }

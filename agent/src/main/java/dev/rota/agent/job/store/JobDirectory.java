@@ -143,6 +143,7 @@ public final class JobDirectory {
     /** The clock of the step's deadlines. After a reboot it starts from {@code now}, but not before the step began. */
     public Clock clock(Instant now) throws IOException {
         Optional<Instant> begun = progress().map(state -> state.ledger().startedAt());
-        return ElapsedClock.stored(path.resolve("clock"), begun.filter(now::isBefore).orElse(now));
+        return ElapsedClock.stored(
+                path.resolve("clock"), begun.filter(now::isBefore).orElse(now));
     }
 }

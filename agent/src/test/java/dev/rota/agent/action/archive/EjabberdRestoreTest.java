@@ -38,7 +38,8 @@ class EjabberdRestoreTest {
 
     @Test
     void nothingIsReplacedIfTheCopyFails() throws IOException, InterruptedException {
-        assertThat(Shell.run(dir, SETUP + "(ulimit -c 0; ulimit -f 0; attempt restored) | cat; ls -A kept; cat spool/*"))
+        assertThat(Shell.run(
+                        dir, SETUP + "(ulimit -c 0; ulimit -f 0; attempt restored) | cat; ls -A kept; cat spool/*"))
                 .isEqualToNormalizingWhitespace("failed first");
     }
 

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code lib/replace.sh}, with which every restore replaces files. */
 class ReplaceScriptTest {
     private static final String SETUP = "recipes="
-            + Shell.quote(Path.of("../proto/src/main/resources/dev/rota/recipes").toAbsolutePath().toString())
+            + Shell.quote(Path.of("../proto/src/main/resources/dev/rota/recipes")
+                    .toAbsolutePath()
+                    .toString())
             + """
 
             export LC_ALL=C.UTF-8 ROTA_REPLACED_DIR=$PWD/agent/.rota-replaced-h-n ROTA_REPLACE_LIB=$recipes/lib/replace.sh
@@ -115,7 +117,8 @@ class ReplaceScriptTest {
                 rm killed
                 replace_path saved data
                 show data; show "$first/data"
-                """).lines()).containsExactly("a:old d/b:old d/skip:new", "a:new d/b:new");
+                """).lines())
+                .containsExactly("a:old d/b:old d/skip:new", "a:new d/b:new");
     }
 
     @Test

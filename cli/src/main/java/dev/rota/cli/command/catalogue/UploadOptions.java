@@ -113,7 +113,8 @@ public final class UploadOptions {
                 // The catalogue's image may be another service's.
                 CommandFailure exists = source != null && source.image != null
                         ? e
-                        : e.hint("to use the artifact in the catalogue, omit --file, --package, --image, --url and --sha256");
+                        : e.hint(
+                                "to use the artifact in the catalogue, omit --file, --package, --image, --url and --sha256");
                 throw exists.hint("to replace it, first run: rota releases remove " + product + " " + version);
             }
             throw e;

@@ -141,9 +141,7 @@ public final class UpgradeCommand extends RemoteCommand {
 
     private ExitCode upgrade(OperatorClient client) throws IOException, InterruptedException {
         String product = product(client);
-        if (source == null
-                && ifNeeded.begin(context())
-                && RunningVersion.uncatalogued(client, product, request())) {
+        if (source == null && ifNeeded.begin(context()) && RunningVersion.uncatalogued(client, product, request())) {
             return nothingToDo(client, "every selected node already runs " + to);
         }
         if (source == null) {
@@ -155,9 +153,7 @@ public final class UpgradeCommand extends RemoteCommand {
         }
         upload.ensure(context(), client, source, product, to);
         return rehearse.plan(context(), client, request())
-                .flatMap(plan -> yes
-                        ? Optional.of(plan)
-                        : new ReviewPrompt(context(), client).review(plan, request()))
+                .flatMap(plan -> yes ? Optional.of(plan) : new ReviewPrompt(context(), client).review(plan, request()))
                 .flatMap(plan -> offerRehearsal(client, plan))
                 .map(plan -> apply(client, plan))
                 .orElse(ExitCode.INTERRUPTED);

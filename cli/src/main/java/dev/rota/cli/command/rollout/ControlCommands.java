@@ -284,7 +284,9 @@ public final class ControlCommands {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            return send(client, ControlRolloutRequest.newBuilder().setControl(control()).setNoBackup(noBackup));
+            return send(
+                    client,
+                    ControlRolloutRequest.newBuilder().setControl(control()).setNoBackup(noBackup));
         }
     }
 

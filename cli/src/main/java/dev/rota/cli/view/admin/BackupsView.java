@@ -1,7 +1,5 @@
 package dev.rota.cli.view.admin;
 
-import java.util.List;
-import dev.rota.cli.view.rollout.ReplacedDataView;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Cell;
@@ -12,8 +10,10 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.cli.view.rollout.ReplacedDataView;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.NodeBackup;
+import java.util.List;
 
 /** Renders a table of backups, followed by any query problems. */
 public final class BackupsView {

@@ -29,7 +29,9 @@ public final class LiveView {
      */
     public static List<String> lines(Rollout rollout, String notice, int rows, Page page) {
         List<String> lines = new ArrayList<>(WaitView.serviceDown(rollout.getServiceDown(), page));
-        List<String> waits = WaitView.lines(rollout.getLongWaitsList(), rows / 2, page).stream().limit(Math.max(1, rows / 2)).toList();
+        List<String> waits = WaitView.lines(rollout.getLongWaitsList(), rows / 2, page).stream()
+                .limit(Math.max(1, rows / 2))
+                .toList();
         int room = rows - lines.size() - waits.size();
         lines.add(title(rollout, page));
         lines.add(progress(rollout, page));

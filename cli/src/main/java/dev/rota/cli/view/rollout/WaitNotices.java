@@ -26,7 +26,9 @@ public final class WaitNotices {
         for (LongWait wait : rollout.getLongWaitsList()) {
             String key = wait.getNode() + "/" + wait.getPhase();
             Notice before = last.get(key);
-            if (before == null || (!before.shown().equals(wait) && !page.now().isBefore(before.at().plus(INTERVAL)))) {
+            if (before == null
+                    || (!before.shown().equals(wait)
+                            && !page.now().isBefore(before.at().plus(INTERVAL)))) {
                 last.put(key, new Notice(wait, page.now()));
                 lines.addAll(WaitView.lines(List.of(wait), Integer.MAX_VALUE, page));
             }

@@ -20,7 +20,8 @@ final class WaitView {
     static List<String> lines(List<LongWait> waits, int rows, Page page) {
         List<String> lines = new ArrayList<>();
         for (LongWait wait : waits) {
-            lines.addAll(wrapped(wait.getNode() + " waits in " + wait.getPhase() + ": " + wait.getCondition(), Tone.WARN, page));
+            lines.addAll(wrapped(
+                    wait.getNode() + " waits in " + wait.getPhase() + ": " + wait.getCondition(), Tone.WARN, page));
             List<String> log = wait.getLogList().stream()
                     .flatMap(line -> TextWidth.wrap(TextWidth.printable(line), Math.max(20, page.width() - 4)).stream())
                     .map(line -> "  | " + line)

@@ -30,7 +30,9 @@ class WaitViewTest {
                 .setServiceDown(rollout.getServiceDown())
                 .addAllLongWaits(rollout.getLongWaitsList())
                 .build();
-        for (List<String> screen : List.of(LiveView.lines(rollout, "", 24, PAGE), ExplanationView.text(why, PAGE).lines().toList())) {
+        for (List<String> screen : List.of(
+                LiveView.lines(rollout, "", 24, PAGE),
+                ExplanationView.text(why, PAGE).lines().toList())) {
             assertThat(screen).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
             assertThat(screen.get(0)).contains("no quorum");
             assertThat(String.join("\n", screen)).contains("port closed", "x509");

@@ -1,11 +1,10 @@
 package dev.rota.coordinator.codec.domain;
 
-import java.util.Set;
-import dev.rota.coordinator.domain.inventory.BackupInventory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.inventory.BackupInventory;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
@@ -21,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

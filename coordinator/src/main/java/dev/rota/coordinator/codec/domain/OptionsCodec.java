@@ -1,6 +1,5 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.wire.journal.v1.FailurePolicyRecord;

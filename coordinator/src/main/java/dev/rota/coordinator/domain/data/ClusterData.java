@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.data;
 
-import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -64,7 +64,8 @@ public record ClusterData(
     /** The hop that made the backup which a node restores. An upgrade that was split or repeated has its backups in several rollouts. */
     public String backupHop(RollbackSource source, String node) {
         return backups.stream()
-                .filter(b -> b.node().equals(node) && b.file().equals(source.restored().get(node)))
+                .filter(b -> b.node().equals(node)
+                        && b.file().equals(source.restored().get(node)))
                 .map(RecordedBackup::hop)
                 .reduce((earlier, later) -> later)
                 .orElse(source.hopId());

@@ -33,7 +33,13 @@ public record Survey(
     }
 
     /** The survey of an agent that does not report its backups. */
-    public Survey(Map<String, String> facts, List<String> warnings, String error, String rollbackObstacle, List<Version> rollbackVersions, Optional<Version> installed) {
+    public Survey(
+            Map<String, String> facts,
+            List<String> warnings,
+            String error,
+            String rollbackObstacle,
+            List<Version> rollbackVersions,
+            Optional<Version> installed) {
         this(facts, warnings, error, rollbackObstacle, rollbackVersions, installed, Optional.empty());
     }
 

@@ -109,14 +109,15 @@ final class AgentMessageLimits {
         count("backups.backups", list.getBackupsCount(), 200);
         texts("backups.problems", list.getProblemsList(), 20, 500);
         count("backups.replaced", list.getReplacedCount(), 200);
-        Stream.concat(list.getBackupsList().stream(), list.getReplacedList().stream()).forEach(b -> {
-            time("backups.keep_until", b.getKeepUntil());
-            time("backups.at", b.getAt());
-            texts("backups", List.of(b.getRollout(), b.getHop(), b.getVersion(), b.getSha256()), 4, WORD);
-            text("backups.node", b.getNode(), NAME);
-            text("backups.path", b.getPath(), VALUE);
-            text("backups.problem", b.getProblem(), VALUE);
-        });
+        Stream.concat(list.getBackupsList().stream(), list.getReplacedList().stream())
+                .forEach(b -> {
+                    time("backups.keep_until", b.getKeepUntil());
+                    time("backups.at", b.getAt());
+                    texts("backups", List.of(b.getRollout(), b.getHop(), b.getVersion(), b.getSha256()), 4, WORD);
+                    text("backups.node", b.getNode(), NAME);
+                    text("backups.path", b.getPath(), VALUE);
+                    text("backups.problem", b.getProblem(), VALUE);
+                });
     }
 
     private void modules(ModuleList list) {

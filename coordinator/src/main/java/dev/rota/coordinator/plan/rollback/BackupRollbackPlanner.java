@@ -111,7 +111,8 @@ public final class BackupRollbackPlanner {
         // The first backup predates all changes. A later one is better only if the upgrade left the data readable.
         boolean avoidStale = builder.canShrink() && past.verdict().reversibility() == Reversibility.REVERSIBLE;
         // Only in these cases is another node's backup as good as one that was deleted.
-        boolean avoidDeleted = avoidStale || !builder.canShrink() || past.plan().hops().get(0).mode() == Mode.FULL_STOP;
+        boolean avoidDeleted =
+                avoidStale || !builder.canShrink() || past.plan().hops().get(0).mode() == Mode.FULL_STOP;
         Optional<RecordedBackup> first = usable.values().stream()
                 .filter(b -> b.holder() || !new RollbackData(in, past.plan()).needsHolder())
                 .min(Comparator.comparing((RecordedBackup b) -> avoidDeleted && deleted(b))
@@ -152,13 +153,17 @@ public final class BackupRollbackPlanner {
         }
         usable.values()
                 .removeIf(b -> deleted(b) && !b.equals(first.get()) && !builder.canShrink() && hasOldData(b.node()));
-        List<RecordedBackup> deleted = usable.values().stream().filter(this::deleted).toList();
+        List<RecordedBackup> deleted =
+                usable.values().stream().filter(this::deleted).toList();
         if (!deleted.isEmpty()) {
             String hop = deleted.get(0).hop();
             return RollbackData.backupsDeleted(
                     in,
                     hop,
-                    deleted.stream().filter(b -> b.hop().equals(hop)).map(RecordedBackup::node).toList(),
+                    deleted.stream()
+                            .filter(b -> b.hop().equals(hop))
+                            .map(RecordedBackup::node)
+                            .toList(),
                     release);
         }
         List<String> uncovered = others.stream()
@@ -256,7 +261,11 @@ public final class BackupRollbackPlanner {
                 .filter(b -> b.rollout().equals(past.id())
                         || (latest && in.data().needs(b.rollout()) && !unchanged(b.node())))
                 .forEach(b -> usable.merge(
-                        b.node(), b, (earlier, later) -> deleted(later) || (earlier.rollout().equals(past.id()) && !deleted(earlier)) ? earlier : later));
+                        b.node(),
+                        b,
+                        (earlier, later) -> deleted(later) || (earlier.rollout().equals(past.id()) && !deleted(earlier))
+                                ? earlier
+                                : later));
         return usable;
     }
 

@@ -1,19 +1,18 @@
 package dev.rota.coordinator.plan.rollback;
 
-import dev.rota.coordinator.plan.Topology;
-import dev.rota.coordinator.domain.data.DataFit;
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.domain.plan.Turns;
@@ -24,6 +23,7 @@ import dev.rota.coordinator.plan.PlanBuilder;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.Estimates;
 import java.time.Instant;
@@ -50,8 +50,6 @@ final class RecoveryPlanBuilder {
 
     /** Nodes that must read a backup at the start of the next hop, although only a later one restores it. */
     private final Set<String> readAhead = new TreeSet<>();
-
-    
 
     RecoveryPlanBuilder(PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss) {
         this(in, request, standing, loss, standing.stopped());
@@ -186,7 +184,8 @@ final class RecoveryPlanBuilder {
     private boolean mustBackUp(String node, RollbackSource hop, List<String> order) {
         Topology.Wave wave = in.topology().waves(order).get(0);
         int first = wave.together() && !canShrink() ? 0 : wave.nodes().size() - 1;
-        boolean holder = new DataFit(in.recipe()).hasHolder() && node.equals(wave.nodes().get(first));
+        boolean holder =
+                new DataFit(in.recipe()).hasHolder() && node.equals(wave.nodes().get(first));
         return policy().backsUp() && hop.restores() && (hop.restored().containsKey(node) || holder);
     }
 
@@ -243,7 +242,9 @@ final class RecoveryPlanBuilder {
                                 + " there",
                         Optional.empty()));
             }
-            if (backsUpStopped || policy().backsUp() || broken.size() < in.cluster().nodes().size()) {
+            if (backsUpStopped
+                    || policy().backsUp()
+                    || broken.size() < in.cluster().nodes().size()) {
                 all.add(new RollbackNote(
                         true,
                         "the current data is backed up "

@@ -206,7 +206,8 @@ public final class RepairPlanner {
         }
         steps.add(step(Phase.VERIFY));
         // Without a drain, the phase only completes a start, as under Compose.
-        if ((drained || !in.recipe().phases().containsKey(Phase.DRAIN)) && in.recipe().phases().containsKey(Phase.UNDRAIN)) {
+        if ((drained || !in.recipe().phases().containsKey(Phase.DRAIN))
+                && in.recipe().phases().containsKey(Phase.UNDRAIN)) {
             steps.add(step(Phase.UNDRAIN));
         }
         returning.add(new Lane(node, steps));

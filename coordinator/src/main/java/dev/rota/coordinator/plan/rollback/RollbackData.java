@@ -84,7 +84,10 @@ record RollbackData(PlanInputs in, Plan undone) {
                         && Optional.ofNullable(in.observations().get(node))
                                 .flatMap(NodeObservation::version)
                                 .equals(Optional.of(release))
-                        && in.data().node(node).filter(own -> own.version().compareTo(release) > 0).isPresent())
+                        && in.data()
+                                .node(node)
+                                .filter(own -> own.version().compareTo(release) > 0)
+                                .isPresent())
                 .findFirst();
         return new Refused(
                 RefusalCode.NO_BACKUP,

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.rollout.cluster;
 
-import java.util.Map;
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;

@@ -1,11 +1,10 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.Phase;
-import java.util.ArrayList;
-import dev.rota.coordinator.rollout.cluster.BackupWaiver;
 import dev.rota.contract.MigrationFacts;
+import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.rollout.cluster.BackupWaiver;
 import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -27,6 +26,7 @@ import dev.rota.coordinator.rollout.state.Transition.Accepted;
 import dev.rota.coordinator.rollout.state.Transition.Rejected;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,11 +68,10 @@ final class ControlHandler {
                 .filter(node -> !retries && s.restores(node).keeps() && NodeRollbackSteps.wouldRestore(s, node))
                 .forEach(nodes::add);
         if (retries && nodes.isEmpty()) {
- return new Rejected(
-                        RefusalCode.NOT_NOW,
-                        "rollout " + s.id() + " is not held at a backup that --no-backup can give up; see 'rota why "
-                                + s.id() + "'")
-                ;
+            return new Rejected(
+                    RefusalCode.NOT_NOW,
+                    "rollout " + s.id() + " is not held at a backup that --no-backup can give up; see 'rota why "
+                            + s.id() + "'");
         }
         Transition result = apply(BackupWaiver.record(s, nodes, e.by(), e.at()), e);
         if (!(result instanceof Accepted accepted)) {
@@ -267,6 +266,6 @@ final class ControlHandler {
     }
 
     private static NodeState again(RolloutState s, String node, Stuck stuck) {
-        return UnknownSteps.completed(s, node)  ? stuck.skip() : stuck.retry();
+        return UnknownSteps.completed(s, node) ? stuck.skip() : stuck.retry();
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.Mode;
@@ -12,6 +11,7 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.plan.upgrade.HopProgress;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;

@@ -194,7 +194,9 @@ enum StepGate implements GateStrategy {
         @Override
         RolloutState failed(RolloutState s, Gating g, Held held, Event.GateObserved e) {
             Held quoted = held;
-            for (String line : Optional.ofNullable(e.view().get(e.node())).map(NodeObservation::log).orElse(List.of())) {
+            for (String line : Optional.ofNullable(e.view().get(e.node()))
+                    .map(NodeObservation::log)
+                    .orElse(List.of())) {
                 quoted = FailureHandler.with(quoted, "log: " + line);
             }
             return FailureHandler.failed(s, e.node(), g.stuck(), quoted, false, e.at());
@@ -203,7 +205,8 @@ enum StepGate implements GateStrategy {
         @Override
         boolean failsTooLong(
                 Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
-            return (HealthGate.exited(e) && !e.at().isBefore(failing.lastChange().plus(EXIT_CONFIRMED)))
+            return (HealthGate.exited(e)
+                            && !e.at().isBefore(failing.lastChange().plus(EXIT_CONFIRMED)))
                     || super.failsTooLong(plan, failing, problems, e, since);
         }
 
@@ -314,7 +317,10 @@ enum StepGate implements GateStrategy {
         GateProblem first = problems.get(0);
         boolean rollback = PendingEffects.rollsBack(s, node, g.step());
         String sentence = FailureText.gate(node, this, g.phase(), rollback, first.sentence())
-                + (g.trace().flaps() ? "; the gate switched between passing and failing " + g.trace().flips() + " times" : "");
+                + (g.trace().flaps()
+                        ? "; the gate switched between passing and failing "
+                                + g.trace().flips() + " times"
+                        : "");
         List<String> faulty = problems.stream()
                 .map(GateProblem::node)
                 .filter(n -> !n.isEmpty())

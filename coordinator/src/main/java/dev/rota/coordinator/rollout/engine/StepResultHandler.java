@@ -40,7 +40,8 @@ final class StepResultHandler {
             StepCode.BACKUP_CHANGED, HoldCode.BACKUP_CHANGED);
 
     /** Failures after which the node's state is unknown, so that the failure policy may neither retry nor roll back. */
-    private static final Set<StepCode> NO_POLICY = Set.of(StepCode.STEP_CONFLICT, StepCode.COMMAND_LOST, StepCode.ABORTED);
+    private static final Set<StepCode> NO_POLICY =
+            Set.of(StepCode.STEP_CONFLICT, StepCode.COMMAND_LOST, StepCode.ABORTED);
 
     private StepResultHandler() {}
 

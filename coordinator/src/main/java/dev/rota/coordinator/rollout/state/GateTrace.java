@@ -52,7 +52,9 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
     GateTrace shifted(Duration by) {
         return new GateTrace(
                 flips,
-                changes.stream().map(c -> new Change(c.at().plus(by), c.problems())).toList(),
+                changes.stream()
+                        .map(c -> new Change(c.at().plus(by), c.problems()))
+                        .toList(),
                 sickSince.map(t -> t.plus(by)));
     }
 

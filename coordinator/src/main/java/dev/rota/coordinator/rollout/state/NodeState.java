@@ -135,7 +135,9 @@ public sealed interface NodeState {
 
         /** Since when its result has been the same. */
         public Instant lastChange() {
-            return trace.changes().isEmpty() ? since : trace.changes().get(trace.changes().size() - 1).at();
+            return trace.changes().isEmpty()
+                    ? since
+                    : trace.changes().get(trace.changes().size() - 1).at();
         }
 
         @Override

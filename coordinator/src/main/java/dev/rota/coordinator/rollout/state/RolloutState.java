@@ -1,6 +1,5 @@
 package dev.rota.coordinator.rollout.state;
 
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -184,7 +184,10 @@ public record RolloutState(
 
     /** How the node's restore keeps what it replaces. A restore is never skipped: that record means {@code --no-backup}. */
     public RestorePolicy restores(String node) {
-        return skipped.stream().anyMatch(s -> !s.turn() && s.phase() == Phase.RESTORE && s.node().equals(node))
+        return skipped.stream()
+                        .anyMatch(s -> !s.turn()
+                                && s.phase() == Phase.RESTORE
+                                && s.node().equals(node))
                 ? RestorePolicy.DISCARD
                 : plan.options().restores();
     }

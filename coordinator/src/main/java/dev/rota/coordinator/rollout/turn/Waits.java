@@ -69,7 +69,8 @@ public final class Waits {
         Duration usual = step(s, key.node(), w.step())
                 .flatMap(Plan.PlannedStep::estimate)
                 .orElse(Duration.ZERO);
-        return w.phase() != Phase.INSTALL && !now.isBefore(begun(s, key.node(), w).plus(usual.multipliedBy(2)));
+        return w.phase() != Phase.INSTALL
+                && !now.isBefore(begun(s, key.node(), w).plus(usual.multipliedBy(2)));
     }
 
     public static boolean endsGate(RolloutState s, Instant failingSince, Instant now) {

@@ -116,7 +116,7 @@ final class AgentJobs {
     /** Passes each unanswered step with its agent. The wait of a phase that changes shared data may cover work in the background, and is left out. */
     void forEachEndable(BiConsumer<String, StepId> action) {
         connections.forEach((agent, c) -> c.unanswered().stream()
-                .filter(id -> !SHARED_DATA.contains(id.getPhase()) )
+                .filter(id -> !SHARED_DATA.contains(id.getPhase()))
                 .forEach(id -> action.accept(agent, id)));
     }
 

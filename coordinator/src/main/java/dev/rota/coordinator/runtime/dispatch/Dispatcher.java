@@ -287,8 +287,12 @@ public final class Dispatcher {
         jobs.forEachEndable((agent, id) -> state.get()
                 .rollout(id.getRolloutId())
                 .filter(s -> term != 0 && (s.status().ended() || Waits.endsStep(s, StepCodec.key(id), now)))
-                .map(s -> EndWait.newBuilder().setId(id).setTerm(term).setRolloutEnded(s.status().ended()))
-                .ifPresent(end -> links.send(agent, CoordinatorMessage.newBuilder().setEndWait(end).build())));
+                .map(s -> EndWait.newBuilder()
+                        .setId(id)
+                        .setTerm(term)
+                        .setRolloutEnded(s.status().ended()))
+                .ifPresent(end -> links.send(
+                        agent, CoordinatorMessage.newBuilder().setEndWait(end).build())));
     }
 
     /** Whether the rollout's deadlines may be applied. A step may have ended in time while there was no leader to report to. */

@@ -1,20 +1,19 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import java.util.Optional;
-import dev.rota.coordinator.rollout.state.StepRecord;
-import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.domain.data.ClusterData;
-import dev.rota.coordinator.domain.data.RecordedBackup;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.wire.agent.v1.RunStep;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -51,12 +50,14 @@ final class RollbackStepRequests {
         }
     }
 
-    private static void addLaterBackups(RunStep.Builder order, RolloutState rollout, String node, Supplier<ClusterData> data) {
+    private static void addLaterBackups(
+            RunStep.Builder order, RolloutState rollout, String node, Supplier<ClusterData> data) {
         rollout.plan().hops().stream()
                 .filter(hop -> hop.firstBatch() > rollout.batch())
                 .flatMap(hop -> hop.rollbackOf().stream())
                 .forEach(source -> Optional.ofNullable(source.restored().get(node))
-                        .ifPresent(backup -> order.putLaterBackups(data.get().backupHop(source, node), backup.sha256())));
+                        .ifPresent(
+                                backup -> order.putLaterBackups(data.get().backupHop(source, node), backup.sha256())));
     }
 
     /** In a rollback plan, ordinary steps run in the rollback direction, and steps that undo a failed turn run forward. */

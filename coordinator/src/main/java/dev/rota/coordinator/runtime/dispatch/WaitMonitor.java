@@ -60,7 +60,12 @@ public final class WaitMonitor {
     private final Clock clock;
 
     public WaitMonitor(
-            StateReader state, AgentRegistry agents, ObservationRounds rounds, Proposer proposer, Watchers watchers, Clock clock) {
+            StateReader state,
+            AgentRegistry agents,
+            ObservationRounds rounds,
+            Proposer proposer,
+            Watchers watchers,
+            Clock clock) {
         this.state = state;
         this.agents = agents;
         this.rounds = rounds;
@@ -84,7 +89,9 @@ public final class WaitMonitor {
         LiveCauses last = w == null || s.status().ended() ? LiveCauses.NONE : w.causes;
         return new LiveCauses(
                 last.serviceDown(),
-                last.waits().stream().filter(wait -> longWait(s, wait.node(), Map.of()).isPresent()).toList());
+                last.waits().stream()
+                        .filter(wait -> longWait(s, wait.node(), Map.of()).isPresent())
+                        .toList());
     }
 
     /** Call it periodically while this member leads. */
@@ -108,10 +115,12 @@ public final class WaitMonitor {
         Duration now = clock.passed();
         boolean suspect = ServiceOutage.unexpected(s) && ServiceOutage.suspected(s, latest(s));
         w.suspected = suspect ? w.suspected.or(() -> Optional.of(now)) : Optional.empty();
-        if (w.observing || w.refreshed.filter(t -> now.minus(t).compareTo(REFRESH) < 0).isPresent()) {
+        if (w.observing
+                || w.refreshed.filter(t -> now.minus(t).compareTo(REFRESH) < 0).isPresent()) {
             return;
         }
-        boolean lasting = w.suspected.filter(t -> now.minus(t).compareTo(DOWN_AFTER) >= 0).isPresent();
+        boolean lasting =
+                w.suspected.filter(t -> now.minus(t).compareTo(DOWN_AFTER) >= 0).isPresent();
         List<LiveCauses.Wait> waits = longWaits(s, Map.of());
         if (!lasting && waits.isEmpty()) {
             publish(s, w, LiveCauses.NONE);
@@ -119,7 +128,11 @@ public final class WaitMonitor {
         }
         Collection<String> nodes = lasting
                 ? s.nodes().keySet()
-                : waits.stream().map(LiveCauses.Wait::logNode).filter(n -> !n.isEmpty()).distinct().toList();
+                : waits.stream()
+                        .map(LiveCauses.Wait::logNode)
+                        .filter(n -> !n.isEmpty())
+                        .distinct()
+                        .toList();
         w.observing = true;
         rounds.start(nodes, Observe.newBuilder().setLog(!waits.isEmpty()).setVoters(lasting), Set.of(), view -> {
             w.observing = false;
@@ -147,9 +160,11 @@ public final class WaitMonitor {
         }
         if (!causes.serviceDown().isEmpty() && !w.told) {
             w.told = true;
-            String text = "the service is down during " + RolloutDescriptions.does(s.plan()) + ": " + causes.serviceDown();
+            String text =
+                    "the service is down during " + RolloutDescriptions.does(s.plan()) + ": " + causes.serviceDown();
             // The request id keeps the next leader from repeating it.
-            Entry entry = new Entry.Announced(Entry.Announced.SERVICE_DOWN + s.id(), s.plan().cluster(), text, clock.now());
+            Entry entry = new Entry.Announced(
+                    Entry.Announced.SERVICE_DOWN + s.id(), s.plan().cluster(), text, clock.now());
             proposer.after(
                     proposer.runNow(() -> proposer.propose(entry)),
                     () -> LOG.warn("rollout {}: {}", s.id(), LogText.oneLine(text)),
@@ -197,7 +212,8 @@ public final class WaitMonitor {
     /** The last failure of a gate that fails, or that passes after a relapse. */
     private static Optional<String> condition(NodeState.Gating g) {
         return g.trace().changes().stream()
-                .filter(change -> !change.holds() && (g.passingSince().isEmpty() || g.trace().flaps()))
+                .filter(change -> !change.holds()
+                        && (g.passingSince().isEmpty() || g.trace().flaps()))
                 .reduce((earlier, later) -> later)
                 .map(last -> (g.trace().flaps() ? "fails intermittently: " : "") + String.join("; ", last.problems()));
     }
@@ -208,7 +224,8 @@ public final class WaitMonitor {
             return Optional.of("the agent of " + w.executor() + " is not connected");
         }
         StepId id = StepCodec.id(new StepKey(s.id(), node, w.phase(), w.attempt()));
-        Optional<StepProgress> progress = executor.progress().filter(p -> p.getId().equals(id));
+        Optional<StepProgress> progress =
+                executor.progress().filter(p -> p.getId().equals(id));
         if (progress.isPresent()) {
             return progress.filter(p -> !p.hasBytes())
                     .map(p -> p.getAction() + ": " + p.getOutput().replaceFirst("^waiting: ", ""));

@@ -158,12 +158,16 @@ public final class Prober {
                 ? s.plan().oversight().probe().map(p -> new ProbeResult(clock.now(), false, NOT_MINE, Optional.empty()))
                 : Optional.ofNullable(w.sight)
                         .map(p -> new ProbeResult(
-                                dated(p.at(), w.answeredAt), p.ok(), p.said(), p.failedAt().map(t -> dated(t, w.failedAt))));
+                                dated(p.at(), w.answeredAt),
+                                p.ok(),
+                                p.said(),
+                                p.failedAt().map(t -> dated(t, w.failedAt))));
     }
 
     /** Corrects a time if the clock was set since. */
     private Instant dated(Instant recorded, Duration passed) {
-        Duration step = Duration.between(recorded, clock.now().minus(clock.passed().minus(passed)));
+        Duration step =
+                Duration.between(recorded, clock.now().minus(clock.passed().minus(passed)));
         return recorded.plusSeconds(Math.round(step.toMillis() / 1000.0));
     }
 
@@ -203,7 +207,8 @@ public final class Prober {
             return;
         }
         Instant now = clock.now();
-        if (now.isBefore(begun) || Duration.between(begun, now).compareTo(w.probe.timeout().plus(LATE)) > 0) {
+        if (now.isBefore(begun)
+                || Duration.between(begun, now).compareTo(w.probe.timeout().plus(LATE)) > 0) {
             again(rolloutId, w, Duration.ZERO);
             return;
         }

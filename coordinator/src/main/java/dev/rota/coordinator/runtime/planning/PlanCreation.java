@@ -1,16 +1,14 @@
 package dev.rota.coordinator.runtime.planning;
 
-import java.util.Set;
 import dev.rota.contract.OperationKind;
-import dev.rota.coordinator.plan.OperationRequest;
-import dev.rota.coordinator.domain.inventory.Survey;
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -20,6 +18,7 @@ import dev.rota.coordinator.ledger.FailedVersions;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.MonitoringInputs;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -41,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -111,9 +111,11 @@ public final class PlanCreation {
             return () -> prepare(cluster, request)
                     .thenCompose(kind -> observer.survey(cluster, questions(revisions.product(cluster)))
                             .thenComposeAsync(
-                                    seen -> images.guard(state.get(), cluster.name(), revisions.product(cluster), kind, seen)
+                                    seen -> images.guard(
+                                                    state.get(), cluster.name(), revisions.product(cluster), kind, seen)
                                             .thenApplyAsync(
-                                                    guarded -> Futures.unchecked(() -> compute(cluster, request, guarded, seen, by)),
+                                                    guarded -> Futures.unchecked(
+                                                            () -> compute(cluster, request, guarded, seen, by)),
                                                     planning)
                                             .thenCompose(this::withMetricWarnings)
                                             .thenCompose(tried -> proposer.submit(

@@ -1,19 +1,19 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.ledger.DataRecords;
-import dev.rota.coordinator.domain.data.ClusterData;
-import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.PlanBasis;
@@ -243,7 +243,8 @@ final class PlanStaleness {
     }
 
     private Optional<String> deletedBackup(Plan plan, Map<String, NodeObservation> view) {
-        for (RollbackSource source : plan.hops().stream().flatMap(hop -> hop.rollbackOf().stream()).toList()) {
+        for (RollbackSource source :
+                plan.hops().stream().flatMap(hop -> hop.rollbackOf().stream()).toList()) {
             ClusterData data = DataRecords.of(state.get(), plan.cluster());
             for (Map.Entry<String, RollbackSource.Backup> e : source.restored().entrySet()) {
                 String hop = data.backupHop(source, e.getKey());

@@ -2,7 +2,6 @@ package dev.rota.coordinator.service.request;
 
 import static dev.rota.coordinator.service.request.Requests.usage;
 
-import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.Budget;
@@ -11,6 +10,7 @@ import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.NodeSelection;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.runtime.loop.Refusal;

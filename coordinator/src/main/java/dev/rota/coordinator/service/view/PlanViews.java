@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.explain.RestoreForecast;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -18,6 +17,7 @@ import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.Turns;
+import dev.rota.coordinator.explain.RestoreForecast;
 import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;

@@ -1,9 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import java.util.LinkedHashSet;
-import java.util.LinkedHashMap;
-import dev.rota.wire.operator.v1.ReplacedData;
-import dev.rota.internal.ReplacedFacts;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -28,14 +24,18 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
+import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.NodeProgress;
+import dev.rota.wire.operator.v1.ReplacedData;
 import dev.rota.wire.operator.v1.Rollback;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -376,7 +376,8 @@ public final class RolloutViews {
         }
         s.skipped().stream()
                 .filter(skip -> !skip.turn() && (skip.phase() == Phase.BACKUP || skip.phase() == Phase.RESTORE))
-                .forEach(skip -> notes.add(skip.node() + ": " + skip.by() + " gave up " + (skip.phase() == Phase.BACKUP ? "the backup of " : "") + "the replaced data (--no-backup)"));
+                .forEach(skip -> notes.add(skip.node() + ": " + skip.by() + " gave up "
+                        + (skip.phase() == Phase.BACKUP ? "the backup of " : "") + "the replaced data (--no-backup)"));
         view.addAllReplaced(kept.values()).addAllRestoreNotes(notes);
     }
 }

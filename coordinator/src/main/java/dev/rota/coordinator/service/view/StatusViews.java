@@ -221,7 +221,13 @@ public final class StatusViews {
         Stream<Alarm> down = Stream.of(rollouts.causes(r).serviceDown())
                 .filter(cause -> !cause.isEmpty())
                 .map(cause -> new Alarm(DiagnosticCode.SERVICE_DOWN.name(), "the service is down: " + cause));
-        return Stream.of(down, rollouts.recipeAlarm(r).stream(), silent, stall, calendar, MonitoringViews.alarms(r).stream())
+        return Stream.of(
+                        down,
+                        rollouts.recipeAlarm(r).stream(),
+                        silent,
+                        stall,
+                        calendar,
+                        MonitoringViews.alarms(r).stream())
                 .flatMap(alarms -> alarms)
                 .toList();
     }

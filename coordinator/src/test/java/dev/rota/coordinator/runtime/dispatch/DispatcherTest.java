@@ -242,7 +242,8 @@ class DispatcherTest {
         assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now())).isFalse();
         dispatcher.lead(3);
         assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.now())).isFalse();
-        assertThat(dispatcher.deadlinesApply(drive.rollout(), drive.wait(Dispatcher.HEARING).now()))
+        assertThat(dispatcher.deadlinesApply(
+                        drive.rollout(), drive.wait(Dispatcher.HEARING).now()))
                 .isTrue();
     }
 

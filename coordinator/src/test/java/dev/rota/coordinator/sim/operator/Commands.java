@@ -244,7 +244,11 @@ final class Commands {
             plans.plan(a);
         } else if (a.at(2).equals("accept")) {
             boolean restored = a.has("--restored");
-            if (restored && !shop.runsOnNewerData() && shop.server(node).filter(s -> s.runs() && s.store.version > s.running).isEmpty()) {
+            if (restored
+                    && !shop.runsOnNewerData()
+                    && shop.server(node)
+                            .filter(s -> s.runs() && s.store.version > s.running)
+                            .isEmpty()) {
                 throw new Refusal(Refusal.Kind.USAGE, "the operator restores only data that is newer than the release");
             }
             var q = AcceptNodesRequest.newBuilder()

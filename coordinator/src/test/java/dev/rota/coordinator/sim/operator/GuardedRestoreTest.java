@@ -1,8 +1,10 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.domain.plan.RestorePolicy;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.data.RecordedBackup;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.explain.HoldAnswers;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -14,7 +16,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Safety rules 29 and 30: a restore keeps what it replaces, and is checked before the first stop. */
 class GuardedRestoreTest {
@@ -59,7 +60,7 @@ class GuardedRestoreTest {
             Server reverted = s.world().shop().server("n1").orElseThrow();
             reverted.installed = 1;
             reverted.running = 1;
-            
+
             s.run("sleep 60");
             String accept = "rota nodes accept n1 --restored --reason";
             assertThat(s.output(ROLLBACK + option)).contains("[NO_BACKUP]", accept);
@@ -126,7 +127,8 @@ class GuardedRestoreTest {
             s.run("fail start FAILS_BEFORE_EFFECT", UPGRADE + " --on-failure rollback-node", "settle");
             s.run("rota rollouts retry shop", "settle");
             assertThat(hold(s, "shop-1").phase()).isEqualTo(Phase.BACKUP);
-            assertThat(HoldAnswers.of(rollout(s, "shop-1"))).anyMatch(a -> a.name().equals("retry-no-backup"));
+            assertThat(HoldAnswers.of(rollout(s, "shop-1")))
+                    .anyMatch(a -> a.name().equals("retry-no-backup"));
 
             s.run("rota rollouts retry shop --no-backup", "settle");
 

@@ -41,7 +41,8 @@ class LongWaitTest {
 
     private static Explanation why(Scripted s) {
         ExplainRequest request = ExplainRequest.newBuilder().setSubject("shop").build();
-        return Futures.unchecked(() -> new Client(s.world()).call("Explain", (to, id) -> to.api().status().explain(Client.ADMIN, request)));
+        return Futures.unchecked(() -> new Client(s.world())
+                .call("Explain", (to, id) -> to.api().status().explain(Client.ADMIN, request)));
     }
 
     @ParameterizedTest
@@ -111,7 +112,14 @@ class LongWaitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false,sleep 1", "false,stop-agent n1", "false,leader killed", "true,sleep 1", "true,stop-agent n1", "true,outage 10"})
+    @CsvSource({
+        "false,sleep 1",
+        "false,stop-agent n1",
+        "false,leader killed",
+        "true,sleep 1",
+        "true,stop-agent n1",
+        "true,outage 10"
+    })
     void anAbortEndsAWaitAndFreesTheAgent(boolean forced, String fault) {
         simulate(s -> {
             s.run(ENDLESS_WAIT, UPGRADE + " --on-failure rollback-node", "until start");

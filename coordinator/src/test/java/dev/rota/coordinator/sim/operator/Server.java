@@ -1,11 +1,11 @@
 package dev.rota.coordinator.sim.operator;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The truth about one node of the {@link Shop}. */
 final class Server {

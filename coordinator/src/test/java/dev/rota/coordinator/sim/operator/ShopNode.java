@@ -62,7 +62,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     public Observation observe(Observe ask) {
         Shop shop = world.shop();
         boolean answers = server.runs() && !server.mute;
-        boolean relapsed = server.flaps && server.running > 1 && world.schedule().nowMs() % 10_000 >= 5_000;
+        boolean relapsed =
+                server.flaps && server.running > 1 && world.schedule().nowMs() % 10_000 >= 5_000;
         boolean healthy = answers && !relapsed && !server.sick && shop.hasQuorum();
         Observation.Builder b = Observation.newBuilder()
                 .setRequestId(ask.getRequestId())

@@ -82,7 +82,11 @@ final class ShopRecipe {
             text.append("rollback:\n");
         }
         line(Trait.REVERT, phase("migrate", ""));
-        line(Trait.RESTORE, has(Trait.OVERWRITES) ? phase("restore", "") : "  restore: {within: 10s, do: [{restore: {from: '${backup.dir}/d.tar.gz', to: /srv}}]}");
+        line(
+                Trait.RESTORE,
+                has(Trait.OVERWRITES)
+                        ? phase("restore", "")
+                        : "  restore: {within: 10s, do: [{restore: {from: '${backup.dir}/d.tar.gz', to: /srv}}]}");
         return has(Trait.LONG_WAITS)
                 ? text.toString()
                         .replace("stable: 0s, retry: 6s", "stable: 20s, retry: 2m")

@@ -1,8 +1,5 @@
 package dev.rota.coordinator.sim.operator;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Values;
@@ -12,10 +9,13 @@ import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What the recipe's phases do to the {@link Shop}, and the rules that a step can break. */
@@ -341,7 +341,8 @@ final class ShopSteps {
             boolean saved = shop.servers().stream()
                     .filter(s -> s.store == server.store)
                     .flatMap(s -> s.backups.stream())
-                    .anyMatch(b -> b.hop().equals(order.getValuesOrThrow(Values.HOP_ID)) && b.data().isPresent());
+                    .anyMatch(b -> b.hop().equals(order.getValuesOrThrow(Values.HOP_ID))
+                            && b.data().isPresent());
             if (order.getDiscardReplaced() && !waived) {
                 throw new Breach("replaced data is discarded without --no-backup", toString());
             } else if (shop.has(Trait.OVERWRITES) && !saved && !waived) {
