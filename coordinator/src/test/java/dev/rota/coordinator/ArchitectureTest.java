@@ -2,6 +2,7 @@ package dev.rota.coordinator;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -26,6 +27,8 @@ import dev.rota.coordinator.ledger.WithCoordinatorState;
 import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
+import dev.rota.internal.ReplacedFacts;
+import dev.rota.internal.release.ImageNames;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -93,6 +96,7 @@ class ArchitectureTest {
                             "org.immutables.value",
                             "com.google.common.collect",
                             "org.jspecify.annotations"))
+                    .or(belongToAnyOf(ReplacedFacts.class, ImageNames.class))
                     .or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
 

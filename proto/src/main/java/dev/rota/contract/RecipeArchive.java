@@ -1,7 +1,6 @@
 package dev.rota.contract;
 
 import java.io.IOException;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +11,9 @@ import java.util.zip.ZipInputStream;
 /** The resource {@code released/N.zip}: the built-in recipes of the Nth release and their Compose script. It never changes. */
 final class RecipeArchive implements ScriptReader.Directory {
     private final String name;
-    private final URL location;
+    private final String location;
 
-    private RecipeArchive(String name, URL location) {
+    private RecipeArchive(String name, String location) {
         this.name = name;
         this.location = location;
     }
@@ -23,8 +22,8 @@ final class RecipeArchive implements ScriptReader.Directory {
         List<RecipeArchive> archives = new ArrayList<>();
         while (true) {
             String name = "released/" + (archives.size() + 1);
-            URL location = RecipeArchive.class.getResource(Recipes.RESOURCES + name + ".zip");
-            if (location == null) {
+            String location = Recipes.RESOURCES + name + ".zip";
+            if (RecipeArchive.class.getResource(location) == null) {
                 return archives;
             }
             archives.add(0, new RecipeArchive(name, location));
@@ -37,7 +36,7 @@ final class RecipeArchive implements ScriptReader.Directory {
     }
 
     Optional<String> find(String file) {
-        try (ZipInputStream zip = new ZipInputStream(location.openStream())) {
+        try (ZipInputStream zip = new ZipInputStream(RecipeArchive.class.getResourceAsStream(location))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.getName().equals(file)) {
                     return Optional.of(new String(zip.readAllBytes(), StandardCharsets.UTF_8));

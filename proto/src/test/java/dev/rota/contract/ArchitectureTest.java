@@ -16,7 +16,8 @@ import java.util.Set;
 /** Both sides rely on the contract being values and pure functions: anything new it depends on must be argued for here. */
 @AnalyzeClasses(packages = "dev.rota.contract", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    private static final Set<String> FILE_READERS = Set.of("RecipeLoader", "Recipes", "RecipeLint", "ScriptReader");
+    private static final Set<String> FILE_READERS =
+            Set.of("RecipeLoader", "Recipes", "RecipeLint", "ScriptReader", "RecipeArchive");
     private static final Set<String> AMBIENT = Set.of(
             "currentTimeMillis",
             "nanoTime",

@@ -49,12 +49,12 @@ class EjabberdSilentNodeTest {
 
     @Test
     void aStartThatTakesLongSaysWhatItWaitsFor() throws IOException {
-        // Each query takes ten seconds, and the tenth is answered.
+        // Each query takes ten seconds, and the tenth is answered. The script reads the uptime with cut.
         ejabberd.text("common", """
                 ROTA_UNIT= ROTA_CLUSTER_ERL=
                 : >queries
-                date() { echo $((10 * $(wc -l <queries))); }
-                status() { echo >>queries; [ "$(date)" -ge 100 ] || { echo "error: no tables" >&2; return 1; }; }
+                cut() { echo $((10 * $(wc -l <queries))); }
+                status() { echo >>queries; [ "$(cut)" -ge 100 ] || { echo "error: no tables" >&2; return 1; }; }
                 vm_pid() { [ -e running ]; }
                 evaluate_offline() { echo member; }
                 in_compose() { true; }

@@ -190,13 +190,13 @@ class SnapshotCodecTest {
 
     @Test
     void aLaterFormatIsRefusedByItsNumber() {
-        byte[] later = SnapshotRecord.newBuilder().setFormat(9).build().toByteArray();
+        byte[] later = SnapshotRecord.newBuilder().setFormat(10).build().toByteArray();
         assertThatThrownBy(() -> SnapshotCodec.decode(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 9, this version reads up to 8");
+                .hasMessage("snapshot of format 10, this version reads up to 9");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 0, this version reads up to 8");
+                .hasMessage("snapshot of format 0, this version reads up to 9");
     }
 
     @Test

@@ -19,6 +19,7 @@ public final class BackupWaiver {
                 .filter(node -> s.node(node) instanceof Stuck stuck
                         && stuck.gate().isEmpty()
                         && (stuck.phase() == Phase.RESTORE
+                                || (stuck.phase() == Phase.CHECK && checksRoomForBackup(s, node))
                                 || (stuck.phase() == Phase.BACKUP && !needsBackupToJoin(s, node))))
                 .toList();
     }
@@ -34,6 +35,10 @@ public final class BackupWaiver {
 
     public static boolean atBackup(RolloutState s, String node) {
         return s.node(node) instanceof Stuck stuck && stuck.phase() == Phase.BACKUP;
+    }
+
+    private static boolean checksRoomForBackup(RolloutState s, String node) {
+        return s.rollbacks().containsKey(node) && s.restores(node).backsUp();
     }
 
     private static boolean restoresBackups(RolloutState s) {

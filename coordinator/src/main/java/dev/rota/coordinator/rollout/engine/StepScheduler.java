@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
@@ -241,7 +242,7 @@ final class StepScheduler {
         return s;
     }
 
-    /** Starts the node's next step, skipping an undo that has nothing to undo and a finalize step that is withheld. */
+    /** Starts the node's next step, skipping an undo with nothing to undo, a withheld finalize and a waived backup. */
     private static RolloutState startNext(RolloutState s, String node, NodeState.Ready ready, Instant now) {
         List<PlannedStep> steps = s.lane(node);
         NodeState.Ready r = ready;
@@ -252,6 +253,9 @@ final class StepScheduler {
     }
 
     private static boolean nothingToDo(RolloutState s, String node, PlannedStep step) {
+        if (step.phase() == Phase.BACKUP && !step.undo() && s.rollbacks().containsKey(node)) {
+            return s.restores(node) == RestorePolicy.DISCARD;
+        }
         return step.undo()
                 ? !Compensations.open(s, node, step.phase())
                 : step.phase() == Phase.FINALIZE && FinalizeRules.withheld(s);

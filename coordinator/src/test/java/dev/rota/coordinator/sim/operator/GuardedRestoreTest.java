@@ -151,6 +151,18 @@ class GuardedRestoreTest {
     }
 
     @Test
+    void aBackupThatDoesNotFitCanBeGivenUp() {
+        Scripted.run(OVERWRITES, s -> {
+            s.run("fail start FAILS_AFTER_EFFECT", UPGRADE, "settle");
+            s.run("fail check FAILS_BEFORE_EFFECT", "rota rollouts rollback shop", "settle");
+            assertThat(hold(s, "shop-1").phase()).isEqualTo(Phase.CHECK);
+            s.run("rota rollouts retry shop --no-backup", "settle");
+            assertThat(s.rollouts()).containsExactly("shop-1 rolled-back");
+            assertThat(phases(s, "shop-1", "n1")).containsOnlyOnce(Phase.BACKUP, Phase.RESTORE);
+        });
+    }
+
+    @Test
     void aRollbackWithoutABackupKeepsNothing() {
         Scripted.run(OVERWRITES, s -> {
             s.run("fail start FAILS_AFTER_EFFECT", UPGRADE, "settle");

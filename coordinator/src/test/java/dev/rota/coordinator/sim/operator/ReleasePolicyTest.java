@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,7 @@ class ReleasePolicyTest {
     }
 
     @Test
+    @Tag("soak")
     void aFailureOutlastsTheHistory() {
         story("sleep 30; rota apply NEWEST; rota rollouts abort shop; settle; policy off; "
                 + "rota restart shop --apply; rota rollouts abort shop; settle; ".repeat(CoordinatorState.MAX_ROLLOUTS)
