@@ -77,6 +77,7 @@ public final class Agent {
 
     private String instance;
     private int boots;
+    private long emptiedMs;
 
     Agent(String node, Site site, NodeModel model) {
         this.model = model;
@@ -84,6 +85,7 @@ public final class Agent {
         this.node = node;
         this.site = site;
         this.link = new AgentLink(site, this);
+        this.emptiedMs = site.schedule().nowMs();
     }
 
     String node() {
@@ -114,7 +116,11 @@ public final class Agent {
         boolean silent = site.planted(Plant.HISTORY_NOT_REPORTED)
                 || site.planted(Plant.TOKEN_NOT_COMPARED)
                 || site.planted(Plant.AGENTS_WITHOUT_TOKENS);
-        return (silent ? hello : hello.setHistory(history)).build();
+        StepHistory.Builder reported = history.clone();
+        if (history.getStepsCount() == 0) {
+            reported.setEmptyForMs((int) Math.min(site.schedule().nowMs() - emptiedMs, Integer.MAX_VALUE));
+        }
+        return (silent ? hello : hello.setHistory(reported)).build();
     }
 
     private void remember(RunStep order) {
@@ -399,7 +405,25 @@ public final class Agent {
         jobs.clear();
         history.clear();
         highestTerm = 0;
+        emptiedMs = site.schedule().nowMs();
         instance = site.newInstance();
+    }
+
+    /** Copies the data directory of an agent that is not busy. The result puts the copy back while the host is off. */
+    public Runnable snapshot() {
+        SortedMap<String, Job> savedJobs = new TreeMap<>(jobs);
+        StepHistory savedHistory = history.build();
+        long term = highestTerm;
+        long emptied = emptiedMs;
+        String savedInstance = instance;
+        return () -> {
+            jobs.clear();
+            jobs.putAll(savedJobs);
+            history.clear().mergeFrom(savedHistory);
+            highestTerm = term;
+            emptiedMs = emptied;
+            instance = savedInstance;
+        };
     }
 
     public void crash(int forMs) {

@@ -169,6 +169,26 @@ public abstract class Site {
         hosts.forEach(h -> h.crash(forMs));
     }
 
+    /** Copies the committed journal. The result restarts all coordinators from that copy, in the agents' term. */
+    public final Runnable backUpJournal() {
+        CoordinatorState state = committed;
+        List<LogEntry> log = List.copyOf(members.stream()
+                .filter(m -> m.committed >= committedIndex)
+                .findFirst()
+                .orElseThrow()
+                .log
+                .subList(0, committedIndex));
+        return () -> {
+            long term = cluster.nextTerm();
+            for (Host host : hosts) {
+                host.crash(2_000);
+                host.member().replaceDisk(log, term);
+            }
+            committed = state;
+            committedIndex = log.size();
+        };
+    }
+
     /** Pauses, deposes, isolates or kills the leader, kills all coordinators or cuts off an agent, for a kind from 0 to 5. */
     public final void strikeLeader(int kind) {
         cluster.leader().ifPresent(m -> nemesis.strike(hosts.get(members.indexOf(m)), kind));

@@ -89,7 +89,8 @@ public final class ObservationCodec {
                 Version.tryParse(o.getInstalledVersion()),
                 Optional.of(o.getBackups())
                         .filter(b -> o.hasBackups())
-                        .map(b -> new BackupInventory(Set.copyOf(b.getArchivesList()), b.getComplete()))));
+                        .map(b -> new BackupInventory(Set.copyOf(b.getArchivesList()), b.getComplete())),
+                Version.tryParse(o.getDataVersion())));
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param rollbackVersions releases the node can install from its own disk
  * @param installed the release on the node's disk, if the agent can tell
  * @param backups empty from an agent that cannot guard a restore
+ * @param dataVersion the release whose format the data says it has, or its leading numbers
  */
 public record Survey(
         Map<String, String> facts,
@@ -25,7 +26,8 @@ public record Survey(
         String rollbackObstacle,
         List<Version> rollbackVersions,
         Optional<Version> installed,
-        Optional<BackupInventory> backups) {
+        Optional<BackupInventory> backups,
+        Optional<Version> dataVersion) {
     public Survey {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
         warnings = List.copyOf(warnings);
@@ -40,7 +42,7 @@ public record Survey(
             String rollbackObstacle,
             List<Version> rollbackVersions,
             Optional<Version> installed) {
-        this(facts, warnings, error, rollbackObstacle, rollbackVersions, installed, Optional.empty());
+        this(facts, warnings, error, rollbackObstacle, rollbackVersions, installed, Optional.empty(), Optional.empty());
     }
 
     /** Whether a backup is proven to be gone from the node's disk. */

@@ -23,7 +23,7 @@ final class Events {
 
     void run(String line) {
         Arguments a = Arguments.of(line);
-        world.trace(() -> "# " + line);
+
         switch (a.at(0)) {
             case "settle" -> world.settle();
             case "sleep" -> world.sleep(1_000L * a.number("sleep"));

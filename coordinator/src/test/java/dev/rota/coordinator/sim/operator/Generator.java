@@ -69,6 +69,45 @@ final class Generator {
         }
     }
 
+    /** Operations with changes behind Rota's back before, during and after them. */
+    void runWithOutsideEvents() {
+        line("snapshot");
+        line("back-up-coordinator");
+        for (int operations = 2 + random.nextInt(2); operations > 0; operations--) {
+            maybe(world.committed().rollouts().isEmpty() ? 15 : 55, this::outsideEvent);
+            maybe(6, this::nodeFault);
+            maybe(40, this::stepFault);
+            operation(option(15, "--canary 1 --pause-after-canary"));
+            if (world.active().isPresent() && chance(45)) {
+                line("until " + phase());
+                maybe(40, () -> line("rota rollouts pause shop"));
+                maybe(50, () -> line("settle"));
+                outsideEvent();
+                maybe(15, this::coordinatorFault);
+            }
+            finish();
+            line("heal");
+            maybe(30, () -> line(pick("snapshot", "back-up-coordinator")));
+        }
+        maybe(30, this::outsideEvent);
+    }
+
+    private void outsideEvent() {
+        String hosts = pick("all", node(), node());
+        int installed = pick(shop.servers()).installed;
+        int release = installed == 1 || (installed < RELEASES && chance(50)) ? installed + 1 : installed - 1;
+        line(
+                switch (random.nextInt(14)) {
+                    case 0, 1, 2, 3 -> "revert " + pick("all", hosts) + option(60, "with-store");
+                    case 4, 5, 6, 7 -> "install " + hosts + " " + ShopNode.version(release) + option(50, "migrate");
+                    case 8, 9 -> "reboot " + hosts;
+                    case 10 -> "lose-backups " + node();
+                    case 11 -> "clock " + pick(-3600, -90, 90, 3600);
+                    default -> "restore-coordinator";
+                });
+        maybe(70, () -> line("sleep " + pick(3, 25)));
+    }
+
     /** Publishes releases to a cluster with a policy, and gets in the policy's way. */
     void runPolicy() {
         maybe(70, () -> List.of("2.0", "3.0").forEach(v -> line("rota releases remove shop " + v)));

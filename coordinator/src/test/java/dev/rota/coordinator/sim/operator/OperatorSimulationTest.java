@@ -73,14 +73,20 @@ class OperatorSimulationTest {
     @Test
     @Tag("core")
     void noSequenceBreaksARule() {
+        check(seeds(SEQUENCES), Session::generate);
+    }
+
+    @Test
+    @Tag("core")
+    void noSequenceWithOutsideEventsBreaksARule() {
+        check(seeds(SEQUENCES), Session::generateWithOutsideEvents);
+    }
+
+    private static List<Long> seeds(int count) {
         String only = System.getProperty("sim.only", "");
-        check(
-                only.isEmpty()
-                        ? Runs.seeds(SEQUENCES).stream()
-                                .map(seed -> seed + FIRST - 1)
-                                .toList()
-                        : Arrays.stream(only.split(",", -1)).map(Long::valueOf).toList(),
-                Session::generate);
+        return only.isEmpty()
+                ? Runs.seeds(count).stream().map(seed -> seed + FIRST - 1).toList()
+                : Arrays.stream(only.split(",", -1)).map(Long::valueOf).toList();
     }
 
     /** Replays a file, or the sequence of a seed, and prints its trace. */

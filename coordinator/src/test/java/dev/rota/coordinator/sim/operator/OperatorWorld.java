@@ -56,6 +56,7 @@ final class OperatorWorld extends Site {
     private long progressMs;
     private long depotRevision;
     private boolean policy;
+    private boolean changedOutside;
     private int revision;
     private boolean approval;
     private boolean review;
@@ -203,7 +204,7 @@ final class OperatorWorld extends Site {
         sleep(300);
     }
 
-    private boolean moving() {
+    boolean moving() {
         return Stream.concat(newest.stream(), committed().active(Depot.NAME).stream())
                 .anyMatch(r ->
                         r.status() instanceof RolloutStatus.Running || r.status() instanceof RolloutStatus.Stopping);
@@ -271,6 +272,26 @@ final class OperatorWorld extends Site {
                 .reduce((a, b) -> b)
                 .map(RolloutState::id)
                 .orElse(ShopRecipe.NAME + "-0");
+    }
+
+    /** Backs the coordinators up. The result restores them. */
+    Runnable backUp() {
+        Runnable journal = backUpJournal();
+        Optional<RolloutState> known = newest;
+        return () -> {
+            journal.run();
+            newest = known;
+        };
+    }
+
+    /** Releases, data or the journal were changed without Rota, so it has reason to ask about them. */
+    void changedOutside() {
+        changedOutside = true;
+        steps.changedOutside();
+    }
+
+    boolean wasChangedOutside() {
+        return changedOutside;
     }
 
     void acceptLoss(String planId) {

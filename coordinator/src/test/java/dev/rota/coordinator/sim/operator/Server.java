@@ -63,6 +63,21 @@ final class Server {
         this.store = store;
     }
 
+    Server copy() {
+        Server copy = new Server(name, installed, store.copy());
+        copy.returnTo(this);
+        return copy;
+    }
+
+    /** Takes over another disk, except for the store. */
+    void returnTo(Server other) {
+        installed = other.installed;
+        group = other.group;
+        moduleLoaded = other.moduleLoaded;
+        backups.clear();
+        backups.addAll(other.backups);
+    }
+
     boolean runs() {
         return running > 0;
     }

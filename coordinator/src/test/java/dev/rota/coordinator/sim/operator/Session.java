@@ -9,14 +9,20 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Runs one sequence: sets the cluster up, runs the lines, ends all faults and follows Rota's advice. */
 final class Session {
+
+    /** What a restored coordinator cannot learn from the agents. */
+    private static final Pattern NOT_ON_AGENTS = Pattern.compile(
+            "rota (nodes (?!restore)|releases|rehearse|hold|freezes|windows|identities|plan reject)|lose-jobs|destroy");
 
     private final OperatorWorld world;
     private final Client client;
     private final Commands commands;
     private final Events events;
+    private final OutsideEvents outside;
     private final List<String> lines = new ArrayList<>();
 
     /** {@code rule} is the broken rule, and empty if the sequence passed. {@code trace} is kept only for replays. */
@@ -27,6 +33,11 @@ final class Session {
         client = new Client(world);
         commands = new Commands(world, client);
         events = new Events(world);
+        outside = new OutsideEvents(world, () -> {
+            world.sleep(15_000);
+            Commands.Output output = commands.run("rota doctor");
+            return !output.refused() && !output.text().contains("not connected");
+        });
     }
 
     static Result generate(long seed) {
@@ -52,6 +63,13 @@ final class Session {
     static Result generatePolicy(long seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         return run(seed, Trait.random(random), session -> new Generator(session, random).runPolicy(), false);
+    }
+
+    /** A sequence in which the installation also changes without Rota. */
+    static Result generateWithOutsideEvents(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Set<Trait> traits = seed % 3 == 0 ? Trait.DATA_VERSION.withRandom(random) : Trait.random(random);
+        return run(seed, traits, session -> new Generator(session, random).runWithOutsideEvents(), false);
     }
 
     static Result replay(Sequence sequence) {
@@ -98,10 +116,16 @@ final class Session {
     /** Runs and records a line. */
     Commands.Output run(String line) {
         lines.add(line);
+        if (NOT_ON_AGENTS.matcher(line).lookingAt()) {
+            outside.outdateJournalBackup();
+        }
         if (line.startsWith("rota ")) {
             return commands.run(line);
         }
-        events.run(line);
+        world.trace(() -> "# " + line);
+        if (!outside.run(Arguments.of(line))) {
+            events.run(line);
+        }
         return new Commands.Output(false, "");
     }
 

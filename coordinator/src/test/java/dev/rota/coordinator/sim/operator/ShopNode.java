@@ -85,6 +85,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
             b.getBackupsBuilder().setComplete(true);
             server.backups.forEach(backup -> b.getBackupsBuilder().addArchives(backup.hop() + "/" + backup.sha256()));
         }
+        if (ask.getSurvey() && shop.has(Trait.DATA_VERSION) && server.store.usable()) {
+            b.setDataVersion(version(server.store.version));
+        }
         if (server.locked && (ask.getInstalls() || ask.getPatches())) {
             b.setStopObjection("apt-get holds the package lock");
         }

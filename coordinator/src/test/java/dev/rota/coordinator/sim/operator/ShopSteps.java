@@ -137,6 +137,12 @@ final class ShopSteps {
         return order.isPresent();
     }
 
+    /** Whoever changes releases without Rota also decides about their finalization and their backups. */
+    void changedOutside() {
+        unfinalized = 0;
+        lastUpgrade = "";
+    }
+
     /** The operator has used {@code --no-backup}. */
     void waiveBackups() {
         waived = true;

@@ -21,6 +21,9 @@ final class Store {
     /** The rollout whose agent reported the last migration as done. Empty if the operator had reason to doubt that. */
     String migratedIn = "";
 
+    /** It was replaced or migrated without Rota, and the operator has not said so yet. */
+    boolean changedOutside;
+
     Store(int version) {
         this.version = version;
     }

@@ -51,7 +51,9 @@ enum Trait {
     /** The agents cannot guard a restore. */
     OLD_AGENTS,
     /** A start may take ten minutes, and the health gate has a stable time of 20 seconds and may fail for two minutes. */
-    LONG_WAITS;
+    LONG_WAITS,
+    /** The data records its own version, and the recipe asks it. */
+    DATA_VERSION;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -105,7 +107,7 @@ enum Trait {
             case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
-            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS -> 0;
+            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS, DATA_VERSION -> 0;
         };
     }
 }
