@@ -452,7 +452,7 @@ public final class RolloutHistory {
         if (unchanged && past.departed().isEmpty()) {
             return new Outlook(Reversibility.REVERSIBLE, "not needed: no node has a release that it installed");
         }
-        if (release.flatMap(Release::withdrawn).isPresent()) {
+        if (release.flatMap(Release::withdrawn).isPresent() && state.plan().returnsToOlder()) {
             return new Outlook(verdict.reversibility(), "not possible now: " + from + " was withdrawn");
         }
         Optional<String> holder = state.plan()

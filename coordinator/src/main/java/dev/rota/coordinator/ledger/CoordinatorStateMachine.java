@@ -248,7 +248,7 @@ public final class CoordinatorStateMachine {
                             + same.get().id() + " (" + same.get().status().label() + ")");
         }
         Optional<Outcome> withdrawn =
-                plan.operation().onlyCompensates() ? Optional.empty() : CatalogueEntries.withdrawn(s, plan);
+                ReleaseHistory.ignoresWithdrawals(s, plan) ? Optional.empty() : CatalogueEntries.withdrawn(s, plan);
         if (withdrawn.isPresent()) {
             return withdrawn.get();
         }

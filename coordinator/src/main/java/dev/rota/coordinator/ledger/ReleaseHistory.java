@@ -1,6 +1,7 @@
 package dev.rota.coordinator.ledger;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
@@ -22,6 +23,15 @@ public final class ReleaseHistory {
                         r.plan().cluster().equals(cluster) && r.plan().product().equals(product))
                 .filter(ReleaseHistory::isChange)
                 .toList();
+    }
+
+    /** Whether the plan is a recovery that may install a withdrawn release: any but the reversal of a rollback. */
+    public static boolean ignoresWithdrawals(CoordinatorState s, Plan plan) {
+        return plan.operation().recovers()
+                && plan.rollbackOf()
+                        .flatMap(s::rollout)
+                        .filter(r -> r.plan().returnsToOlder())
+                        .isEmpty();
     }
 
     private static boolean isChange(RolloutState r) {

@@ -138,6 +138,11 @@ public record Plan(
         return id.substring(0, Math.min(12, id.length()));
     }
 
+    /** Whether this is a rollback to an older release. */
+    public boolean returnsToOlder() {
+        return operation() instanceof Operation.Rollback && to().compareTo(from()) < 0;
+    }
+
     /** The index after the last batch of a hop. */
     public int endOf(PlannedHop hop) {
         return hops.stream()

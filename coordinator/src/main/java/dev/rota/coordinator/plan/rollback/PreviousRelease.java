@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Finds the release that a rollback returns to, in the catalogue or on the nodes' disks. */
 record PreviousRelease(PlanInputs in, Plan undone, InstalledVersions standing, Version version) {
-    /** Refuses if the release cannot be installed. */
+    /** Refuses if the release cannot be installed. A withdrawn one can, unless the cluster was rolled back from it. */
     Optional<Refused> missing() {
         Optional<Release> listed = in.release(version);
         ClusterSurvey survey = in.survey();
@@ -21,7 +21,8 @@ record PreviousRelease(PlanInputs in, Plan undone, InstalledVersions standing, V
                 .filter(n -> !standing.version(n).equals(version) && !survey.keeps(n.name(), version))
                 .map(Inventory.Node::name)
                 .toList();
-        if (!listed.map(r -> r.withdrawn().isPresent()).orElse(!lacking.isEmpty())) {
+        if (!listed.map(r -> r.withdrawn().isPresent() && undone.returnsToOlder())
+                .orElse(!lacking.isEmpty())) {
             return Optional.empty();
         }
         String release = in.recipe().name() + " " + version;

@@ -14,6 +14,7 @@ import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.HostExclusion;
+import dev.rota.coordinator.ledger.ReleaseHistory;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
@@ -204,7 +205,7 @@ public final class PlanRequirements {
 
         private void inputs() throws Refusal {
             requireFresh(staleness.releases(plan));
-            if (!plan.operation().keepsReleaseAndData()) {
+            if (!plan.operation().keepsReleaseAndData() && !ReleaseHistory.ignoresWithdrawals(state.get(), plan)) {
                 for (PlannedHop hop : plan.hops()) {
                     var release = state.get().release(plan.product(), hop.to());
                     if (release.isPresent() && (!hop.usesLocalRelease() || RehearsalRules.upgrades(plan))) {

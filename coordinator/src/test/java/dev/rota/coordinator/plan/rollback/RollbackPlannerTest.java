@@ -503,14 +503,10 @@ class RollbackPlannerTest {
     }
 
     @Test
-    void aWithdrawnOldReleaseMustBeRemovedBeforeItIsAddedAgain() {
+    void aWithdrawnReleaseRemainsATarget() {
         Story story = soft();
         story.after().withdrawn("23.01", "loses carts");
-        PlanResult.Refused refused = story.refused(story.past(ALL, IN_ORDER, "n1"));
-        assertThat(refused.code()).isEqualTo("RELEASE_MISSING");
-        assertThat(refused.sentence())
-                .containsSubsequence(
-                        "was withdrawn", "rota releases remove shop 23.01", "rota releases add shop 23.01");
+        assertThat(story.plan(story.past(ALL, IN_ORDER, "n1")).to().text()).isEqualTo("23.01");
     }
 
     @Test

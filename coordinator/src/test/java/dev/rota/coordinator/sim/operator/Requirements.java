@@ -33,6 +33,7 @@ final class Requirements {
     private final Set<String> silent = new HashSet<>();
     private final Set<String> proven = new HashSet<>();
     private long windowOpensMs;
+    private boolean lastWasRollback;
 
     Requirements(Schedule schedule) {
         this.schedule = schedule;
@@ -100,6 +101,10 @@ final class Requirements {
     /** The first change of a rollout of this plan is being committed. */
     void check(Plan plan, Shop shop) {
         OperationKind kind = plan.operation().kind();
+        boolean afterRollback = lastWasRollback;
+        if (!plan.operation().keepsReleaseAndData()) {
+            lastWasRollback = kind == OperationKind.ROLLBACK && plan.to().compareTo(plan.from()) < 0;
+        }
         if (kind == OperationKind.REPAIR) {
             return;
         }
@@ -120,7 +125,9 @@ final class Requirements {
             String from = hop.from().text();
             String to = hop.to().text();
             if (hop.to().compareTo(hop.from()) > 0 && kind != OperationKind.FINALIZE) {
-                require(!inForce(withdrawn(to)), "for a withdrawn release");
+                require(
+                        !inForce(withdrawn(to)) || (kind == OperationKind.ROLLBACK && !afterRollback),
+                        "for a withdrawn release");
                 require(hop.mode() != Mode.SOFT || !inForce(banned(from, to)), "against a ban");
                 require(!inForce(REVIEW) || reviewed.contains(to) || silent.contains(to), "without a review");
                 require(!inForce(ALWAYS_REVIEW) || reviewed.contains(to), "without a verdict on an untested hop");
