@@ -1,12 +1,15 @@
 package dev.rota.coordinator.ledger;
 
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Safety rule 27: keeps the rollouts of clusters that share a host from overlapping. */
 public final class HostExclusion {
@@ -18,11 +21,29 @@ public final class HostExclusion {
                 s,
                 inventory,
                 plan.cluster(),
-                plan.members().stream().map(Plan.Member::node).toList());
+                plan.members().stream().map(Plan.Member::node).toList(),
+                r -> onlyStarts(plan)
+                        && r.plan().patch().isEmpty()
+                        && r.status().waitsSince().isPresent()
+                        && r.facts().outOfService().isEmpty());
+    }
+
+    /** A restart of stopped nodes takes nothing out of service, so it may run while a neighbour waits between turns. */
+    private static boolean onlyStarts(Plan plan) {
+        return plan.operation() instanceof Operation.Restart
+                && plan.members().stream()
+                        .map(Plan.Member::node)
+                        .filter(plan.options().selection()::includes)
+                        .allMatch(node -> PlanBasis.takenForStopped(plan, node));
     }
 
     /** The same for these nodes of a cluster. */
     public static Optional<String> conflict(CoordinatorState s, Inventory inventory, String own, List<String> nodes) {
+        return conflict(s, inventory, own, nodes, r -> false);
+    }
+
+    private static Optional<String> conflict(
+            CoordinatorState s, Inventory inventory, String own, List<String> nodes, Predicate<RolloutState> harmless) {
         Map<String, List<String>> beside = inventory.neighbours();
         return nodes.stream()
                 .flatMap(node -> beside.getOrDefault(node, List.of()).stream())
@@ -31,7 +52,7 @@ public final class HostExclusion {
                 .filter(cluster -> !cluster.equals(own))
                 .distinct()
                 .flatMap(cluster -> s.active(cluster).stream())
-                .filter(r -> !FirstChange.ahead(r))
+                .filter(r -> !FirstChange.ahead(r) && !harmless.test(r))
                 .findFirst()
                 .map(r -> describe(r, own));
     }

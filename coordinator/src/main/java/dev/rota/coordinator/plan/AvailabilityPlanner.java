@@ -111,7 +111,7 @@ public final class AvailabilityPlanner implements Planner {
         NodeSelection selection = plan.options().selection();
         int direction = Integer.signum(plan.to().compareTo(plan.from()));
         List<String> behind = plan.members().stream()
-                .filter(m -> !m.version().equals(plan.to()))
+                .filter(m -> direction * plan.to().compareTo(m.version()) > 0)
                 .map(Plan.Member::node)
                 .toList();
         Comparator<String> order = Comparator.comparingInt(n -> direction * topology.rank(n));

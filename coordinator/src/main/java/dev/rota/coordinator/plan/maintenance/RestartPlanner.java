@@ -95,7 +95,7 @@ public final class RestartPlanner {
             List<String> byHand,
             List<String> warnings) {}
 
-    /** Plans a restart. It is a full stop only if the operator requests one. */
+    /** Plans a restart. It is a full stop only if the operator requests one, or if the service is already down. */
     public static PlanResult plan(PlanInputs in, PlanRequest request) {
         return new RestartPlanner(in, request, Optional.empty()).plan();
     }
@@ -106,7 +106,7 @@ public final class RestartPlanner {
     }
 
     private PlanResult plan() {
-        boolean stop = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
+        boolean stop = request.options().mode().map(Mode.FULL_STOP::equals).orElseGet(this::alreadyDown);
         Optional<Refused> refused =
                 staying.refused(false).or(() -> staying.canaries(nodes)).or(() -> stop ? noCanaries() : outage());
         if (refused.isPresent()) {
@@ -140,6 +140,15 @@ public final class RestartPlanner {
                 .build(operation, List.of(hop(stop, strategy)), batches));
     }
 
+    /** Whether a full stop would only start nodes. */
+    private boolean alreadyDown() {
+        return patching.isEmpty()
+                && nodes.stream().map(Inventory.Node::name).allMatch(in.stopped()::contains)
+                && (!recipe.clustered()
+                        || (in.absent().isEmpty()
+                                && nodes.size() == in.cluster().nodes().size()));
+    }
+
     private Optional<Refused> noCanaries() {
         return request.options().canaries().any()
                 ? Optional.of(new Refused(
@@ -167,7 +176,7 @@ public final class RestartPlanner {
         ArtifactRef artifact = staying.artifact();
         List<Reason> reasons = new ArrayList<>();
         reasons.add(ModeDecision.operatorChoice(request));
-        if (!stop) {
+        if (!reasons.get(0).decided()) {
             reasons.add(ModeDecision.notClustered(in, request));
         }
         String kept = "nodes restart with version " + version;

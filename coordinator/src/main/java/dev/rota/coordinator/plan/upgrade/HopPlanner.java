@@ -80,7 +80,7 @@ final class HopPlanner {
     /**
      * Creates the planner for one request.
      *
-     * @param todo the selected nodes that do not run the target yet; all run the same version
+     * @param todo the selected nodes that do not run the target yet; in soft mode, all run the same version
      * @param partial some nodes stay behind
      */
     HopPlanner(

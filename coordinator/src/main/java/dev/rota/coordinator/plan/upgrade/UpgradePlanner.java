@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
@@ -12,11 +13,12 @@ import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.path.Hop;
-import dev.rota.coordinator.plan.path.PathFinder;
 import dev.rota.coordinator.plan.path.PathResult;
 import dev.rota.coordinator.plan.rehearsal.RehearsedDurations;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Plans an upgrade. Returns a plan or an actionable refusal. */
@@ -71,20 +73,20 @@ public final class UpgradePlanner {
                                             + "'"));
         }
         TreeSet<Version> versions = new TreeSet<>();
-        behind.forEach(n -> versions.add(data.version(n)));
-        if (versions.size() > 1) {
-            return new Refused(
-                    RefusalCode.MIXED_VERSIONS,
-                    "the nodes run " + versions + " besides " + to
-                            + "; a cluster may run at most two versions: bring the nodes to one version first");
-        }
+        todo.forEach(n -> versions.add(data.version(n)));
         Version from = versions.first();
+        SortedMap<String, Version> byNode = new TreeMap<>();
+        in.cluster().nodes().forEach(n -> byNode.put(n.name(), data.version(n)));
+        VersionSpread spread = new VersionSpread(in.cluster().name(), in.recipe(), byNode, in.releases());
+        if (behind.stream().anyMatch(n -> !data.version(n).equals(from))
+                && !versions.stream().allMatch(v -> spread.narrows(v, to))) {
+            return mixed(spread);
+        }
         Optional<String> third = data.thirdVersion(from, to);
         if (third.isPresent()) {
             return new Refused(RefusalCode.MIXED_VERSIONS, third.get());
         }
-        PathResult path = PathFinder.find(
-                in.recipe(), from, to, versions(in, false), versions(in, true), upgrade.allowDowngrade());
+        PathResult path = spread.path(from, to, upgrade.allowDowngrade());
         if (path instanceof PathResult.Refused refused) {
             return new Refused(refused.code(), refused.sentence());
         }
@@ -113,9 +115,18 @@ public final class UpgradePlanner {
                     RefusalCode.MIXED_VERSIONS,
                     "some nodes already run " + to + ", and the others must upgrade from " + from + " via "
                             + hops.get(0).to()
-                            + ": a cluster may run at most two versions, so bring the nodes to one version first with the product's own procedure");
+                            + "; " + spread.advice());
         }
         PlanResult result = new HopPlanner(in, request, upgrade, todo, partial, rehearsals).plan(hops);
+        // The rollback of a soft turn, and the choice of scripts and SQL, assume one source release.
+        if (versions.size() > 1
+                && result instanceof PlanResult.Planned planned
+                && planned.plan().hops().stream()
+                        .anyMatch(hop -> hop.mode() == Mode.SOFT
+                                || !hop.migrations().isEmpty()
+                                || planned.plan().runsSql(hop))) {
+            return mixed(spread);
+        }
         return result instanceof PlanResult.Planned planned
                 ? new PlanResult.Planned(RehearsedDurations.estimated(rehearsals, planned.plan(), in.measured()))
                 : result;
@@ -133,10 +144,10 @@ public final class UpgradePlanner {
                 .findFirst();
     }
 
-    private static List<Version> versions(PlanInputs in, boolean withdrawn) {
-        return in.releases().stream()
-                .filter(r -> r.withdrawn().isPresent() == withdrawn)
-                .map(Release::version)
-                .toList();
+    private static Refused mixed(VersionSpread spread) {
+        return new Refused(
+                RefusalCode.MIXED_VERSIONS,
+                "the nodes run " + new TreeSet<>(spread.nodes().values())
+                        + ", and a cluster may run at most two versions; " + spread.advice());
     }
 }

@@ -6,6 +6,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
@@ -476,7 +477,10 @@ public final class Dispatcher {
         });
         v.put(Values.CLUSTER_NAME, plan.cluster());
         v.put(Values.RELEASE_VERSION, (step.back() ? hop.from() : hop.to()).text());
-        v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : hop.from()).text());
+        // After manual upgrades, a node can enter a full stop with a release between those of the hop.
+        Version own = rollout.versionBefore(step.key().node());
+        Version previous = own.compareTo(hop.from()) > 0 && own.compareTo(hop.to()) < 0 ? own : hop.from();
+        v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : previous).text());
         v.put(Values.HOP_MIGRATIONS, String.join(" ", hop.migrations()));
         if (step.key().phase() == Phase.MIGRATE && !step.back()) {
             recipes.apply(plan)

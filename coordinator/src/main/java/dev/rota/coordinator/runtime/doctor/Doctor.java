@@ -118,6 +118,10 @@ public final class Doctor {
             all.addAll(modules(cluster));
             all.addAll(data(cluster));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
+            repairs.recipe(cluster)
+                    .flatMap(recipe -> VersionDoctor.finding(
+                            cluster, recipe, view(cluster), state.get().releasesOf(cluster.recipe())))
+                    .ifPresent(all::add);
         }
         // A rollout that waits must not hide a node that should serve and is down.
         if (active.filter(r -> r.status().waitsSince().isEmpty() && !blockedBeforeTurn(r))
