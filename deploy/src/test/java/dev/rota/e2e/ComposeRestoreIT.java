@@ -32,8 +32,7 @@ class ComposeRestoreIT {
             site.sh("begin_failing_upgrade");
             site.awaitOn(FIRST, "[ -e /srv/paused ]");
             site.sh("systemctl kill --signal KILL --kill-whom all rota-agent; rm /srv/pause");
-            site.rota("rollouts watch tv", HELD);
-            site.retry("tv", ENDED_BADLY);
+            site.rota("rollouts watch tv", ENDED_BADLY);
             assertRestored(site);
         }
     }
