@@ -22,6 +22,7 @@ public enum RefusalCode {
     DATA_HALF_CHANGED,
     DATA_LOST,
     DATA_UNFIT,
+    DATA_UNKNOWN,
     DOWNGRADE,
     DRIFT,
     ENDED,

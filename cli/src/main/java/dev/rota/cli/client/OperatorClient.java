@@ -140,7 +140,10 @@ public final class OperatorClient implements AutoCloseable {
         if (request.getRestored()) {
             OptionSupport.requireDataRecord("--restored", coordinators());
         }
-        return call(stub -> stub.acceptNodes(request));
+        if (!request.getData().isEmpty() || request.getFinalized()) {
+            OptionSupport.requireLevel("--data", OptionSupport.OBSERVED_DATA_LEVEL, coordinators());
+        }
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.acceptNodes(request));
     }
 
     public CoordinatorList coordinators() {

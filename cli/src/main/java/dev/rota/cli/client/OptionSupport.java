@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 final class OptionSupport {
     private static final int FEATURE_LEVEL = 7;
     private static final int DATA_RECORD_LEVEL = 8;
+    static final int OBSERVED_DATA_LEVEL = 9;
 
     private OptionSupport() {}
 
@@ -37,11 +38,15 @@ final class OptionSupport {
 
     /** Refuses an option of the data record unless the leader knows it. The leader itself checks the committed level. */
     static void requireDataRecord(String option, CoordinatorList list) {
-        if (list.getFeatureLevel() < DATA_RECORD_LEVEL
+        requireLevel(option, DATA_RECORD_LEVEL, list);
+    }
+
+    static void requireLevel(String option, int level, CoordinatorList list) {
+        if (list.getFeatureLevel() < level
                 && list.getCoordinatorsList().stream()
-                        .noneMatch(c -> c.getName().equals(list.getLeaderName())
-                                && c.getSupportedFeatureLevel() >= DATA_RECORD_LEVEL)) {
-            throw unsupported(option, DATA_RECORD_LEVEL);
+                        .noneMatch(c ->
+                                c.getName().equals(list.getLeaderName()) && c.getSupportedFeatureLevel() >= level)) {
+            throw unsupported(option, level);
         }
     }
 

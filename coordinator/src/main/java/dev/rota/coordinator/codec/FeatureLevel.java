@@ -32,6 +32,9 @@ public final class FeatureLevel {
     /** The first level that stores the steps which read a backup and save the current data before a restore. */
     public static final int GUARDED_RESTORES = 9;
 
+    /** The first level that stores what observations and operators say about the data. */
+    public static final int OBSERVED_DATA = 9;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = GUARDED_RESTORES;
 

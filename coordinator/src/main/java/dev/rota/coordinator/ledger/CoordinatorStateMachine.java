@@ -59,6 +59,9 @@ public final class CoordinatorStateMachine {
             recorded.putAll(e.nodes());
             CoordinatorState after =
                     s.with(e.inventory()).withClusterFacts(s.clusterFacts().withRecorded(recorded));
+            for (Map.Entry<String, ClusterData> data : e.data().entrySet()) {
+                after = DataRecords.with(after, data.getKey(), data.getValue());
+            }
             return accepted(e.restored() ? DataRecords.restored(after, e.nodes()) : after, "", "");
         }
 

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.calendar.GlobalPause;
 import dev.rota.coordinator.domain.calendar.Window;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
@@ -17,6 +18,7 @@ import dev.rota.coordinator.script.Script;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -94,11 +96,13 @@ public sealed interface Entry {
      * @param inventory the effective inventory
      * @param nodes by name; the records of other nodes are kept
      * @param restored an operator has restored their data; the journal stores only the effect
+     * @param data corrected records, by cluster
      */
-    record NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes, boolean restored)
+    record NodesRecorded(
+            Inventory inventory, SortedMap<String, RecordedNode> nodes, boolean restored, Map<String, ClusterData> data)
             implements Entry {
         public NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes) {
-            this(inventory, nodes, false);
+            this(inventory, nodes, false, Map.of());
         }
 
         public NodesRecorded {

@@ -32,7 +32,11 @@ public enum Finalization {
             return NONE;
         }
         if (FinalizeRules.done(r)) {
-            return DONE;
+            boolean undone = r.status().ended()
+                    && pending(s, r.plan().cluster())
+                            .filter(upgrade -> upgrade.hop().to().equals(r.hop().to()))
+                            .isPresent();
+            return undone ? PENDING : DONE;
         }
         if (!r.status().ended()) {
             return r.plan().first(r.hop(), Phase.FINALIZE).isPresent() && !FinalizeRules.withheld(r)

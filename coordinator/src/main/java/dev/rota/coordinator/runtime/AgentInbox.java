@@ -133,7 +133,7 @@ final class AgentInbox implements AgentEvents {
 
     @Override
     public void result(String node, StepResult r) {
-        nodes.seen(node);
+        nodes.reported(node, r);
         loop.execute(() -> {
             dispatcher.answered(node, r.getId());
             results.report(node, r);

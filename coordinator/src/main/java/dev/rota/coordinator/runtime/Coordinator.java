@@ -49,6 +49,7 @@ import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
+import dev.rota.coordinator.runtime.drift.DataMonitor;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.inventory.AgentRoster;
@@ -254,7 +255,10 @@ public final class Coordinator implements AutoCloseable {
                                 c, committed.get().active(c.name()).map(RolloutState::plan)))
                         .orElse(""),
                 config::inventory);
-        this.observer = new ClusterObserver(config, looks, checks, post);
+        DataMonitor data = new DataMonitor(state, config, revisions, agents, proposer, replica::featureLevel, clock);
+        ClusterObserver observer = new ClusterObserver(config, looks, checks, post, data);
+        this.observer = observer;
+        ticks.subscribe(() -> data.check(observer));
         this.rota = new RotaObserver(members, memberChanges, journal::term, agents, post, clock);
         Trigger reconcile = new Trigger();
         this.dispatcher = new Dispatcher(
@@ -448,7 +452,8 @@ public final class Coordinator implements AutoCloseable {
 
     /** Builds the command that accepts drift. */
     public DriftAcceptance newAcceptance() {
-        return new DriftAcceptance(state, config, agents, proposer, observer, preconditions, clock);
+        return new DriftAcceptance(
+                state, config, agents, proposer, observer, preconditions, replica::featureLevel, clock);
     }
 
     /** Builds the command that records manual repairs. */

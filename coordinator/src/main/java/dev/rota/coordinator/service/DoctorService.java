@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -187,9 +188,24 @@ public final class DoctorService {
                 throw usage("accepting drift requires a reason of 1 to " + MAX_REASON + " characters");
             }
             return gate.respond(
-                    acceptance.accept(q.getSubject(), q.getReason().strip(), q.getRestored(), by),
-                    cluster -> status.nodes(List.of(cluster)));
+                    acceptance.accept(q.getSubject(), q.getReason().strip(), statement(q), by),
+                    done -> status.nodes(List.of(done.cluster())).toBuilder()
+                            .addAllRecorded(done.recorded())
+                            .build());
         });
+    }
+
+    private static DriftAcceptance.Statement statement(AcceptNodesRequest q) throws Refusal {
+        boolean unchanged = q.getData().equals("unchanged");
+        Optional<Version> format = Version.tryParse(q.getData())
+                .filter(v -> Version.truncation(q.getData()).isEmpty());
+        if (!q.getData().isEmpty() && (q.getRestored() || (format.isEmpty() && !unchanged))) {
+            throw usage("--data takes a version or 'unchanged', and cannot be combined with --restored");
+        }
+        if (q.getFinalized() && format.isEmpty()) {
+            throw usage("--finalized needs --data VERSION");
+        }
+        return new DriftAcceptance.Statement(q.getRestored(), unchanged, format, q.getFinalized());
     }
 
     private RepairResult result(String cluster, Repairs.Outcome done, Diagnosis found) {

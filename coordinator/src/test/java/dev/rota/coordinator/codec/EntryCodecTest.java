@@ -323,7 +323,8 @@ class EntryCodecTest {
 
     @Test
     void aManualRestoreIsRefusedWhileTheDataRecordIsNotStored() {
-        Entry restored = new Entry.NodesRecorded(JournalState.empty().state().inventory(), new TreeMap<>(), true);
+        Entry restored =
+                new Entry.NodesRecorded(JournalState.empty().state().inventory(), new TreeMap<>(), true, Map.of());
 
         assertThat(JournalState.empty()
                         .decide(restored, CoordinatorStateMachine::apply)

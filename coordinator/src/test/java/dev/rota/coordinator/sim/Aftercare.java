@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Product.Node;
@@ -64,7 +65,7 @@ final class Aftercare {
         host.run(host.life(), () -> {
             var unused = host.coordinator()
                     .newAcceptance()
-                    .accept(world.plan().cluster(), "migrated manually", false, "ann");
+                    .accept(world.plan().cluster(), "migrated manually", DriftAcceptance.Statement.NONE, "ann");
         });
         pass(PAUSE_MS);
     }

@@ -14,10 +14,11 @@ import picocli.CommandLine.Parameters;
         name = "accept",
         header = "Accept the current state of nodes as the expected state.",
         description = "Record the nodes' current state and membership as expected. This clears the drift in status and"
-                + " nodes, and new plans start from this state. It also records that the data fits the running release,"
-                + " which Rota cannot check. Name the cluster to vouch for shared data. Requires the operator role.",
+                + " nodes, and new plans start from this state. It says nothing about a migration: use --data or"
+                + " --restored for that, and name the cluster if its nodes share the data. Requires the operator role.",
         footer = {
             "  rota nodes accept n2 --restored --reason 'from a disk image'",
+            "  rota nodes accept chat --data 2.0 --reason 'migrated manually'",
             "  rota nodes accept chat --reason 'new recipe on all nodes'"
         })
 public final class AcceptCommand extends RemoteCommand {
@@ -33,6 +34,15 @@ public final class AcceptCommand extends RemoteCommand {
                     + " migrate it again.")
     boolean restored;
 
+    @Option(
+            names = "--data",
+            paramLabel = "VERSION",
+            description = "The release whose format the data has, or 'unchanged' if it is as Rota recorded it.")
+    String data = "";
+
+    @Option(names = "--finalized", description = "With --data: the finalize phase of that release has run.")
+    boolean finalized;
+
     @Override
     protected ExitCode run(OperatorClient client) {
         return context()
@@ -42,6 +52,8 @@ public final class AcceptCommand extends RemoteCommand {
                                 .setSubject(subject)
                                 .setReason(reason)
                                 .setRestored(restored)
+                                .setData(data)
+                                .setFinalized(finalized)
                                 .build()),
                         NodesView::text);
     }

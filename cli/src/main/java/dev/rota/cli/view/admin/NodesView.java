@@ -51,6 +51,10 @@ public final class NodesView {
         nodes.getNodesList()
                 .forEach(
                         node -> problems(node, page).forEach(problem -> text.field(node.getName(), problem, Tone.BAD)));
+        if (nodes.getRecordedCount() > 0) {
+            text.heading("Recorded");
+            nodes.getRecordedList().forEach(text::item);
+        }
         return text.toString();
     }
 

@@ -2,6 +2,7 @@ package dev.rota.coordinator.codec.domain;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.Contradiction;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.data.RecordedBackup;
 import dev.rota.coordinator.domain.plan.RollbackSource;
@@ -30,7 +31,8 @@ public final class ClusterDataCodec {
         ClusterDataRecord.Builder b = ClusterDataRecord.newBuilder()
                 .setCluster(cluster)
                 .setAtUs(TimeCodec.micros(data.at()))
-                .addAllNeeded(data.needed());
+                .addAllNeeded(data.needed())
+                .putAllHistories(data.histories());
         data.target()
                 .ifPresent(t ->
                         b.setTarget(t.version().text()).setTargetSoft(t.soft()).setTargetRollout(t.rollout()));
@@ -66,6 +68,7 @@ public final class ClusterDataCodec {
                         .setTarget(u.target().text())
                         .setRollout(u.rollout())
                         .setSoft(u.soft())));
+        state.contradiction().ifPresent(c -> b.setContradiction(c.kind().name()).setEvidence(c.evidence()));
         return b.build();
     }
 
@@ -101,8 +104,8 @@ public final class ClusterDataCodec {
                 version(r.getTarget()).map(v -> new ClusterData.Target(v, r.getTargetSoft(), r.getTargetRollout())),
                 Optional.of(r.getFinalize())
                         .filter(f -> r.hasFinalize())
-                        .map(f ->
-                                new ClusterData.Finalize(f.getRollout(), Version.parse(f.getVersion()), f.getDone())));
+                        .map(f -> new ClusterData.Finalize(f.getRollout(), Version.parse(f.getVersion()), f.getDone())),
+                new TreeMap<>(r.getHistoriesMap()));
     }
 
     private static DataState decode(DataStateRecord r) {
@@ -116,7 +119,10 @@ public final class ClusterDataCodec {
                                 Version.parse(u.getSource()),
                                 Version.parse(u.getTarget()),
                                 u.getRollout(),
-                                u.getSoft())));
+                                u.getSoft())),
+                Optional.of(r.getContradiction())
+                        .filter(kind -> !kind.isEmpty())
+                        .map(kind -> new Contradiction(Contradiction.Kind.valueOf(kind), r.getEvidence())));
     }
 
     private static String text(Optional<Version> version) {

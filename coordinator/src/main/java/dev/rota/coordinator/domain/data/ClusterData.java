@@ -16,12 +16,13 @@ import java.util.stream.Stream;
  * What step results prove about a cluster's data. It does not depend on the recipe: every change is recorded both for its node and for the
  * shared store, and {@link DataFit} decides which of the two counts. What is missing is unknown.
  *
- * @param at when the last recorded rollout ended
+ * @param at when it last changed
  * @param installed the release that each node was left with
  * @param backups oldest first
  * @param needed the rollouts whose backups and history the next rollback may need, oldest first
  * @param target of the last upgrade
  * @param finalization of the newest release that needs one
+ * @param histories by node, the last difference between its agent's history and the journal, so that each counts only once
  */
 public record ClusterData(
         Instant at,
@@ -31,7 +32,8 @@ public record ClusterData(
         List<RecordedBackup> backups,
         List<String> needed,
         Optional<Target> target,
-        Optional<Finalize> finalization) {
+        Optional<Finalize> finalization,
+        SortedMap<String, String> histories) {
     /** The record of a cluster that Rota has not changed. */
     public static final ClusterData UNKNOWN = new ClusterData(
             Instant.EPOCH,
@@ -41,13 +43,15 @@ public record ClusterData(
             List.of(),
             List.of(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            new TreeMap<>());
 
     public ClusterData {
         installed = Collections.unmodifiableSortedMap(new TreeMap<>(installed));
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         backups = List.copyOf(backups);
         needed = List.copyOf(needed);
+        histories = Collections.unmodifiableSortedMap(new TreeMap<>(histories));
     }
 
     /** The target release of an upgrade, and whether it may run alongside the previous release. */
@@ -98,7 +102,7 @@ public record ClusterData(
         states.remove(node);
         List<RecordedBackup> left =
                 backups.stream().filter(b -> !b.node().equals(node)).toList();
-        return new ClusterData(at, releases, states, shared, left, needed, target, finalization);
+        return new ClusterData(at, releases, states, shared, left, needed, target, finalization, histories);
     }
 
     /** Merges in the releases that nodes were observed to run. */
@@ -107,24 +111,32 @@ public record ClusterData(
         SortedMap<String, DataState> states = new TreeMap<>(nodes);
         releases.putAll(running);
         running.forEach((node, release) -> states.put(
-                node, observed(node(node).or(() -> Optional.of(DataState.copied(release, nodes.values()))), release)));
+                node,
+                observed(
+                        node(node).or(() -> Optional.of(DataState.copied(release, nodes.values()))),
+                        release,
+                        !release.equals(installed.get(node)))));
         Optional<DataState> common = running.values().stream()
                 .max(Comparator.naturalOrder())
                 .filter(newest -> shared.isEmpty() || running.values().stream().allMatch(newest::equals))
-                .map(newest -> observed(shared, newest))
+                .map(newest -> observed(shared, newest, !installed.containsValue(newest)))
                 .or(() -> shared);
-        return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
+        return new ClusterData(at, releases, states, common, backups, needed, target, finalization, histories);
     }
 
-    /** A running release newer than Rota's last target was installed manually, including its migration. */
-    private DataState observed(Optional<DataState> state, Version running) {
-        boolean byHand = target.filter(t -> t.version().compareTo(running) >= 0).isEmpty();
+    /**
+     * Below feature level 9, no survey has recorded a manual upgrade. A running release that is newer than Rota's last target is then taken
+     * to include its migration.
+     */
+    private DataState observed(Optional<DataState> state, Version running, boolean unrecorded) {
+        boolean byHand = unrecorded
+                && target.filter(t -> t.version().compareTo(running) >= 0).isEmpty();
         return state.map(s -> byHand && running.compareTo(s.version()) > 0 ? s.at(running) : s)
                 .orElseGet(() -> DataState.of(running));
     }
 
     /**
-     * Records an operator's confirmation that these nodes run these releases on sound data.
+     * Reads an acceptance from below feature level 9, which confirmed that these nodes run these releases on sound data.
      *
      * @param all whether these are all the cluster's nodes; a subset does not confirm the shared store
      */
@@ -142,7 +154,7 @@ public record ClusterData(
             common = common.map(state ->
                     (all || uniform) && !state.toleratedBy(release) ? accepted(state, release, uniform, true) : state);
         }
-        return new ClusterData(at, releases, states, common, backups, needed, target, finalization);
+        return new ClusterData(at, releases, states, common, backups, needed, target, finalization, histories);
     }
 
     /** Records that an operator has restored data in the format of the running releases. */
@@ -151,7 +163,7 @@ public record ClusterData(
         running.forEach((node, release) -> states.put(node, DataState.of(release)));
         Optional<DataState> common =
                 all ? running.values().stream().max(Comparator.naturalOrder()).map(DataState::of) : shared;
-        return new ClusterData(at, installed, states, common, backups, needed, target, finalization);
+        return new ClusterData(at, installed, states, common, backups, needed, target, finalization, histories);
     }
 
     /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release tolerates. */

@@ -18,6 +18,8 @@ public record DataFit(Recipe recipe) {
 
     /** What is wrong with the data. */
     public enum Problem {
+        /** An observation contradicts the record. */
+        UNKNOWN,
         /** A change was begun and not finished. */
         UNFINISHED,
         /** A newer release has changed it irreversibly. */
@@ -73,8 +75,20 @@ public record DataFit(Recipe recipe) {
                         state -> misfit("the data of " + node, state, release, migrates() && !migratesOnce())));
     }
 
-    private boolean migrates() {
+    public boolean migrates() {
         return recipe.phases().containsKey(Phase.MIGRATE);
+    }
+
+    public boolean finalizes() {
+        return recipe.phases().containsKey(Phase.FINALIZE);
+    }
+
+    /** Whether the recipe lets two releases run together. */
+    public boolean mixes(Version one, Version other) {
+        return one.equals(other)
+                || (one.sameSeries(other, recipe.seriesParts())
+                        ? recipe.procedure().softUpdate()
+                        : recipe.procedure().softUpgrade());
     }
 
     /**
@@ -95,6 +109,9 @@ public record DataFit(Recipe recipe) {
                         problem,
                         state,
                         switch (problem) {
+                            case UNKNOWN ->
+                                store + " is unknown: Rota recorded " + state.describe() + ", but "
+                                        + state.contradiction().orElseThrow().evidence();
                             case UNFINISHED ->
                                 unfinished(store, state.unfinished().orElseThrow());
                             case TOO_NEW ->
@@ -107,6 +124,9 @@ public record DataFit(Recipe recipe) {
 
     /** An old release may run on half-migrated data only if it already did so during a soft hop. */
     static Optional<Problem> problem(DataState state, Version release, boolean migrates, boolean shared) {
+        if (state.contradiction().isPresent()) {
+            return Optional.of(Problem.UNKNOWN);
+        }
         boolean unfinished = state.unfinished()
                 .filter(u -> switch (u.change()) {
                     case MIGRATION -> migrates && !(shared && state.toleratedBy(release));

@@ -11,8 +11,17 @@ import java.util.Optional;
  * @param version the release whose format the data has
  * @param floor no older release can use the data; empty if no irreversible change is known
  * @param unfinished a change that may have begun and is not known to have ended
+ * @param contradiction if present, the store is unknown, and the other values say only what was recorded before
  */
-public record DataState(Version version, Optional<Version> floor, Optional<Unfinished> unfinished) {
+public record DataState(
+        Version version,
+        Optional<Version> floor,
+        Optional<Unfinished> unfinished,
+        Optional<Contradiction> contradiction) {
+    public DataState(Version version, Optional<Version> floor, Optional<Unfinished> unfinished) {
+        this(version, floor, unfinished, Optional.empty());
+    }
+
     /** A change of data. The names are stored in the journal. */
     public enum Change {
         /** The phase {@code migrate} of an upgrade. */
@@ -46,25 +55,51 @@ public record DataState(Version version, Optional<Version> floor, Optional<Unfin
         return new DataState(release, floor, Optional.empty());
     }
 
+    /** Makes the store unknown. Of two contradictions, the one that leaves more open is kept. */
+    public DataState contradicted(Contradiction seen) {
+        return new DataState(
+                version,
+                floor,
+                unfinished,
+                contradiction.filter(c -> c.kind().compareTo(seen.kind()) > 0).or(() -> Optional.of(seen)));
+    }
+
+    /** Records that the state is right after all. */
+    DataState confirmed() {
+        return new DataState(version, floor, unfinished);
+    }
+
+    /** What is recorded, for an operator. */
+    public String describe() {
+        return "the format of " + version
+                + unfinished
+                        .map(u -> ", with an unfinished "
+                                + (u.change() == Change.RESTORE ? "restore" : "change to " + u.target()))
+                        .orElse("");
+    }
+
     /** Marks a change as started. */
     public DataState begun(Unfinished change) {
-        return new DataState(version, floor, Optional.of(change));
+        return new DataState(version, floor, Optional.of(change), contradiction);
     }
 
     /** Records a completed migration. The floor stays in place. */
     public DataState migrated(Version release) {
-        return new DataState(release, floor, Optional.empty());
+        return new DataState(release, floor, Optional.empty(), contradiction);
     }
 
     /** Records that a release is known to use the data. */
     public DataState at(Version release) {
-        return new DataState(release, floor.filter(f -> f.compareTo(release) <= 0), Optional.empty());
+        return new DataState(release, floor.filter(f -> f.compareTo(release) <= 0), Optional.empty(), contradiction);
     }
 
     /** Records a change that older releases cannot read. */
     public DataState withFloor(Version release) {
         return new DataState(
-                version, floor.filter(f -> f.compareTo(release) > 0).or(() -> Optional.of(release)), unfinished);
+                version,
+                floor.filter(f -> f.compareTo(release) > 0).or(() -> Optional.of(release)),
+                unfinished,
+                contradiction);
     }
 
     /** Whether the migration to a release has completed, and nothing has begun to repeat or undo it. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Suggests recovery commands for data on which a release must not run. */
 public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, ClusterData data) {
@@ -33,7 +34,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 : seen.flatMap(NodeObservation::survey)
                         .flatMap(Survey::installed)
                         .or(() -> Optional.ofNullable(data.installed().get(node)))
-                        .flatMap(release -> startRefusal(node, release));
+                        .flatMap(release -> startRefusal(node, release, view));
     }
 
     /** A half-migrated shared store, even if the nodes can use it. */
@@ -44,8 +45,35 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
     }
 
     /** Why a node must not start the release that it has installed. */
-    public Optional<Refused> startRefusal(String node, Version release) {
-        return misfit(node, release, "").or(() -> leftBehind(node, release));
+    public Optional<Refused> startRefusal(String node, Version release, Map<String, NodeObservation> view) {
+        return misfit(node, release, "")
+                .or(() -> leftBehind(node, release))
+                .or(() -> cannotMix(node, release, view.values().stream().flatMap(o -> o.version().stream())));
+    }
+
+    public DataQuestions questions() {
+        return new DataQuestions(cluster, nodes, new DataFit(recipe), data);
+    }
+
+    /** A stopped node must not start beside releases for which the recipe demands a full stop, unless a soft upgrade was cleared. */
+    Optional<Refused> cannotMix(String node, Version release, Stream<Version> running) {
+        return running.filter(other -> recipe.clustered() && !new DataFit(recipe).mixes(release, other))
+                .filter(other -> data.target()
+                        .filter(t -> t.soft() && List.of(release, other).contains(t.version()))
+                        .isEmpty())
+                .findFirst()
+                .map(other -> new Refused(
+                        RefusalCode.MIXED_VERSIONS,
+                        node + " has " + release + ", which must not run beside " + other
+                                + (upgradesStoppedNodes()
+                                        ? "; to upgrade all nodes, run 'rota upgrade " + cluster + " --to "
+                                                + (other.compareTo(release) > 0 ? other : release) + selection() + "'"
+                                        : "")
+                                + rollback(true).map(way -> "; " + way).orElse("") + "; " + reinstall(node, other)));
+    }
+
+    private static String reinstall(String node, Version release) {
+        return "if the release of " + node + " was changed by mistake, install " + release + " there manually";
     }
 
     private Optional<Refused> misfit(String node, Version release, String options) {
@@ -89,6 +117,9 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
 
     /** A node that runs on unfit data needs {@code options}: a soft upgrade would count it as upgraded. */
     private Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed, String options) {
+        if (misfit.problem() == DataFit.Problem.UNKNOWN) {
+            return questions().about(misfit, node).refusal();
+        }
         DataState state = misfit.state();
         List<String> ways = new ArrayList<>();
         boolean reverting = state.awaits(DataState.Change.RESTORE) || state.awaits(DataState.Change.REVERT);
@@ -106,9 +137,11 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
             ways.add("if the other nodes serve all the data, set " + node + " up like them and run 'rota nodes replace "
                     + node + "'");
         }
-        boolean tolerated = new DataFit(recipe).sharesData() && state.toleratedBy(release);
-        ways.add("if you repair the data yourself, start the product and run 'rota nodes accept " + cluster
-                + (tolerated ? " --restored" : "") + " --reason TEXT'");
+        if (installed && state.unfinished().isEmpty()) {
+            ways.add(reinstall(node, state.version()));
+        }
+        ways.add("if you repair the data yourself, start the product and run 'rota nodes accept "
+                + (new DataFit(recipe).sharesData() ? cluster : node) + " --data " + release + " --reason TEXT'");
         return new Refused(
                 misfit.problem() == DataFit.Problem.UNFINISHED ? RefusalCode.DATA_HALF_CHANGED : RefusalCode.DATA_UNFIT,
                 misfit.sentence() + "; " + String.join("; ", ways));

@@ -68,7 +68,7 @@ public final class DataEffects {
     }
 
     /** A repair may only guess the release of a stopped member. */
-    private static SortedMap<String, Version> running(Plan plan) {
+    static SortedMap<String, Version> running(Plan plan) {
         SortedMap<String, Version> running = new TreeMap<>();
         if (!plan.operation().onlyCompensates() && plan.operation().operatesProduct()) {
             plan.members().stream()
@@ -134,7 +134,7 @@ public final class DataEffects {
         }
         Collections.reverse(kept);
         return new ClusterData(
-                at,
+                at.isAfter(before.at()) ? at : before.at(),
                 installed,
                 nodes,
                 shared,
@@ -144,7 +144,8 @@ public final class DataEffects {
                         ? Optional.of(new ClusterData.Target(
                                 plan.to(), plan.hops().stream().allMatch(hop -> hop.mode() == Mode.SOFT), rollout))
                         : before.target(),
-                finalization);
+                finalization,
+                before.histories());
     }
 
     private HopEffects hop(int batch) {
@@ -238,10 +239,7 @@ public final class DataEffects {
                         s -> s.unfinished().isEmpty() ? s.begun(unfinished(DataState.Change.CATCH_UP, release)) : s);
             } else if (!forward && done) {
                 nodes.computeIfPresent(
-                        node,
-                        (n, s) -> s.awaits(DataState.Change.CATCH_UP)
-                                ? new DataState(s.version(), s.floor(), Optional.empty())
-                                : s);
+                        node, (n, s) -> s.awaits(DataState.Change.CATCH_UP) ? s.migrated(s.version()) : s);
             }
             finalization = finalization.filter(f -> f.version().compareTo(release) <= 0
                     || Stream.concat(

@@ -9,11 +9,14 @@ import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.Planner;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -58,6 +61,8 @@ public final class DataRules {
             return advisesStart
                     ? new DataAdvice(in.cluster().name(), in.cluster().nodeNames(), in.recipe(), in.data())
                             .current(in.observations())
+                            .filter(r ->
+                                    !(RefusalCode.OUTAGE.matches(code) && RefusalCode.DATA_UNKNOWN.matches(r.code())))
                             .<PlanResult>map(refused -> refused)
                             .orElse(result)
                     : result;
@@ -97,16 +102,35 @@ public final class DataRules {
         boolean upgrades =
                 plan.operation() instanceof Operation.Upgrade && hop.to().compareTo(hop.from()) > 0;
         if (phase == Phase.MIGRATE && upgrades) {
-            return migration(hop, node);
+            return unknown(hop, node).or(() -> migration(hop, node));
+        }
+        if (phase == Phase.MIGRATE || phase == Phase.FINALIZE) {
+            return (phase == Phase.FINALIZE ? advice.nodes() : List.of(node))
+                    .stream().flatMap(user -> unknown(hop, user).stream()).findFirst();
         }
         if (phase != Phase.START) {
+            return Optional.empty();
+        }
+        boolean stopped = plan.basis().containsKey(PlanBasis.stopped(node));
+        if (plan.operation().restartsInPlace() && !stopped && unknown(hop, node).isPresent()) {
+            // The same release already runs on this data, whatever it is.
             return Optional.empty();
         }
 
         return fit.misfit(effects.shared(), effects.own(node), node, hop.to())
                 .map(misfit ->
                         advice.refusal(misfit, node, hop.to(), plan.operation().restartsInPlace()))
-                .or(() -> plan.operation().restartsInPlace() ? advice.leftBehind(node, hop.to()) : Optional.empty());
+                .or(() -> plan.operation().restartsInPlace() ? advice.leftBehind(node, hop.to()) : Optional.empty())
+                .or(() -> plan.operation().restartsInPlace() && stopped
+                        ? advice.cannotMix(node, hop.to(), DataEffects.running(plan).values().stream())
+                        : Optional.empty());
+    }
+
+    private Optional<Refused> unknown(PlannedHop hop, String node) {
+        Predicate<DataState> contradicted = s -> s.contradiction().isPresent();
+        return fit.misfit(
+                        effects.shared().filter(contradicted), effects.own(node).filter(contradicted), node, hop.to())
+                .map(misfit -> advice.refusal(misfit, node, hop.to(), false));
     }
 
     /** A migration must start from the data of the hop's source release, or resume a failed migration to the hop's target. */

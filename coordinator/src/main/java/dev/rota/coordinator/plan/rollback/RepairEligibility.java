@@ -1,16 +1,18 @@
 package dev.rota.coordinator.plan.rollback;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner.Inputs;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -27,15 +29,20 @@ final class RepairEligibility {
         if (o == null) {
             return Optional.of("the agent of " + node + " does not answer: start it first");
         }
+        boolean left = out.stream().anyMatch(c -> c.phase() == Phase.LEAVE);
         DataAdvice advice = new DataAdvice(in.cluster().name(), in.cluster().nodeNames(), in.recipe(), in.data());
         Optional<String> unfit = (o.version().isPresent()
                         ? advice.current(node, in.observations())
-                        : installed(in, node, o).flatMap(release -> advice.startRefusal(node, release)))
-                .map(Refused::sentence);
+                        : installed(in, node, o)
+                                .flatMap(release ->
+                                        advice.startRefusal(node, release, left ? Map.of() : in.observations())))
+                .map(r -> RefusalCode.DATA_UNKNOWN.matches(r.code())
+                        ? "first say what happened to the data (DATA_UNKNOWN)"
+                        : r.sentence());
         if (unfit.isPresent()) {
             return unfit;
         }
-        boolean left = out.stream().anyMatch(c -> c.phase() == Phase.LEAVE);
+
         if (o.version().isEmpty()) {
             Optional<String> obstacle = left
                     ? Optional.of("rule 4: " + node
@@ -189,8 +196,9 @@ final class RepairEligibility {
 
     /** The release that is installed on a node whose product does not run. */
     static Optional<Version> installed(Inputs in, String node, NodeObservation o) {
-        return Release.from(o.artifactSha256(), in.releases())
-                .map(Release::version)
+        return o.survey()
+                .flatMap(Survey::installed)
+                .or(() -> Release.from(o.artifactSha256(), in.releases()).map(Release::version))
                 .or(() -> Optional.ofNullable(in.untouched().get(node)))
                 .or(() -> Optional.ofNullable(in.installed().get(node))
                         .filter(v -> o.artifactSha256().isEmpty()));

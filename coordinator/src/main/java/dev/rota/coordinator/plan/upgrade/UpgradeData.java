@@ -31,13 +31,12 @@ final class UpgradeData {
         this.data = in.data().observed(running);
     }
 
-    /** The release to upgrade a node from. A stopped node whose migration is missing counts as not upgraded, whatever it has installed. */
+    /** The release to upgrade a node from. A node whose migration is missing counts as not upgraded, whatever it has installed. */
     Version version(Inventory.Node n) {
         Version installed = in.version(n);
         return fit.misfit(data, n.name(), installed)
-                .filter(misfit ->
-                        !Objects.requireNonNull(in.observations().get(n.name())).answers()
-                                && misfit.problem() != DataFit.Problem.TOO_NEW)
+                .filter(misfit -> misfit.problem() == DataFit.Problem.NOT_MIGRATED
+                        || misfit.problem() == DataFit.Problem.UNFINISHED)
                 .map(DataFit.Misfit::state)
                 .map(state ->
                         state.unfinished().map(DataState.Unfinished::source).orElse(state.version()))

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Takes fresh observations for operator requests. Thread-safe; the futures complete on the loop. */
 public final class ClusterObserver {
@@ -21,16 +22,25 @@ public final class ClusterObserver {
     private final ObservationRounds looks;
     private final LoopChecks checks;
     private final Executor loop;
+    private final Recorder recorder;
 
-    public ClusterObserver(ClusterConfig config, ObservationRounds looks, LoopChecks checks, Executor loop) {
+    public ClusterObserver(
+            ClusterConfig config, ObservationRounds looks, LoopChecks checks, Executor loop, Recorder recorder) {
         this.config = config;
         this.looks = looks;
         this.checks = checks;
         this.loop = loop;
+        this.recorder = recorder;
     }
 
     /** What the nodes report, and the error of the external probe if it fails. */
     public record Report(SortedMap<String, NodeObservation> nodes, Optional<String> probeFailure) {}
+
+    /** Stores what a survey shows before its caller acts on it. */
+    public interface Recorder {
+        /** Returns what to do with the report. */
+        Function<Report, CompletableFuture<Report>> surveyBegins(String cluster);
+    }
 
     /** Observes nodes; those that do not answer in time are absent. */
     public CompletableFuture<SortedMap<String, NodeObservation>> observe(List<String> nodes) {
@@ -49,7 +59,10 @@ public final class ClusterObserver {
         CompletableFuture<Report> result = new CompletableFuture<>();
         Consumer<Optional<String>> survey = failure ->
                 looks.survey(cluster.nodeNames(), also, nodes -> result.complete(new Report(nodes, failure)));
-        return CompletableFuture.runAsync(() -> probe(cluster, survey), loop).thenCompose(started -> result);
+        var record = recorder.surveyBegins(cluster.name());
+        return CompletableFuture.runAsync(() -> probe(cluster, survey), loop)
+                .thenCompose(started -> result)
+                .thenCompose(record);
     }
 
     /** Tries a plan's metric gates and returns the warnings; see {@link MetricQueries#trial}. A plan whose gates have changed is stale, and is not tried. */

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.wire.agent.v1.StepHistory;
+import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepProgress;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.immutables.value.Value;
  * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
  * @param staleModules modules whose files have changed while the old code may still be running
  * @param history what the agent had run when it last connected; empty if it has not connected to this process
+ * @param historyAt when it reported that; empty once it has run another step
  * @param progress the latest progress message, while it reports a transfer or a wait
  */
 @Value.Builder
@@ -29,6 +31,7 @@ public record LiveNode(
         Optional<NodeObservation> observation,
         List<String> staleModules,
         Optional<StepHistory> history,
+        Optional<Instant> historyAt,
         Optional<StepProgress> progress)
         implements WithLiveNode {
     public LiveNode {
@@ -47,6 +50,7 @@ public record LiveNode(
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -61,11 +65,19 @@ public record LiveNode(
                 observation,
                 staleModules,
                 history,
+                Optional.of(now),
                 Optional.empty());
     }
 
     LiveNode reported(StepHistory steps) {
         return withHistory(Optional.of(steps));
+    }
+
+    LiveNode ran(StepId step) {
+        boolean listed = history.stream()
+                .flatMap(h -> h.getStepsList().stream())
+                .anyMatch(s -> s.getId().equals(step));
+        return listed ? this : withHistoryAt(Optional.empty());
     }
 
     LiveNode disconnected() {

@@ -8,7 +8,9 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepProgress;
+import dev.rota.wire.agent.v1.StepResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -107,6 +109,14 @@ public final class LiveNodes {
     /** Updates the time of the agent's last message. */
     public void seen(String node) {
         nodes.computeIfPresent(node, (k, old) -> old.seen(clock.now()));
+    }
+
+    /** Notes that the agent has sent a result. */
+    public void reported(String node, StepResult result) {
+        seen(node);
+        if (result.getOutcome() != StepOutcome.STEP_OUTCOME_REFUSED) {
+            nodes.computeIfPresent(node, (k, old) -> old.ran(result.getId()));
+        }
     }
 
     /** Records the transfer or the wait in a progress message, or its end. Returns whether there is or was one. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.dispatch;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.wire.agent.v1.StepHistory;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.function.Function;
  * stays explained. Confined to the event loop.
  */
 final class CheckedHistories {
-    private record Checked(String rolloutId, Optional<StepHistory> history) {}
+    private record Checked(String rolloutId, Optional<StepHistory> history, Optional<Instant> reported) {}
 
     private final Map<String, Checked> byNode = new HashMap<>();
 
@@ -24,14 +25,15 @@ final class CheckedHistories {
         SortedMap<String, LiveNode> unchecked = new TreeMap<>();
         for (String name : rollout.nodes().keySet()) {
             LiveNode node = nodes.apply(name);
-            if (!new Checked(rollout.id(), node.history()).equals(byNode.get(name))) {
+            if (!new Checked(rollout.id(), node.history(), node.historyAt()).equals(byNode.get(name))) {
                 unchecked.put(name, node);
             }
         }
         Optional<String> conflict =
                 RestoreCheck.evidence(rollout, unchecked.keySet(), n -> unchecked.getOrDefault(n, LiveNode.unknown()));
         if (conflict.isEmpty()) {
-            unchecked.forEach((name, node) -> byNode.put(name, new Checked(rollout.id(), node.history())));
+            unchecked.forEach(
+                    (name, node) -> byNode.put(name, new Checked(rollout.id(), node.history(), node.historyAt())));
         }
         return conflict;
     }

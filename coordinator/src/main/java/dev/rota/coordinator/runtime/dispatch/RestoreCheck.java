@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Detects that the agents have run steps which an active rollout does not know, as happens when the journal is restored from a backup.
- * Such a rollout describes a cluster that has changed since. It may start no more steps, and can only be aborted.
+ * Detects that the agents have run steps which an active rollout does not know, as happens when the journal is restored from a backup,
+ * or that a machine has gone back to a time before its steps. Such a rollout describes a cluster that has changed since. It may start no more steps, and can only be aborted.
  */
 public final class RestoreCheck {
     static final String CODE = StepCode.STEP_CONFLICT.name();
@@ -84,11 +84,16 @@ public final class RestoreCheck {
                             + ", which is not in the journal");
                 }
             }
+            Optional<StepKey> forgotten =
+                    new HistoryComparison(node, nodes.apply(node), List.of(rollout)).forgotten(Instant.MIN);
+            if (forgotten.isPresent()) {
+                return Optional.of(HistoryComparison.wentBack(node, forgotten.get()));
+            }
         }
         return Optional.empty();
     }
 
-    private static boolean isMissing(RolloutState rollout, AcceptedStep step) {
+    static boolean isMissing(RolloutState rollout, AcceptedStep step) {
         String id = step.getId().getRolloutId();
         if (!id.equals(rollout.id())) {
             // Another cluster's patch also sends steps to the agents on its hosts, under the name of its own node.
@@ -126,9 +131,13 @@ public final class RestoreCheck {
     }
 
     private static String message(RolloutState rollout, String evidence) {
+        boolean machine = evidence.startsWith("the machine");
         return evidence
-                + ". The coordinator was probably restored from a backup, so this rollout starts no more steps. To finish the"
-                + " restore, run 'rota rollouts abort " + rollout.id() + "', check the nodes with 'rota doctor "
+                + (machine
+                        ? ". It was probably returned to a snapshot"
+                        : ". The coordinator was probably restored from a backup")
+                + ", so this rollout starts no more steps. To " + (machine ? "go on" : "finish the restore")
+                + ", run 'rota rollouts abort " + rollout.id() + "', check the nodes with 'rota doctor "
                 + rollout.plan().cluster() + "' and make a new plan";
     }
 }

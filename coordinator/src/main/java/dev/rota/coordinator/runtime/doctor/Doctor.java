@@ -96,8 +96,20 @@ public final class Doctor {
 
     /** The findings for a cluster. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
-        List<Finding> all = new ArrayList<>(
-                leftOver(cluster.name(), state.get().clusterFacts().leftOver(cluster.name())));
+        List<Finding> all = new ArrayList<>();
+        advice(cluster).stream()
+                .flatMap(advice -> advice.questions().open().stream())
+                .forEach(q -> all.add(new Finding(
+                        "",
+                        cluster.name(),
+                        q.subject().equals(cluster.name()) ? "" : q.subject(),
+                        RefusalCode.DATA_UNKNOWN.name(),
+                        q.problem(),
+                        Optional.empty(),
+                        "",
+                        false,
+                        q.answers())));
+        all.addAll(leftOver(cluster.name(), state.get().clusterFacts().leftOver(cluster.name())));
         for (String n : cluster.nodeNames()) {
             Optional.ofNullable(state.get().clusterFacts().recorded().get(n))
                     .filter(r -> !r.drift().isEmpty())
@@ -116,7 +128,7 @@ public final class Doctor {
         active.flatMap(this::waits).ifPresent(all::add);
         if (active.isEmpty()) {
             all.addAll(modules(cluster));
-            all.addAll(data(cluster));
+            advice(cluster).ifPresent(advice -> all.addAll(data(cluster, advice)));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
             repairs.recipe(cluster)
                     .flatMap(recipe -> VersionDoctor.finding(
@@ -155,14 +167,14 @@ public final class Doctor {
         return List.copyOf(all);
     }
 
+    private Optional<DataAdvice> advice(Inventory.Cluster cluster) {
+        return repairs.recipe(cluster)
+                .map(recipe -> new DataAdvice(
+                        cluster.name(), cluster.nodeNames(), recipe, DataRecords.of(state.get(), cluster.name())));
+    }
+
     /** Nodes whose release does not fit their data, unless a leftover already says so. */
-    private List<Finding> data(Inventory.Cluster cluster) {
-        Optional<Recipe> recipe = repairs.recipe(cluster);
-        if (recipe.isEmpty()) {
-            return List.of();
-        }
-        DataAdvice advice = new DataAdvice(
-                cluster.name(), cluster.nodeNames(), recipe.get(), DataRecords.of(state.get(), cluster.name()));
+    private List<Finding> data(Inventory.Cluster cluster, DataAdvice advice) {
         Map<String, NodeObservation> view = view(cluster);
         Set<String> leftOut = state.get().clusterFacts().leftOver(cluster.name()).stream()
                 .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
@@ -186,6 +198,7 @@ public final class Doctor {
                 .filter(node -> !leftOut.contains(node))
                 .flatMap(node -> advice
                         .current(node, view)
+                        .filter(unfit -> !RefusalCode.DATA_UNKNOWN.matches(unfit.code()))
                         .map(unfit -> new Finding(
                                 "",
                                 cluster.name(),

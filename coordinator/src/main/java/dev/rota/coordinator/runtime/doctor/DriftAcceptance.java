@@ -1,10 +1,17 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataReconciler;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
@@ -17,12 +24,15 @@ import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +46,7 @@ public final class DriftAcceptance {
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final PlanPreconditions preconditions;
+    private final IntSupplier featureLevel;
     private final Clock clock;
 
     public DriftAcceptance(
@@ -45,6 +56,7 @@ public final class DriftAcceptance {
             Proposer proposer,
             ClusterObserver observer,
             PlanPreconditions preconditions,
+            IntSupplier featureLevel,
             Clock clock) {
         this.state = state;
         this.config = config;
@@ -52,33 +64,65 @@ public final class DriftAcceptance {
         this.proposer = proposer;
         this.observer = observer;
         this.preconditions = preconditions;
+        this.featureLevel = featureLevel;
         this.clock = clock;
     }
+
+    /**
+     * What the operator says about the data; at most one of the first three.
+     *
+     * @param restored it has the format of the running release
+     * @param unchanged it is as recorded
+     */
+    public record Statement(boolean restored, boolean unchanged, Optional<Version> format, boolean finalized) {
+        public static final Statement NONE = new Statement(false, false, Optional.empty(), false);
+
+        /** Whether it holds without a running release to refer to. */
+        boolean explicit() {
+            return unchanged || format.isPresent();
+        }
+
+        String option() {
+            return restored
+                    ? "--restored"
+                    : "--data " + format.map(Version::text).orElse("unchanged") + (finalized ? " --finalized" : "");
+        }
+    }
+
+    /** The nodes' cluster, and sentences on what is now recorded. */
+    public record Accepted(Inventory.Cluster cluster, List<String> recorded) {}
 
     /**
      * Records what the nodes run now. A repeated request observes and records them again.
      *
      * @param subject a node, or a cluster for all its nodes
-     * @param restored whether the operator has restored their data
      */
-    public CompletableFuture<Inventory.Cluster> accept(String subject, String reason, boolean restored, String by) {
+    public CompletableFuture<Accepted> accept(String subject, String reason, Statement data, String by) {
         return proposer.prepare(Optional::empty, () -> {
             Optional<Inventory.Cluster> ofNode = config.inventory().clusterOf(subject);
             Inventory.Cluster cluster = ofNode.isPresent() ? ofNode.get() : cluster(subject);
             preconditions.notBusy(cluster.name());
             List<String> nodes = ofNode.isPresent() ? List.of(subject) : cluster.nodeNames();
-            if (restored && nodes.size() < cluster.nodes().size() && sharesData(cluster)) {
+            if (data.explicit() && !observesData()) {
+                throw Refusal.belowLevel(
+                        FeatureLevel.OBSERVED_DATA,
+                        featureLevel.getAsInt(),
+                        "--data",
+                        "upgrade and start every coordinator ('rota coordinators list')");
+            }
+            if ((data.restored() || data.explicit())
+                    && nodes.size() < cluster.nodes().size()
+                    && sharesData(cluster)) {
                 throw new Refusal(
                         Kind.USAGE,
                         "the nodes of " + cluster.name()
-                                + " share their data, so a restore affects all of them; run 'rota nodes accept "
-                                + cluster.name() + " --restored --reason TEXT'");
+                                + " share their data, so this concerns all of them; run 'rota nodes accept "
+                                + cluster.name() + " " + data.option() + " --reason TEXT'");
             }
-            return () -> observer.observe(nodes)
-                    .thenCompose(view -> proposer.submit(() -> {
+            return () -> observer.survey(cluster)
+                    .thenCompose(seen -> proposer.submit(() -> {
                         preconditions.notBusy(cluster.name());
-                        record(nodes, view, reason, restored, by);
-                        return cluster;
+                        return new Accepted(cluster, record(cluster, nodes, seen.nodes(), reason, data, by));
                     }));
         });
     }
@@ -99,14 +143,26 @@ public final class DriftAcceptance {
                         "there is no node or cluster '" + subject + "'; 'rota nodes' lists them"));
     }
 
-    private void record(
-            List<String> nodes, Map<String, NodeObservation> view, String reason, boolean restored, String by)
+    private boolean observesData() {
+        return featureLevel.getAsInt() >= FeatureLevel.OBSERVED_DATA;
+    }
+
+    private List<String> record(
+            Inventory.Cluster cluster,
+            List<String> nodes,
+            Map<String, NodeObservation> view,
+            String reason,
+            Statement data,
+            String by)
             throws Refusal {
         Instant now = clock.now();
         SortedMap<String, RecordedNode> recorded = new TreeMap<>();
         for (String n : nodes) {
             NodeObservation o = view.get(n);
             if (o == null || o.version().isEmpty()) {
+                if (data.explicit()) {
+                    continue;
+                }
                 throw new Refusal(
                         Kind.REFUSED,
                         o == null ? RefusalCode.NODE_SILENT : RefusalCode.VERSION_UNKNOWN,
@@ -117,7 +173,58 @@ public final class DriftAcceptance {
             }
             recorded.put(n, Drift.record(o, agents.node(n).recipeDigest(), now, by, reason));
         }
-        proposer.propose(new Entry.NodesRecorded(state.get().inventory(), recorded, restored));
+        Optional<Recipe> recipe = config.recipes().find(cluster.recipe());
+        Map<String, ClusterData> corrected = recipe.isPresent() && observesData()
+                ? Map.of(
+                        cluster.name(),
+                        declared(cluster, recipe.get(), nodes, view, data).result(now))
+                : Map.of();
+        proposer.propose(new Entry.NodesRecorded(
+                state.get().inventory(), recorded, data.restored() && corrected.isEmpty(), corrected));
         proposer.onCommit(() -> LOG.info("{} accepted the current state of {}: {}", by, nodes, reason));
+        return recipe.map(r -> AcceptanceReport.of(state.get(), cluster, new DataFit(r), nodes, recorded))
+                .orElse(List.of());
+    }
+
+    private DataReconciler declared(
+            Inventory.Cluster cluster,
+            Recipe recipe,
+            List<String> nodes,
+            Map<String, NodeObservation> view,
+            Statement data)
+            throws Refusal {
+        DataFit fit = new DataFit(recipe);
+        if (data.finalized() && !fit.finalizes()) {
+            throw new Refusal(
+                    Kind.USAGE, "--finalized does not apply: the recipe " + recipe.name() + " has no finalize phase");
+        }
+        ClusterData before = DataRecords.of(state.get(), cluster.name());
+        DataReconciler record = new DataReconciler(recipe, cluster.nodeNames(), before, view);
+        if (data.unchanged()) {
+            record.confirm(nodes);
+        } else if (data.restored() || data.explicit()) {
+            for (List<String> users : fit.sharesData()
+                    ? List.of(nodes)
+                    : nodes.stream().map(List::of).toList()) {
+                Version format = data.format()
+                        .or(() -> users.stream()
+                                .flatMap(n -> Stream.ofNullable(view.get(n)))
+                                .flatMap(o -> o.version().stream())
+                                .max(Comparator.naturalOrder()))
+                        .orElseThrow();
+                Optional<Version> answer = record.contraryAnswer(users, format);
+                if (answer.isPresent()) {
+                    throw new Refusal(
+                            Kind.REFUSED,
+                            RefusalCode.DATA_UNFIT,
+                            "the data of " + NameLists.text(users) + " reports the format of " + answer.get() + ", not "
+                                    + format + "; nothing was recorded");
+                }
+                record.declare(users, format, data.finalized());
+            }
+        } else {
+            record.accept(nodes);
+        }
+        return record;
     }
 }

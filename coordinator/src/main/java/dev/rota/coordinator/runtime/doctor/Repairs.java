@@ -88,7 +88,8 @@ public final class Repairs {
             Inventory.Cluster cluster = config.cluster(clusterName);
             preconditions.notBusy(cluster.name());
             chosen(cluster, ids);
-            return () -> observer.observe(cluster.nodeNames())
+            return () -> observer.survey(cluster)
+                    .thenApply(ClusterObserver.Report::nodes)
                     .thenCompose(view -> proposer.submit(earlier, () -> {
                         preconditions.notBusy(cluster.name());
                         preconditions.recipesMatch(

@@ -28,6 +28,7 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -172,6 +173,12 @@ public final class NodeChanges {
             leftovers(cluster, node).ifPresent(hints::add);
             neededBackup(cluster, node).ifPresent(hints::add);
             commit(requestId, cluster.name(), changes, node, by + " replaced node " + node + " by " + newName);
+            ClusterData data = state.get().clusterFacts().data().get(cluster.name());
+            if (data != null && newName.equals(node)) {
+                // The time of the replacement says so too, but only if the clock has advanced.
+                proposer.propose(new Entry.NodesRecorded(
+                        state.get().inventory(), new TreeMap<>(), false, Map.of(cluster.name(), data.without(node))));
+            }
             return result(cluster.name(), hints);
         });
     }

@@ -4,15 +4,18 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.MonitoringInputs;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.data.DataQuestions;
 import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -61,7 +64,8 @@ public final class Finalizations {
     /** Finalizes the upgrade that a rollout made, if every node runs its target. */
     public CompletableFuture<RolloutState> start(String requestId, String rolloutRef, String by) {
         return proposer.prepare(() -> rollouts.repeated(requestId), () -> {
-            RolloutState upgrade = pending(rolloutRef);
+            RolloutState upgrade = state.rollout(rolloutRef);
+            preconditions.notBusy(upgrade.plan().cluster());
             Inventory.Cluster cluster = config.cluster(upgrade.plan().cluster());
             return () -> observer.survey(cluster)
                     .thenCompose(seen -> proposer.submit(() -> rollouts.repeated(requestId), () -> {
@@ -76,6 +80,14 @@ public final class Finalizations {
     private RolloutState pending(String rolloutRef) throws Refusal {
         RolloutState rollout = state.rollout(rolloutRef);
         preconditions.notBusy(rollout.plan().cluster());
+        Inventory.Cluster cluster = config.cluster(rollout.plan().cluster());
+        DataFit fit = new DataFit(revisions.product(cluster));
+        var unknown = new DataQuestions(
+                        cluster.name(), cluster.nodeNames(), fit, DataRecords.of(state.get(), cluster.name()))
+                .open();
+        if (fit.finalizes() && !unknown.isEmpty()) {
+            throw Refusal.of(unknown.get(0).refusal());
+        }
         Finalization progress = Finalization.of(state.get(), rollout);
         if (progress != Finalization.PENDING) {
             throw new Refusal(

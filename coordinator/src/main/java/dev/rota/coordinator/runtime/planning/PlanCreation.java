@@ -198,7 +198,7 @@ public final class PlanCreation {
                                 RolloutHistory.staleBackups(s, cluster.name())),
                         request.with(request.options().withRestores(restores(request, kind, recipe, seen))));
         if (result instanceof PlanResult.Refused no) {
-            throw Refusal.of(no);
+            throw preconditions.refusal(no, cluster, seen.nodes());
         }
         Plan made = ((PlanResult.Planned) result).plan();
         Plan tested = SmokeBaseline.planned(

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.ledger.PendingCompensations;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
@@ -70,6 +71,14 @@ public final class PlanPreconditions {
         if (why.isPresent()) {
             throw new Refusal(Kind.REFUSED, RefusalCode.DRIFT, why.get());
         }
+    }
+
+    /** A planner's refusal. Released clients know a release that was changed manually as drift, so that code is kept. */
+    Refusal refusal(PlanResult.Refused no, Inventory.Cluster cluster, Map<String, NodeObservation> view) {
+        boolean drift = RefusalCode.DATA_UNKNOWN.matches(no.code())
+                && DriftMonitor.refusal(state.get(), cluster, view, agents::node, config.recipes())
+                        .isPresent();
+        return drift ? new Refusal(Kind.REFUSED, RefusalCode.DRIFT, no.sentence()) : Refusal.of(no);
     }
 
     /** Checks that no leftovers of earlier rollouts block the plan. */

@@ -166,7 +166,7 @@ class DataRulesTest {
         assertThat(halfMigrated(c)).isPresent();
         c.startAndAccept();
         assertThat(halfMigrated(c))
-                .hasValueSatisfying(r -> assertThat(r.sentence()).contains("accept chat --restored"));
+                .hasValueSatisfying(r -> assertThat(r.sentence()).contains("accept chat --data 1.0"));
         c.accept(true, "n1", "n2", "n3");
         assertThat(halfMigrated(c)).isEmpty();
         assertThat(nodesWith(planned(c.soft(NEWEST)), Phase.MIGRATE)).hasSize(1);

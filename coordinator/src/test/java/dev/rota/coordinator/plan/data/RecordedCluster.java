@@ -136,7 +136,7 @@ final class RecordedCluster {
         installed.forEach((node, version) -> accepted.put(
                 node, new RecordedNode(Version.parse(version), "", "", List.of(), drive.now(), "ann", "repaired")));
         accepted.keySet().retainAll(Set.of(nodes));
-        drive.apply(new Entry.NodesRecorded(drive.state().inventory(), accepted, restored));
+        drive.apply(new Entry.NodesRecorded(drive.state().inventory(), accepted, restored, Map.of()));
     }
 
     ClusterData data() {

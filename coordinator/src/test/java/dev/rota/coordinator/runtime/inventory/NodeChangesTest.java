@@ -25,6 +25,7 @@ import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemoryJournal;
 import dev.rota.coordinator.runtime.Shop;
 import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.loop.ClusterConfig.Settings;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.Proposer;
@@ -160,7 +161,10 @@ class NodeChangesTest {
     void aReplacementForgetsTheOldMachine() {
         coordinator.agentEvents().connected("n2", hello("old"));
         shop.version("n2", "2.0");
-        coordinator.newAcceptance().accept("chat", "as found", false, "ada").join();
+        coordinator
+                .newAcceptance()
+                .accept("chat", "as found", DriftAcceptance.Statement.NONE, "ada")
+                .join();
         assertThat(coordinator.state().clusterFacts().recorded()).containsKey("n2");
 
         changes.replace(id(), "n2", "n2", NO_ZONE, "ada").join();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +27,8 @@ final class AdviceFollower {
     private static final Pattern PLANS = Pattern.compile("rota (plan (?!approve)|upgrade|restart|nodes restore).*");
     private static final Pattern MANUAL_START = Pattern.compile("\\bstart (it|them|the product|the one|n\\d)");
 
+    private static final Pattern REINSTALL = Pattern.compile("(n\\d) was changed by mistake, install (\\S+)");
+
     private final OperatorWorld world;
     private final Shop shop;
     private final Commands commands;
@@ -40,7 +43,7 @@ final class AdviceFollower {
     void recover() {
         for (int round = 0; round < ROUNDS; round++) {
             world.settle();
-            if ((shop.allServe() && world.depot().allServe() && idle()) || !shop.dataExists()) {
+            if ((shop.allServe() && world.depot().allServe() && idle() && dataIsSound()) || !shop.dataExists()) {
                 return;
             }
             if (!act()) {
@@ -56,6 +59,37 @@ final class AdviceFollower {
         throw new Breach(
                 !idle() ? "the advice does not end a rollout" : "the advice does not lead to a serving cluster",
                 situation());
+    }
+
+    /** A product may serve on data that was not migrated, and Rota may still have a question. */
+    private boolean dataIsSound() {
+        boolean asks = commands.run("rota doctor").text().contains(Commands.QUESTION);
+        return !asks && shop.running().stream().allMatch(s -> s.store.version >= s.running);
+    }
+
+    /** Answers the doctor's questions: with a printed command if one is true, and otherwise with the format, after a repair. */
+    static boolean answer(Shop shop, Function<String, Commands.Output> run) {
+        boolean answered = false;
+        for (String question : run.apply("rota doctor")
+                .text()
+                .lines()
+                .filter(l -> l.contains(Commands.QUESTION))
+                .toList()) {
+            List<String> offered = commandsIn(question);
+            if (offered.stream().anyMatch(command -> !run.apply(command).refused())) {
+                answered = true;
+                continue;
+            }
+            String subject = Arguments.of(offered.get(0)).at(3);
+            for (Server s : shop.server(subject).map(List::of).orElseGet(shop::servers)) {
+                s.store.unfinished = 0;
+                answered |= !run.apply("rota nodes accept " + (shop.has(Trait.SHARED) ? subject : s.name) + " --data "
+                                + ShopNode.version(s.store.version)
+                                + (s.store.floor >= s.store.version ? " --finalized" : ""))
+                        .refused();
+            }
+        }
+        return answered;
     }
 
     private boolean idle() {
@@ -85,6 +119,10 @@ final class AdviceFollower {
             }
         }
         String advice = read();
+        if (idle() && advice.contains(Commands.QUESTION) && answer(shop, commands::run)) {
+            tried.clear();
+            return true;
+        }
         return commandsIn(advice).stream().anyMatch(command -> follow(command, DEPTH))
                 || (idle()
                         && (manually(advice)
@@ -129,6 +167,10 @@ final class AdviceFollower {
         if (!output.refused()) {
             return true;
         }
+        if (world.wasChangedOutside() && output.text().contains("one version first with the product's own procedure")) {
+            upgradeManually();
+            return true;
+        }
         List<String> options = OPTION.matcher(COMMAND.matcher(output.text()).replaceAll(""))
                 .results()
                 .map(m -> m.group())
@@ -153,9 +195,31 @@ final class AdviceFollower {
         return false;
     }
 
+    private void upgradeManually() {
+        int newest = shop.servers().stream()
+                .mapToInt(s -> Math.max(s.installed, s.store.version))
+                .max()
+                .orElseThrow();
+        for (Server s : shop.servers()) {
+            shop.stop(s);
+            s.installed = newest;
+            s.store.revertTo(newest);
+            s.store.changedOutside = true;
+        }
+        shop.servers().stream().filter(s -> !s.destroyed).forEach(shop::start);
+    }
+
     /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */
     private boolean manually(String advice) {
         String before = situation();
+        REINSTALL
+                .matcher(advice)
+                .results()
+                .filter(m -> world.wasChangedOutside())
+                .forEach(m -> shop.server(m.group(1)).ifPresent(s -> {
+                    shop.stop(s);
+                    s.installed = ShopSteps.release(m.group(2));
+                }));
         world.depot()
                 .members()
                 .forEach(m -> m.runs |= MANUAL_START.matcher(advice).find());

@@ -9,6 +9,7 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.inventory.v1.AddNodeRequest;
 import dev.rota.wire.inventory.v1.RemoveNodeRequest;
 import dev.rota.wire.inventory.v1.ReplaceNodeRequest;
@@ -56,6 +57,9 @@ final class Commands {
             "skip", RolloutControl.ROLLOUT_CONTROL_SKIP,
             "accept-migration", RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION);
 
+    /** Part of every question about unknown data. */
+    static final String QUESTION = "otherwise give --data";
+
     private final OperatorWorld world;
     private final Client client;
     private final PlanCommands plans;
@@ -96,6 +100,9 @@ final class Commands {
         String text = output.text();
         if (!text.isEmpty()) {
             world.trace(() -> "> " + text);
+        }
+        if (!world.wasChangedOutside() && (text.contains(QUESTION) || text.contains("has gone back"))) {
+            throw new Breach("Rota asks about data that nothing has disturbed", text);
         }
         return output;
     }
@@ -242,6 +249,8 @@ final class Commands {
         Optional<Server> donor = shop.donor(node);
         if (a.at(2).equals("restore")) {
             plans.plan(a);
+        } else if (a.at(2).equals("accept") && a.has("--data")) {
+            declare(node, a.value("--data"), a.has("--finalized"));
         } else if (a.at(2).equals("accept")) {
             boolean restored = a.has("--restored");
             if (restored
@@ -301,6 +310,28 @@ final class Commands {
         } else {
             throw unknown(a);
         }
+    }
+
+    /** The operator looks at the data, and says only what is true. */
+    private void declare(String subject, String data, boolean finalized) throws Refusal {
+        Shop shop = world.shop();
+        List<Server> named = shop.server(subject).map(List::of).orElseGet(shop::servers);
+        if (!named.stream()
+                .map(s -> s.store)
+                .allMatch(store -> data.equals("unchanged")
+                        ? !store.changedOutside
+                        : store.has(ShopSteps.release(data), finalized))) {
+            throw new Refusal(Refusal.Kind.USAGE, "the operator finds other data");
+        }
+        var q = AcceptNodesRequest.newBuilder()
+                .setSubject(subject)
+                .setReason("checked")
+                .setData(data)
+                .setFinalized(finalized);
+        client.call(
+                "AcceptNodes",
+                (s, id) -> s.api().doctor().accept(ADMIN, q.setRequestId(id).build()));
+        named.forEach(s -> s.store.changedOutside = false);
     }
 
     /** Instead of a file, {@code rota run} takes the steps: a version to upgrade to, {@code restart} or {@code manual}. */

@@ -273,6 +273,9 @@ final class Generator {
                 line("rehearsals " + pick("pass", "pass", "apart", "rewrite", "unanswered"));
                 line("rota rehearse PLAN --wait");
                 output = line(command + " --apply");
+            } else if (text.contains(Commands.QUESTION)) {
+                line(chance(80) ? "answer" : "rota nodes accept shop");
+                output = line(command + " --apply");
             } else if (remedy.find()) {
                 boolean restart = remedy.group(1).equals("restart");
                 output = line(remedy.group() + (restart ? " --mode full-stop --apply" : ""));

@@ -149,6 +149,9 @@ final class OutsideEvents {
     private void restoreCoordinator() {
         if (journal.isPresent() && previousWasSeen() && quiet()) {
             journal.get().run();
+            shop.servers().forEach(s -> s.store.changedOutside = true);
+            // The runbook has the operator check the balancer, which no agent reports.
+            shop.servers().forEach(s -> s.drained &= world.active().isPresent());
             snapshots.clear();
             changed();
             world.sleep(RESTART_MS);

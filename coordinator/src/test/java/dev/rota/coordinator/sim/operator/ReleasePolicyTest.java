@@ -159,6 +159,7 @@ class ReleasePolicyTest {
                 Optional.of(healthy),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         ReleaseWatch watch = new ReleaseWatch(
                 ShopRecipe.NAME,

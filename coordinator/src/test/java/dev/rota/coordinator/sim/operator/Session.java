@@ -16,7 +16,7 @@ final class Session {
 
     /** What a restored coordinator cannot learn from the agents. */
     private static final Pattern NOT_ON_AGENTS = Pattern.compile(
-            "rota (nodes (?!restore)|releases|rehearse|hold|freezes|windows|identities|plan reject)|lose-jobs|destroy");
+            "rota (nodes (?!restore)|releases|rehearse|hold|freezes|windows|identities|plan reject)|answer|lose-jobs|destroy");
 
     private final OperatorWorld world;
     private final Client client;
@@ -123,7 +123,9 @@ final class Session {
             return commands.run(line);
         }
         world.trace(() -> "# " + line);
-        if (!outside.run(Arguments.of(line))) {
+        if (line.equals("answer")) {
+            AdviceFollower.answer(world.shop(), commands::run);
+        } else if (!outside.run(Arguments.of(line))) {
             events.run(line);
         }
         return new Commands.Output(false, "");

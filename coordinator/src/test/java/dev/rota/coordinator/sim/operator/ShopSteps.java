@@ -139,6 +139,7 @@ final class ShopSteps {
 
     /** Whoever changes releases without Rota also decides about their finalization and their backups. */
     void changedOutside() {
+        begun.keySet().removeIf(key -> key.phase() == Phase.STAGE);
         unfinalized = 0;
         lastUpgrade = "";
     }

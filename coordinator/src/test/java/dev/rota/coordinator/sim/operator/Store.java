@@ -56,6 +56,10 @@ final class Store {
         empty = true;
     }
 
+    boolean has(int format, boolean finalized) {
+        return unfinished == 0 && version == format && finalized == (floor >= format);
+    }
+
     boolean usable() {
         return !empty && unfinished != HALF_RESTORED;
     }

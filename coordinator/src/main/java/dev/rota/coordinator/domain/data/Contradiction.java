@@ -1,0 +1,23 @@
+package dev.rota.coordinator.domain.data;
+
+/**
+ * An observation that the record of a store cannot explain.
+ *
+ * @param evidence what was seen, for an operator
+ */
+public record Contradiction(Kind kind, String evidence) {
+    /** From the least to the most that it leaves open. The names are stored in the journal. */
+    public enum Kind {
+        /** A node has another release than Rota left there. */
+        RELEASE,
+        /** A machine has gone back in time. */
+        MACHINE,
+        /** The journal lacks steps that an agent has run. */
+        JOURNAL
+    }
+
+    /** Whether a finalize phase may have run, or been undone, without any change of a version. */
+    public boolean concernsFinalize() {
+        return kind != Kind.RELEASE;
+    }
+}

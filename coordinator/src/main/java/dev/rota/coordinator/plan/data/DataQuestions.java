@@ -1,0 +1,101 @@
+package dev.rota.coordinator.plan.data;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.Contradiction;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataState;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Asks an operator about unknown data, with one command for each explanation. */
+public record DataQuestions(String cluster, List<String> nodes, DataFit fit, ClusterData data) {
+    /**
+     * One store, or all of a cluster if they are alike.
+     *
+     * @param subject the cluster or the node
+     * @param problem what was recorded and what is seen
+     * @param answers the commands, for the oldest format first
+     */
+    public record Question(String subject, String problem, String answers) {
+        public Refused refusal() {
+            return new Refused(RefusalCode.DATA_UNKNOWN, problem + "; " + answers);
+        }
+    }
+
+    /** Everything that is unknown. */
+    public List<Question> open() {
+        boolean together = together();
+        return nodes.stream()
+                .flatMap(node -> unknown(node).map(misfit -> about(misfit, node, together)).stream())
+                .limit(together ? 1 : nodes.size())
+                .toList();
+    }
+
+    Question about(DataFit.Misfit misfit, String node) {
+        return about(misfit, node, together());
+    }
+
+    private Optional<DataFit.Misfit> unknown(String node) {
+        Optional<DataState> shared = data.shared().filter(s -> s.contradiction().isPresent());
+        Optional<DataState> own = data.node(node).filter(s -> s.contradiction().isPresent());
+        return shared.or(() -> own).flatMap(s -> fit.misfit(shared, own, node, s.version()));
+    }
+
+    private boolean together() {
+        return fit.sharesData()
+                || (nodes.stream().allMatch(node -> unknown(node).isPresent())
+                        && releases(nodes).distinct().count() == 1);
+    }
+
+    private Stream<Version> releases(List<String> users) {
+        return users.stream().flatMap(node -> Stream.ofNullable(data.installed().get(node)));
+    }
+
+    private Question about(DataFit.Misfit misfit, String node, boolean together) {
+        DataState state = misfit.state();
+        Contradiction seen = state.contradiction().orElseThrow();
+        String subject = together ? cluster : node;
+        SortedSet<Version> formats =
+                new TreeSet<>(releases(together ? nodes : List.of(node)).toList());
+        formats.add(state.version());
+        state.unfinished().ifPresent(u -> formats.add(u.target()));
+        List<String> answers = new ArrayList<>();
+        for (Version format : formats) {
+            String explanation = format.compareTo(state.version()) > 0
+                    ? "it was migrated to " + format
+                    : format.equals(state.version()) && state.unfinished().isEmpty()
+                            ? "it still has the format of " + format
+                            : "it was restored to the format of " + format;
+            boolean mayBeFinalized = fit.finalizes()
+                    && (seen.kind() == Contradiction.Kind.JOURNAL
+                            || data.finalization()
+                                    .filter(f -> f.version().equals(format) && seen.concernsFinalize())
+                                    .isPresent());
+            answers.add(answer(explanation + (mayBeFinalized ? " and is not finalized" : ""), subject, format.text()));
+            if (mayBeFinalized) {
+                answers.add(answer("it is finalized for " + format, subject, format + " --finalized"));
+            }
+        }
+        if (state.unfinished().isPresent()) {
+            answers.add(answer("it is still half changed", subject, "unchanged"));
+        }
+        boolean several = together && !fit.sharesData() && nodes.size() > 1;
+        answers.add("otherwise give --data the release whose format it has, after any repair"
+                + (several ? ", and name single nodes if they differ" : ""));
+        return new Question(
+                subject,
+                misfit.sentence() + (several ? ". The data of the other nodes is unknown too" : ""),
+                String.join("; ", answers));
+    }
+
+    private static String answer(String explanation, String subject, String data) {
+        return "if " + explanation + ", run 'rota nodes accept " + subject + " --data " + data + " --reason TEXT'";
+    }
+}

@@ -1,0 +1,64 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataState;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.plan.data.DataQuestions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Tells an operator what {@code nodes accept} has recorded, and what it has left open. */
+final class AcceptanceReport {
+    private AcceptanceReport() {}
+
+    static List<String> of(
+            CoordinatorState state,
+            Inventory.Cluster cluster,
+            DataFit fit,
+            List<String> nodes,
+            Map<String, RecordedNode> accepted) {
+        ClusterData data = DataRecords.of(state, cluster.name());
+        List<String> lines = new ArrayList<>();
+        grouped(
+                        nodes,
+                        node -> Optional.ofNullable(accepted.get(node))
+                                .map(r -> r.version().text()))
+                .forEach((release, names) -> lines.add("the release of " + NameLists.text(names) + " is " + release));
+        grouped(
+                        nodes,
+                        node -> (fit.sharesData() ? data.shared() : data.node(node))
+                                .filter(s -> s.contradiction().isEmpty())
+                                .map(DataState::describe))
+                .forEach((format, names) ->
+                        lines.add((fit.sharesData() ? "the shared data" : "the data of " + NameLists.text(names))
+                                + " has " + format));
+        var open = new DataQuestions(cluster.name(), cluster.nodeNames(), fit, data).open();
+        open.forEach(question -> lines.add(question.refusal().sentence()));
+        if (open.isEmpty()) {
+            data.finalization()
+                    .ifPresent(f -> lines.add(f.version() + (f.done() ? " is finalized" : " is not finalized")));
+            accepted.entrySet().stream()
+                    .flatMap(e -> fit.misfit(data, e.getKey(), e.getValue().version()).stream())
+                    .limit(1)
+                    .forEach(misfit -> lines.add(misfit.sentence() + "; see 'rota doctor " + cluster.name() + "'"));
+        }
+        return lines;
+    }
+
+    private static Map<String, List<String>> grouped(List<String> nodes, Function<String, Optional<String>> fact) {
+        return nodes.stream()
+                .filter(node -> fact.apply(node).isPresent())
+                .collect(Collectors.groupingBy(
+                        node -> fact.apply(node).orElseThrow(), TreeMap::new, Collectors.toList()));
+    }
+}

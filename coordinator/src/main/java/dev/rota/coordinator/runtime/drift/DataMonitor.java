@@ -1,0 +1,163 @@
+package dev.rota.coordinator.runtime.drift;
+
+import dev.rota.contract.Recipes;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.DataReconciler;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.dispatch.HistoryComparison;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Corrects an idle cluster's data record after each survey, and asks for a survey when an agent's report does not fit the record. */
+public final class DataMonitor implements ClusterObserver.Recorder {
+    private static final Logger LOG = LoggerFactory.getLogger(DataMonitor.class);
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final AgentRegistry agents;
+    private final Proposer proposer;
+    private final IntSupplier featureLevel;
+    private final Clock clock;
+
+    /** By cluster, the reports that were last compared. Confined to the event loop. */
+    private final Map<String, List<Reported>> compared = new HashMap<>();
+
+    private record Reported(Optional<Version> version, Optional<Instant> historyAt) {}
+
+    public DataMonitor(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            AgentRegistry agents,
+            Proposer proposer,
+            IntSupplier featureLevel,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.agents = agents;
+        this.proposer = proposer;
+        this.featureLevel = featureLevel;
+        this.clock = clock;
+    }
+
+    /** A periodic report may have been taken during the last rollout, so it only leads to a survey. Call on the leader's event loop. */
+    public void check(ClusterObserver observer) {
+        for (Inventory.Cluster cluster : config.inventory().clusters()) {
+            if (!watches(cluster)) {
+                compared.remove(cluster.name());
+                continue;
+            }
+            List<Reported> reports = cluster.nodeNames().stream()
+                    .map(agents::node)
+                    .map(n -> new Reported(n.observation().flatMap(NodeObservation::version), n.historyAt()))
+                    .toList();
+            if (!reports.equals(compared.put(cluster.name(), reports))
+                    && reconcile(cluster, latest(cluster)).changed()) {
+                var unused = observer.survey(cluster).whenComplete((report, failure) -> {
+                    if (failure != null) {
+                        LOG.error(
+                                "cannot record the state of the data of {}: {}",
+                                cluster.name(),
+                                Futures.reason(failure));
+                    }
+                });
+            }
+        }
+    }
+
+    private Map<String, NodeObservation> latest(Inventory.Cluster cluster) {
+        Map<String, NodeObservation> view = new TreeMap<>();
+        for (String node : cluster.nodeNames()) {
+            LiveNode live = agents.node(node);
+            live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(node, o));
+        }
+        return view;
+    }
+
+    @Override
+    public Function<ClusterObserver.Report, CompletableFuture<ClusterObserver.Report>> surveyBegins(String name) {
+        Optional<Inventory.Cluster> cluster = config.inventory().cluster(name).filter(this::watches);
+        List<RolloutState> rollouts = rollouts(name);
+        return report -> {
+            Supplier<Optional<DataReconciler>> correction =
+                    () -> cluster.filter(c -> last(rollouts).equals(last(rollouts(name))))
+                            .map(c -> reconcile(c, report.nodes()))
+                            .filter(DataReconciler::changed);
+            return correction.get().isEmpty()
+                    ? CompletableFuture.completedFuture(report)
+                    : proposer.submit(() -> {
+                        Optional<DataReconciler> record = correction.get();
+                        if (record.isPresent()) {
+                            proposer.propose(new Entry.NodesRecorded(
+                                    state.get().inventory(),
+                                    new TreeMap<>(),
+                                    false,
+                                    Map.of(name, record.get().result(clock.now()))));
+                        }
+                        return report;
+                    });
+        };
+    }
+
+    private boolean watches(Inventory.Cluster cluster) {
+        return featureLevel.getAsInt() >= FeatureLevel.OBSERVED_DATA
+                && !cluster.recipe().equals(Recipes.ROTA)
+                && config.missingRecipe(cluster).isEmpty()
+                && state.get().active(cluster.name()).isEmpty();
+    }
+
+    private List<RolloutState> rollouts(String cluster) {
+        return state.get().inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(cluster))
+                .toList();
+    }
+
+    private static String last(List<RolloutState> rollouts) {
+        return rollouts.isEmpty() ? "" : rollouts.get(rollouts.size() - 1).id();
+    }
+
+    private DataReconciler reconcile(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
+        CoordinatorState s = state.get();
+        ClusterData data = DataRecords.of(s, cluster.name());
+        DataReconciler record = new DataReconciler(revisions.product(cluster), cluster.nodeNames(), data, view);
+        Map<String, Version> firstSeen = new TreeMap<>();
+        cluster.nodeNames()
+                .forEach(node -> Optional.ofNullable(s.clusterFacts().recorded().get(node))
+                        .ifPresent(r -> firstSeen.put(node, r.version())));
+        record.compareReleases(firstSeen);
+        List<RolloutState> rollouts = rollouts(cluster.name());
+        cluster.nodeNames()
+                .forEach(node ->
+                        new HistoryComparison(node, agents.node(node), rollouts).report(s, cluster, data, record));
+        record.applyAnswers();
+        return record;
+    }
+}
