@@ -253,7 +253,8 @@ final class Holds {
                 GroupId.NONE,
                 List.of(),
                 false,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static String unfit(String code, String message) {

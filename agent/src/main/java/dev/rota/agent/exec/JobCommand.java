@@ -108,7 +108,7 @@ public final class JobCommand {
             return settledSlot() ? Status.EXITED : Status.RUNNING;
         }
         // The wrapper may have exited between the two checks.
-        return code("rc").isPresent() || code("rc.slot").isPresent() ? Status.EXITED : Status.VANISHED;
+        return writtenCode().isPresent() ? Status.EXITED : Status.VANISHED;
     }
 
     private static boolean wrapperRuns(String pid) {
@@ -141,8 +141,14 @@ public final class JobCommand {
 
     /** The exit code of a command that has {@link Status#EXITED}. */
     public int exitCode() throws IOException {
+        return writtenCode().orElse(-1);
+    }
+
+    /** The slot is renamed to {@code rc}, so only reading it first cannot miss both. */
+    private OptionalInt writtenCode() throws IOException {
+        OptionalInt slot = code("rc.slot");
         OptionalInt published = code("rc");
-        return published.isPresent() ? published.getAsInt() : code("rc.slot").orElse(-1);
+        return published.isPresent() ? published : slot;
     }
 
     /** When the command was started; empty if it was not. */

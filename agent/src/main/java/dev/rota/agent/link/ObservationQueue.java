@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.EarlyChecks;
+import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.action.observe.ProductLog;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.RollbackSurvey;
@@ -13,8 +14,10 @@ import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
+import dev.rota.contract.Version;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -151,6 +154,12 @@ final class ObservationQueue {
         Observation.Builder b =
                 encode(new ProductObserver(context, pool).observe(also.getReplicas(), also.getMaster()));
         b.setExited(b.hasNotStopped() && b.getNotStopped().isEmpty() && StopChecks.provesExit(context));
+        if (also.getStopped() && (b.getHealthy() || !b.getRunningVersion().isEmpty())) {
+            StopChecks.notStopped(context).ifPresent(b::setNotStopped);
+        }
+        if (rollback.isEmpty() && b.getArtifactSha256().isEmpty() && !context.isComposeService()) {
+            installed(context).ifPresent(b::setInstalledVersion);
+        }
         if (log.isPresent()) {
             b.addAllLog(log.get().get());
         } else if (b.getExited() && also.getMaster()) {
@@ -204,6 +213,15 @@ final class ObservationQueue {
             }
         }
         return b.build();
+    }
+
+    private static Optional<String> installed(StepContext context) throws InterruptedException {
+        try {
+            return new InstalledReleases(context).installedVersion().map(Version::text);
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("cannot tell the installed release", e);
+            return Optional.empty();
+        }
     }
 
     private Observation message(Observation seen, long requestId, Instant now) {

@@ -213,6 +213,12 @@ public final class EntryCodec {
         }
 
         @Override
+        public RolloutChangedRecord.Builder rechecked(Event.Rechecked e) {
+            // It is proposed only at the levels that store outcomes.
+            return timePassed(new Event.TimePassed(e.at()));
+        }
+
+        @Override
         public RolloutChangedRecord.Builder timePassed(Event.TimePassed e) {
             return to.setTimePassed(TimePassedRecord.getDefaultInstance());
         }

@@ -15,6 +15,7 @@ import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class HoldAnswers {
         List<Answer> answers = new ArrayList<>();
         String retry = s.status() instanceof RolloutStatus.Held h ? HoldRemedy.of(s, h) : "retry the step";
         answers.add(new Answer("retry", retry, "rota rollouts retry " + id));
+        if (OutsideChanges.outdatedPlan(s)) {
+            return answers;
+        }
         String migrations = FailedMigrations.names(FailedMigrations.acceptable(s));
         if (!migrations.isEmpty() || !UnknownSteps.migrations(s).isEmpty()) {
             answers.add(new Answer(

@@ -5,6 +5,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -12,6 +13,8 @@ import java.util.Optional;
 final class HoldRemedy {
     /** For a code that only a newer coordinator knows. */
     private static final String GENERAL = "fix the cause, then retry";
+
+    private static final String UNDO = "only if you have undone the change, also in the data: check again";
 
     private HoldRemedy() {}
 
@@ -43,7 +46,13 @@ final class HoldRemedy {
                         + " back into service, then retry";
             case MEMBERS_DISAGREE -> "repair the cluster's membership with the product's own commands, then retry";
             case REPLICAS_DIFFER -> "let replication finish or repair it, then retry";
-            case VERSION_WRONG, ARTIFACT_WRONG -> "check which installation the node's service starts, then retry";
+            case VERSION_WRONG, ARTIFACT_WRONG ->
+                OutsideChanges.outdatedPlan(s)
+                        ? UNDO
+                        : "check which installation the node's service starts, then retry";
+            case NODE_RESTARTED ->
+                "drain and stop the product on " + String.join(", ", h.faulty()) + " manually, then retry";
+            case DATA_CHANGED -> UNDO;
             case NO_SLOT -> "bring the other nodes back into service, then retry";
             case NO_PEER -> "bring another node back into service, then retry";
             case QUORUM ->

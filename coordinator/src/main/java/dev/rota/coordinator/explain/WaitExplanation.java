@@ -22,6 +22,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +61,20 @@ public record WaitExplanation(
 
     public String waitingFor() {
         return awaited.sentence();
+    }
+
+    /** Puts these lines before its evidence. */
+    public WaitExplanation withEvidence(List<String> first) {
+        return new WaitExplanation(
+                code,
+                state,
+                awaited,
+                since,
+                node,
+                phase,
+                Stream.concat(first.stream().filter(line -> !evidence.contains(line)), evidence.stream())
+                        .toList(),
+                answers);
     }
 
     /** Explains a rollout without considering the calendar. */
@@ -234,6 +249,15 @@ public record WaitExplanation(
                     abort(s, leftAsIs(s)));
         } else if (s.status() instanceof RolloutStatus.Held) {
             List<Answer> answers = new ArrayList<>(HoldAnswers.of(s));
+            if (OutsideChanges.outdatedPlan(s)) {
+                answers.add(
+                        0,
+                        abort(
+                                s,
+                                "end the rollout; then run 'rota doctor "
+                                        + s.plan().cluster() + "', and finish with a new plan"));
+                return List.copyOf(answers);
+            }
             answers.add(
                     abort(s, BudgetRules.anyContinues(s) ? "end the rollout once all nodes serve again" : leftAsIs(s)));
             return List.copyOf(answers);

@@ -45,6 +45,11 @@ public final class DataRecords {
         return accepted.isEmpty() ? present : present.accepted(accepted, accepted.size() == nodes.size());
     }
 
+    /** The record with the steps that an active rollout has ended so far. */
+    public static ClusterData during(CoordinatorState s, RolloutState r) {
+        return effects(of(s, r.plan().cluster()), r).result(r.startedAt());
+    }
+
     /** The rollouts whose backups the next rollback may need once this one has done what it has done so far. */
     public static List<String> neededAfter(CoordinatorState s, RolloutState r) {
         String cluster = r.plan().cluster();

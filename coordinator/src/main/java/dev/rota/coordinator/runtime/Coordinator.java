@@ -76,6 +76,7 @@ import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.Finalizations;
 import dev.rota.coordinator.runtime.planning.ImageSurveys;
 import dev.rota.coordinator.runtime.planning.NeighbourSurveys;
+import dev.rota.coordinator.runtime.planning.NodeRechecks;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.runtime.planning.PlanRequirements;
@@ -261,6 +262,8 @@ public final class Coordinator implements AutoCloseable {
         ticks.subscribe(() -> data.check(observer));
         this.rota = new RotaObserver(members, memberChanges, journal::term, agents, post, clock);
         Trigger reconcile = new Trigger();
+        NodeRechecks rechecks =
+                new NodeRechecks(replica, config, agents, looks, changes, clock, () -> post.execute(reconcile));
         this.dispatcher = new Dispatcher(
                 replica::state,
                 nodes,
@@ -278,7 +281,8 @@ public final class Coordinator implements AutoCloseable {
                 plan -> config.recipes()
                         .find(plan.product(), plan.recipeDigest())
                         .or(() -> config.recipes().find(plan.product())),
-                rota::observeGate);
+                rota::observeGate,
+                rechecks);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
         this.measured = List.of(replica::measure, prober::measure, results::measure);
@@ -300,6 +304,7 @@ public final class Coordinator implements AutoCloseable {
                 state,
                 new PlanRequirements(state, config, agents, preconditions, forecasts, policies),
                 surveys,
+                rechecks,
                 this::calendarFor);
         this.admissions = new AdmissionScheduler(state, proposer, clock, clocks, loop, changes::propose, admission);
         proposer.guard(admission);

@@ -304,6 +304,7 @@ class EntryCodecTest {
                 .collect(Collectors.toSet());
         events.add(Event.Began.class);
         events.add(Event.RecipeAdopted.class);
+        events.add(Event.Rechecked.class);
         assertThat(events).containsExactlyInAnyOrder(Event.class.getPermittedSubclasses());
     }
 

@@ -123,6 +123,10 @@ public final class FakeAgents implements AgentLinks {
         versions.put(node, v);
     }
 
+    synchronized void stop(String node) {
+        stopped.add(node);
+    }
+
     public synchronized void unhealthy(String node) {
         unhealthy.add(node);
     }
@@ -142,6 +146,9 @@ public final class FakeAgents implements AgentLinks {
                 extraMinutes = m.getObserve().getExtraMinutes();
             }
             Observation seen = observe(node, m.getObserve().getRequestId());
+            if (m.getObserve().getStopped() && stopped.contains(node)) {
+                seen = seen.toBuilder().setNotStopped("").build();
+            }
             coordinator
                     .agentEvents()
                     .observation(

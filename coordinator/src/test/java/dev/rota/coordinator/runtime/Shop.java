@@ -203,6 +203,11 @@ public final class Shop implements AutoCloseable {
         return agents.ran().contains(step);
     }
 
+    /** The product on a node has stopped. */
+    public void stopped(String node) {
+        agents.stop(node);
+    }
+
     /** The agent of a node is gone. */
     public void disconnect(String node) {
         agents.disconnect(node);

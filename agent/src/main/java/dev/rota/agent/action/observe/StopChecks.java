@@ -92,6 +92,11 @@ public final class StopChecks {
         return PackageLocks.holder(PackageLocks.FILES);
     }
 
+    /** Evaluates the conditions of {@code stop} within the usual time limit. */
+    public static Optional<String> notStopped(StepContext context) throws InterruptedException {
+        return notStopped(context, Deadline.in(LIMIT, context.clock()));
+    }
+
     /**
      * The first condition of the phase {@code stop} that fails, or "" if all hold. Empty if nothing proves the phase's last action, or a
      * condition needs the values of a step.

@@ -71,7 +71,8 @@ public final class ObservationCodec {
                 new GroupId(o.getRole(), o.getShard()),
                 List.copyOf(o.getStopCausesList()),
                 o.getExited(),
-                List.copyOf(o.getLogList()));
+                List.copyOf(o.getLogList()),
+                Version.tryParse(o.getInstalledVersion()));
     }
 
     private static Optional<Survey> survey(Observation o) {

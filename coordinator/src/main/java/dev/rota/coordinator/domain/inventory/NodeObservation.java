@@ -27,6 +27,7 @@ import org.immutables.value.Value;
  * @param stopCauses the members that {@code stopObjection} names as its cause; not stored in the journal
  * @param exited the product's process is proven to be gone; not stored in the journal
  * @param log the product's last log lines, if the agent sent any; not stored in the journal
+ * @param installed the release on the node's disk, if the agent reported it; not stored in the journal
  */
 @Value.Builder
 public record NodeObservation(
@@ -51,7 +52,8 @@ public record NodeObservation(
         GroupId group,
         List<String> stopCauses,
         boolean exited,
-        List<String> log)
+        List<String> log,
+        Optional<Version> installed)
         implements WithNodeObservation {
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -95,7 +97,8 @@ public record NodeObservation(
                 GroupId.NONE,
                 List.of(),
                 false,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.domain.monitoring;
 
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,10 @@ public record BaselineProblem(String node, String code, String sentence, String 
                         .map(e -> new BaselineProblem(
                                 node,
                                 SMOKE_FAILED,
-                                oneLine(node + " fails the smoke test '" + e.getKey() + "': " + e.getValue()),
+                                SmokeReport.timedOut(e.getKey())
+                                        ? oneLine(node + " is not tested: the smoke test '"
+                                                + SmokeReport.untested(e.getKey()) + "' ran out of time")
+                                        : oneLine(node + " fails the smoke test '" + e.getKey() + "': " + e.getValue()),
                                 e.getKey()))
                         .toList())
                 .orElseGet(() -> List.of(new BaselineProblem(

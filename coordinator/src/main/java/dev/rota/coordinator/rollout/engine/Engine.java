@@ -11,6 +11,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
 import dev.rota.coordinator.rollout.state.Transition;
 import dev.rota.coordinator.rollout.state.Transition.Accepted;
 import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.rollout.turn.Waits;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +55,9 @@ public final class Engine {
             RolloutState shifted = Waits.shifted(state, e.clockStep());
             return new Accepted(shifted.equals(state) ? state : shifted.nextRevision());
         }
-        Transition handled = event.accept(new Handlers(WindowCloseRules.noticed(state, event.at())));
+        // The safety rules do not count a step that never reached an agent.
+        RolloutState base = event instanceof Event.Rechecked e ? OutsideChanges.withdrawn(state, e) : state;
+        Transition handled = event.accept(new Handlers(WindowCloseRules.noticed(base, event.at())));
         if (!(handled instanceof Accepted accepted)) {
             return handled;
         }
@@ -64,13 +67,13 @@ public final class Engine {
             return new Accepted(waited(state, recorded, event.at()).nextRevision());
         }
         RolloutState advanced = StepScheduler.advance(recorded, event.at());
-        Optional<SafetyRules.Violation> violation = SafetyRules.check(state, advanced);
+        Optional<SafetyRules.Violation> violation = SafetyRules.check(base, advanced);
         RolloutState after = advanced;
         if (violation.isPresent()) {
-            Optional<RolloutState> held = Stream.of(recorded, gateStuck(state, event))
+            Optional<RolloutState> held = Stream.of(recorded, gateStuck(base, event))
                     .filter(s -> s.status().asked().equals(recorded.status().asked()))
                     .map(s -> held(s, violation.get(), event.at()))
-                    .filter(s -> SafetyRules.check(state, s).isEmpty())
+                    .filter(s -> SafetyRules.check(base, s).isEmpty())
                     .findFirst();
             if (held.isEmpty()) {
                 return new Rejected(RefusalCode.SAFETY_RULE, violation.get().sentence());
@@ -144,6 +147,12 @@ public final class Engine {
             RolloutState updated = WindowCloseRules.admitted(state, e.admission());
             RolloutState closedIfExpired = WindowCloseRules.noticed(updated, e.at());
             return new Accepted(CalendarGate.reevaluate(closedIfExpired, e.at()));
+        }
+
+        @Override
+        public Transition rechecked(Event.Rechecked e) {
+            RolloutState s = state.with(state.monitoring().without(e.recovered()));
+            return new Accepted(e.problems().isEmpty() ? s : FailureHandler.hold(s, OutsideChanges.hold(s, e)));
         }
 
         @Override

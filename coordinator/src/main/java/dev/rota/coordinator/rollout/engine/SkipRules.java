@@ -13,6 +13,7 @@ import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.Skip;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
@@ -37,6 +38,9 @@ public final class SkipRules {
         }
         if (TurnGates.holds(stuck) && s.status() instanceof Held h && h.is(HoldCode.VERSION_WRONG)) {
             return Optional.of("the rollout cannot succeed while a finished node runs another version");
+        }
+        if (OutsideChanges.outdatedPlan(s)) {
+            return Optional.of("the cluster has changed outside the rollout");
         }
         if (stepOnly(s, node, stuck)) {
             return Optional.empty();

@@ -4,6 +4,7 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -32,6 +33,8 @@ public sealed interface Event {
         R probed(Probed event);
 
         R admitted(Admitted event);
+
+        R rechecked(Rechecked event);
 
         R timePassed(TimePassed event);
 
@@ -103,6 +106,25 @@ public sealed interface Event {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.admitted(this);
+        }
+    }
+
+    /**
+     * The nodes were checked again before a node's gate, or before a step that no agent has received. Only the outcome is stored.
+     *
+     * @param problems why the node must not proceed
+     * @param recovered the problems of the baseline that are gone
+     */
+    record Rechecked(String node, List<GateProblem> problems, List<BaselineProblem> recovered, Instant at)
+            implements Event {
+        public Rechecked {
+            problems = List.copyOf(problems);
+            recovered = List.copyOf(recovered);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.rechecked(this);
         }
     }
 

@@ -30,6 +30,10 @@ public enum HoldCode {
     METRICS_FAILED,
     SMOKE_FAILED,
 
+    // The cluster has changed outside the rollout.
+    NODE_RESTARTED,
+    DATA_CHANGED,
+
     // A limit stops the rollout.
     SAFETY_RULE,
     BUDGET_EXCEEDED,

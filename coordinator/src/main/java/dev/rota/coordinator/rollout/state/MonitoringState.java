@@ -28,6 +28,12 @@ public record MonitoringState(ProbeLog probe, List<BaselineProblem> known) {
         return new MonitoringState(log, known);
     }
 
+    /** Removes problems from the baseline, so that they count if they return. */
+    public MonitoringState without(List<BaselineProblem> gone) {
+        return new MonitoringState(
+                probe, known.stream().filter(k -> !gone.contains(k)).toList());
+    }
+
     /** Whether the node had this problem when the rollout started. */
     public boolean known(String node, HoldCode code) {
         return known.stream().anyMatch(k -> k.node().equals(node) && k.code().equals(code.name()));

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -23,6 +24,7 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,16 +188,21 @@ public final class SmokeEvaluation {
     public static SortedMap<String, String> passingFacts(
             RolloutState s, Gating gate, Map<String, NodeObservation> view) {
         SortedMap<String, String> facts = new TreeMap<>(gate.trace().facts());
-        s.monitoring().known().stream()
+        recovered(s, view).forEach(known -> facts.put(RECOVERED + key(known), "the test passes again"));
+        return facts;
+    }
+
+    /** The failures of the baseline that are still tolerated, and whose tests pass in these observations. */
+    public static List<BaselineProblem> recovered(RolloutState s, Map<String, NodeObservation> view) {
+        return s.monitoring().known().stream()
                 .filter(known -> known.code().equals(HoldCode.SMOKE_FAILED.name()))
-                .filter(tolerated(s))
                 .filter(known -> Optional.ofNullable(view.get(known.node()))
                         .filter(NodeObservation::healthy)
                         .flatMap(NodeObservation::smoke)
-                        .filter(report -> !report.failures().containsKey(known.test()))
+                        .filter(report -> report.passes(known.test()))
                         .isPresent())
-                .forEach(known -> facts.put(RECOVERED + key(known), "the test passes again"));
-        return facts;
+                .filter(known -> tolerated(s).test(known))
+                .toList();
     }
 
     private static String key(BaselineProblem problem) {
@@ -215,14 +222,16 @@ public final class SmokeEvaluation {
     /** The wrong versions, the new failures, then the nodes that are silent or not serving. Empty if the gate passes. */
     public List<GateProblem> problems() {
         List<GateProblem> all = new ArrayList<>(wrongVersions);
-        failures.forEach(f -> all.add(new GateProblem(HoldCode.SMOKE_FAILED, f.sentence(), f.node())));
+        failures.stream()
+                .sorted(Comparator.comparing(f -> SmokeReport.timedOut(f.test())))
+                .forEach(f -> all.add(new GateProblem(HoldCode.SMOKE_FAILED, f.sentence(), f.node())));
         all.addAll(unavailable);
         return all;
     }
 
     /** Whether a test has failed. A node that could not be tested is no reason to roll another one back. */
     public boolean failed() {
-        return !failures.isEmpty();
+        return failures.stream().anyMatch(f -> !SmokeReport.timedOut(f.test()));
     }
 
     /** The hold for a gate that is failing with these problems. */
@@ -232,7 +241,8 @@ public final class SmokeEvaluation {
         boolean oldNodesFail = state.plan().operation() instanceof Operation.Upgrade
                 && !state.untouched()
                 && failures.stream()
-                        .anyMatch(f -> !state.changed(f.node())
+                        .anyMatch(f -> !SmokeReport.timedOut(f.test())
+                                && !state.changed(f.node())
                                 && !state.versionBefore(f.node())
                                         .equals(state.hop().to()));
         if (oldNodesFail) {

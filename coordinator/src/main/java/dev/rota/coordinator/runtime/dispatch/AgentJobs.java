@@ -132,7 +132,7 @@ final class AgentJobs {
     boolean lost(RolloutState rollout, Effect.RunStep step) {
         Connection c = connections.get(step.executor());
         if (c == null
-                || !offered.getOrDefault(rollout.id(), Set.of()).contains(step.key())
+                || !offered(step.key())
                 || c.has(step.key())
                 || !(rollout.node(step.key().node()) instanceof NodeState.Working w)) {
             return false;
@@ -167,6 +167,10 @@ final class AgentJobs {
                 .map(r -> "the agent of " + r.executor() + " has delivered the result of " + r.key(rollout.id())
                         + ", which is not in the journal")
                 .findFirst();
+    }
+
+    boolean offered(StepKey step) {
+        return offered.getOrDefault(step.rolloutId(), Set.of()).contains(step);
     }
 
     boolean has(String agent, StepKey step) {

@@ -112,6 +112,7 @@ public final class Dispatcher {
     private final UnaryOperator<String> systemDigest;
     private final Function<Plan, Optional<Recipe>> recipes;
     private final RotaGates rotaGates;
+    private final StepAdmission admission;
     private final Set<Sent> sent = new HashSet<>();
     private final Map<Effect.ObserveGate, Gate> gates = new LinkedHashMap<>();
     private final ObservationCache recent = new ObservationCache();
@@ -149,7 +150,9 @@ public final class Dispatcher {
             Runnable goOn,
             UnaryOperator<String> systemDigest,
             Function<Plan, Optional<Recipe>> recipes,
-            RotaGates rotaGates) {
+            RotaGates rotaGates,
+            StepAdmission admission) {
+        this.admission = admission;
         this.recipes = recipes;
         this.state = state;
         this.rotaGates = rotaGates;
@@ -255,12 +258,32 @@ public final class Dispatcher {
                 if (jobs.lost(rollout, step)) {
                     endUnsent(step, lost(step));
                 } else if (straggler.isEmpty() || jobs.has(step.executor(), step.key())) {
-                    run(rollout, step);
+                    if (underWay(rollout, step.key().node())
+                            || admits(rollout, step.key().node())) {
+                        run(rollout, step);
+                    }
                 } else if (straggler.get().certain()) {
                     endUnsent(step, busy(straggler.get()));
                 }
             }
         }
+    }
+
+    private boolean admits(RolloutState rollout, String node) {
+        RolloutState committed = state.get().rollout(rollout.id()).orElse(rollout);
+        return admission.admits(rollout.id(), node, other -> underWay(committed, other));
+    }
+
+    /** Whether an agent has the node's current step, or may have it and has not connected to this leader. */
+    private boolean underWay(RolloutState rollout, String node) {
+        if (!(rollout.node(node) instanceof NodeState.Working w)) {
+            return false;
+        }
+        StepKey key = new StepKey(rollout.id(), node, w.phase(), w.attempt());
+        return Stream.concat(
+                        Stream.of(w.executor()),
+                        HostSteps.neighbours(rollout, key).stream().map(Neighbour::node))
+                .anyMatch(agent -> jobs.has(agent, key) || (jobs.offered(key) && !links.connected(agent)));
     }
 
     private void endUnsent(Effect.RunStep step, StepReport report) {
@@ -362,6 +385,7 @@ public final class Dispatcher {
     /** Forgets the steps sent to an agent that has connected or reconnected, because they may have been lost. */
     public void connected(String node) {
         leadershipBarrier.connected(node);
+        admission.connected(node);
         sent.removeIf(s -> s.executor().equals(node));
     }
 
@@ -554,7 +578,8 @@ public final class Dispatcher {
                             look,
                             new TreeMap<>(),
                             new ExternalCheckResults(Optional.empty(), List.of(), results)));
-        } else if (!connected && (settledTerm < term || premature(rollout, look, clock.now()))) {
+        } else if ((!connected && (settledTerm < term || premature(rollout, look, clock.now())))
+                || !admits(rollout, look.node())) {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
         } else if (!rollout.plan().operation().operatesProduct()) {
             rotaGates.observe(rollout, look.node(), view -> looked(rollout, look, view, List.of()));
@@ -694,9 +719,11 @@ public final class Dispatcher {
             return;
         }
         Instant now = clock.now();
-        propose.accept(
-                look.rolloutId(),
-                new Event.GateObserved(look.node(), look.purpose(), look.attempt(), view, sight, now));
+        if (admits(rollout, look.node())) {
+            propose.accept(
+                    look.rolloutId(),
+                    new Event.GateObserved(look.node(), look.purpose(), look.attempt(), view, sight, now));
+        }
         Gate gate = gates.get(look);
         if (gate != null) {
             Recipe.GateSettings settings = rollout.plan().gate();

@@ -24,6 +24,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
@@ -279,7 +280,10 @@ public final class Doctor {
                 why.node().orElse(""),
                 why.code().isEmpty() ? r.status().label().toUpperCase(Locale.ROOT) : why.code(),
                 "rollout " + r.id() + " is " + r.status().label() + (forAPerson ? ": " : " and waits for ")
-                        + why.waitingFor(),
+                        + why.waitingFor()
+                        + OutsideChanges.whileWaiting(r, n -> agents.node(n).observation()).stream()
+                                .map(change -> "; " + change)
+                                .collect(Collectors.joining()),
                 why.since(),
                 r.id(),
                 false,

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.PlanResult;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
 
 /**
  * Enforces a plan's requirements until its rollout has changed a node. {@link #check} alone decides whether that change may begin;
- * {@link #admission} only reports early. {@link #of} is thread-safe, and the rest belongs to the event loop.
+ * {@link #admission} only reports early. After that, {@link NodeRechecks} keeps checking the nodes. {@link #of} is thread-safe, and the rest belongs to the event loop.
  */
 public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.Restriction {
     /** How often the requirements of a rollout that waits for a closed calendar are evaluated if the journal does not change. */
@@ -35,16 +36,19 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
     private final StateReader state;
     private final PlanRequirements requirements;
     private final PlanSurveys surveys;
+    private final NodeRechecks rechecks;
     private final Function<Plan, CalendarAdmission> calendar;
 
     public AdmissionCheck(
             StateReader state,
             PlanRequirements requirements,
             PlanSurveys surveys,
+            NodeRechecks rechecks,
             Function<Plan, CalendarAdmission> calendar) {
         this.state = state;
         this.requirements = requirements;
         this.surveys = surveys;
+        this.rechecks = rechecks;
         this.calendar = calendar;
     }
 
@@ -73,6 +77,11 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
         survey.ifPresent(s -> surveys.applied(plan, s));
     }
 
+    /** See {@link NodeRechecks#baseline}. */
+    List<BaselineProblem> baseline(Plan plan, PlanSurvey survey) {
+        return rechecks.baseline(plan, survey.report().nodes());
+    }
+
     /** The code with which {@code rota apply} is refused. Released clients know a silent agent as a cause of a stale plan. */
     public static String refusalCode(PlanRequirement r) {
         return r.state() == State.NOT_CHECKED ? RefusalCode.STALE_PLAN.name() : r.code();
@@ -80,6 +89,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
 
     @Override
     public Optional<Block> check(RolloutState before, RolloutState after) {
+        rechecks.transition(before, after, () -> surveys.current(before).filter(any -> FirstChange.ahead(before)));
         boolean decisive = FirstChange.begins(before, after)
                 || (before.status() instanceof RolloutStatus.WaitingForCalendar
                         && after.status() instanceof RolloutStatus.Running);

@@ -92,6 +92,7 @@ public final class RolloutCommands {
                         ClusterObserver.Report seen = survey.report();
                         List<BaselineProblem> known = new ArrayList<>(
                                 BaselineProblem.of(cluster.nodeNames(), seen.nodes(), seen.probeFailure()));
+                        known.addAll(admission.baseline(plan, survey));
                         known.addAll(SmokeBaseline.of(
                                 plan, seen.nodes(), plan.rollbackOf().flatMap(state.get()::rollout)));
                         return propose(requestId, plan, known, by);

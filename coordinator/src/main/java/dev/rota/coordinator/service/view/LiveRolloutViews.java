@@ -13,6 +13,7 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
@@ -113,7 +114,8 @@ public final class LiveRolloutViews {
 
     WaitExplanation why(RolloutState s) {
         WaitExplanation why = WaitExplanation.explain(
-                s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s));
+                        s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s))
+                .withEvidence(OutsideChanges.whileWaiting(s, n -> agents.node(n).observation()));
         return journal.full()
                 .filter(cause -> !s.status().ended())
                 .map(cause -> journalFull(why, cause))

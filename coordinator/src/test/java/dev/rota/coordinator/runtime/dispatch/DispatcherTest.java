@@ -89,7 +89,8 @@ class DispatcherTest {
                 () -> {},
                 node -> "",
                 plan -> Optional.empty(),
-                (rollout, node, done) -> {});
+                (rollout, node, done) -> {},
+                (rollout, node, underWay) -> true);
     }
 
     @AfterEach

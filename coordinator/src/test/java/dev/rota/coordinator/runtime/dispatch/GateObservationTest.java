@@ -108,7 +108,8 @@ class GateObservationTest {
                 () -> {},
                 node -> "",
                 plan -> Optional.empty(),
-                (rollout, node, done) -> {});
+                (rollout, node, done) -> {},
+                (rollout, node, underWay) -> true);
     }
 
     @AfterEach

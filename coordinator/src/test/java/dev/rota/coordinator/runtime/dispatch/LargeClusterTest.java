@@ -166,7 +166,8 @@ class LargeClusterTest {
                     () -> {},
                     node -> "",
                     plan -> Optional.empty(),
-                    (rollout, node, done) -> {});
+                    (rollout, node, done) -> {},
+                    (rollout, node, underWay) -> true);
             dispatcher.lead(1);
         }
 

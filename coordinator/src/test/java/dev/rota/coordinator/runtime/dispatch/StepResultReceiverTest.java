@@ -85,6 +85,7 @@ class StepResultReceiverTest {
     @Test
     void aResultAfterTheDeadlineIsRecordedAndNotRunAgain() {
         String token = ExecutionTokens.awaited(rollout(), stop).orElseThrow();
+        shop.stopped("n1");
         shop.at(shop.now().plus(HOUR));
         await().until(() -> rollout().status() instanceof RolloutStatus.Held);
         report(StepOutcome.STEP_OUTCOME_DONE, token, shop.now());

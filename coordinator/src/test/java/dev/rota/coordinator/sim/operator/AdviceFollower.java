@@ -25,6 +25,7 @@ final class AdviceFollower {
     private static final Pattern OPTION =
             Pattern.compile("--(accept-loss|mode full-stop|from-backups|no-backup|again|allow-downgrade|force)\\b");
     private static final Pattern PLANS = Pattern.compile("rota (plan (?!approve)|upgrade|restart|nodes restore).*");
+    private static final Pattern MANUAL_STOP = Pattern.compile("drain and stop the product on (.*?) manually");
     private static final Pattern MANUAL_START = Pattern.compile("\\bstart (it|them|the product|the one|n\\d)");
 
     private static final Pattern REINSTALL = Pattern.compile("(n\\d) was changed by mistake, install (\\S+)");
@@ -119,6 +120,9 @@ final class AdviceFollower {
             }
         }
         String advice = read();
+        if (stopManually(advice)) {
+            return true;
+        }
         if (idle() && advice.contains(Commands.QUESTION) && answer(shop, commands::run)) {
             tried.clear();
             return true;
@@ -207,6 +211,17 @@ final class AdviceFollower {
             s.store.changedOutside = true;
         }
         shop.servers().stream().filter(s -> !s.destroyed).forEach(shop::start);
+    }
+
+    private boolean stopManually(String advice) {
+        List<Server> named = MANUAL_STOP
+                .matcher(advice)
+                .results()
+                .flatMap(m -> shop.running().stream().filter(s -> m.group(1).contains(s.name)))
+                .toList();
+        named.forEach(shop::drain);
+        named.forEach(shop::stop);
+        return !named.isEmpty();
     }
 
     /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */

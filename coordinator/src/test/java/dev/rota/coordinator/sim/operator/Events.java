@@ -45,6 +45,8 @@ final class Events {
 
     private void strike(String fault, Server s) {
         Agent agent = world.agent(s.name);
+        // Another fault may keep Rota from seeing the test pass.
+        shop.servers().forEach(any -> any.mendedIn = fault.equals("break-on-start") ? any.mendedIn : "");
         switch (fault) {
             case "stop-agent" -> agent.stop();
             case "lose-jobs" -> agent.loseJobs();
@@ -56,6 +58,9 @@ final class Events {
                 world.active()
                         .filter(r -> r.status().waitsSince().isPresent() && s.runs() && s.brokenIn.isEmpty())
                         .ifPresent(r -> s.brokenIn = r.id());
+            case "slow" -> s.slow = true;
+            case "fail-smoke" -> s.failing = true;
+            case "mend-smoke" -> mend(s);
             case "flap" -> s.flaps = true;
             case "lock" -> s.locked = true;
             case "mute" -> s.mute = s.runs();
@@ -73,6 +78,13 @@ final class Events {
         }
     }
 
+    private void mend(Server s) {
+        world.active()
+                .filter(r -> r.status().waitsSince().isPresent() && r.untouched() && s.failing && s.brokenIn.isEmpty())
+                .ifPresent(r -> s.mendedIn = r.id());
+        s.failing = false;
+    }
+
     private void crash(Server s) {
         shop.stop(s);
         s.disturbed = true;
@@ -86,6 +98,8 @@ final class Events {
             s.damaged.clear();
             s.sick = false;
             s.flaps = false;
+            s.slow = false;
+            s.failing = false;
             s.mute = false;
             s.locked = false;
             s.fragile = false;

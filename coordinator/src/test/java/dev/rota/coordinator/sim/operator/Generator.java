@@ -77,7 +77,11 @@ final class Generator {
             maybe(world.committed().rollouts().isEmpty() ? 15 : 55, this::outsideEvent);
             maybe(6, this::nodeFault);
             maybe(40, this::stepFault);
-            operation(option(15, "--canary 1 --pause-after-canary"));
+            if (chance(8)) {
+                smokeFailureEndsInWait();
+            } else {
+                operation(option(15, "--canary 1 --pause-after-canary"));
+            }
             if (world.active().isPresent() && chance(45)) {
                 line("until " + phase());
                 maybe(40, () -> line("rota rollouts pause shop"));
@@ -92,17 +96,30 @@ final class Generator {
         maybe(30, this::outsideEvent);
     }
 
+    /** A test fails when the plan is applied, passes when the rollout begins, and is then broken by it. */
+    private void smokeFailureEndsInWait() {
+        String node = node();
+        line("fail-smoke " + node);
+        line("rota freezes add sale");
+        operation("");
+        line("sleep 5");
+        line("mend-smoke " + node);
+        line("break-on-start " + node);
+        line("rota freezes remove sale");
+    }
+
     private void outsideEvent() {
         String hosts = pick("all", node(), node());
         int installed = pick(shop.servers()).installed;
         int release = installed == 1 || (installed < RELEASES && chance(50)) ? installed + 1 : installed - 1;
         line(
-                switch (random.nextInt(14)) {
+                switch (random.nextInt(16)) {
                     case 0, 1, 2, 3 -> "revert " + pick("all", hosts) + option(60, "with-store");
                     case 4, 5, 6, 7 -> "install " + hosts + " " + ShopNode.version(release) + option(50, "migrate");
                     case 8, 9 -> "reboot " + hosts;
                     case 10 -> "lose-backups " + node();
                     case 11 -> "clock " + pick(-3600, -90, 90, 3600);
+                    case 12, 13 -> "slow " + node();
                     default -> "restore-coordinator";
                 });
         maybe(70, () -> line("sleep " + pick(3, 25)));

@@ -148,7 +148,8 @@ class ReleasePolicyTest {
                 GroupId.NONE,
                 List.of(),
                 false,
-                List.of());
+                List.of(),
+                Optional.empty());
         LiveNode node = new LiveNode(
                 true,
                 Optional.empty(),

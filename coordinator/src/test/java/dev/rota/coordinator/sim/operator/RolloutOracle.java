@@ -56,6 +56,7 @@ final class RolloutOracle {
         if (seen.add(r.id())) {
             world.shop().servers().forEach(s -> s.disturbed = false);
         }
+        requireCauseOfRollback(r);
         if (!r.status().ended()) {
             for (Effect effect : PendingEffects.of(r)) {
                 if (effect instanceof Effect.RunStep step && !step.back() && !step.undo()) {
@@ -70,6 +71,22 @@ final class RolloutOracle {
                 succeeded(r);
             }
         }
+    }
+
+    /** A failure policy needs more than a test without a result. */
+    private static void requireCauseOfRollback(RolloutState r) {
+        r.rollbacks()
+                .forEach((node, rollback) -> r.historyOf(node).stream()
+                        .filter(step -> rollback.by().equals(RolloutStatus.RolledBack.BY_POLICY)
+                                && step.finishedAt().equals(rollback.at()))
+                        .map(step -> step.facts().keySet().stream()
+                                .filter(fact -> fact.startsWith("smoke."))
+                                .toList())
+                        .filter(tests ->
+                                !tests.isEmpty() && tests.stream().allMatch(test -> test.endsWith("/time limit")))
+                        .forEach(tests -> {
+                            throw new Breach("a slow smoke test causes a rollback", r.id() + ", " + tests);
+                        }));
     }
 
     /** Checks the rollouts of both products. */
@@ -204,7 +221,10 @@ final class RolloutOracle {
                     && !r.passedOver(s.name)
                     && world.shop().serves(s)
                     && !s.mute
-                    && r.monitoring().known().stream().noneMatch(k -> k.node().equals(s.name))) {
+                    && !s.slow
+                    && r.monitoring().known().stream()
+                            .noneMatch(k -> k.node().equals(s.name)
+                                    && !(s.mendedIn.equals(r.id()) && k.test().equals("checkout")))) {
                 throw new Breach(rule, r.id() + ", " + s.name);
             }
         }

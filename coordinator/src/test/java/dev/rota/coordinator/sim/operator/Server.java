@@ -54,6 +54,15 @@ final class Server {
     /** Its backups are on the disk, but cannot be read. */
     final Set<String> damaged = new HashSet<>();
 
+    /** Its smoke test runs out of time. */
+    boolean slow;
+
+    /** Its smoke test fails, whatever the rollouts do. */
+    boolean failing;
+
+    /** The rollout during whose wait that ended; empty if none. */
+    String mendedIn = "";
+
     boolean moduleLoaded;
 
     Server(String name, int release, Store store) {

@@ -133,7 +133,10 @@ final class ShopSteps {
     boolean migrateManually(StepKey key) {
         Optional<RunStep> order = Optional.ofNullable(begun.get(key));
         doubtMigrations(key.rolloutId());
-        order.ifPresent(o -> new Step(o).migrate());
+        order.map(Step::new).ifPresent(step -> {
+            shop.stop(step.server);
+            step.migrate();
+        });
         return order.isPresent();
     }
 

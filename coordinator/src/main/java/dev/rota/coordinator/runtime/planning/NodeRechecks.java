@@ -1,0 +1,308 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.FirstChange;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.ExpectedNode;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ObservationRounds;
+import dev.rota.coordinator.runtime.dispatch.StepAdmission;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Replica;
+import dev.rota.coordinator.runtime.loop.RolloutProposer;
+import dev.rota.wire.agent.v1.Observe;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks a rollout's nodes again before it goes on. They are surveyed after a wait, a failover and an agent's reconnection, and when a
+ * report looks wrong. Only a survey holds the rollout, because a report can be stale. Confined to the event loop.
+ */
+public final class NodeRechecks implements StepAdmission {
+    /** These change nothing, or return a node to service whose release its health gate checks. */
+    private static final Set<Phase> UNCHECKED =
+            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.VERIFY, Phase.UNDRAIN);
+
+    private static final Set<GatePurpose> GATES =
+            EnumSet.of(GatePurpose.TAKE_OUT, GatePurpose.SMOKE, GatePurpose.FINALIZE);
+
+    /** How long a step waits for the agent of a stopped node. It is shorter than the grace in the step's deadline. */
+    private static final Duration RECONNECT = Duration.ofSeconds(20);
+
+    /** By rollout. */
+    private final Map<String, Round> rounds = new HashMap<>();
+
+    private final Replica replica;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final ObservationRounds looks;
+    private final RolloutProposer changes;
+    private final Clock clock;
+    private final Runnable answered;
+
+    /** {@code answered} must make the dispatcher ask again, in a later task. */
+    public NodeRechecks(
+            Replica replica,
+            ClusterConfig config,
+            AgentRegistry agents,
+            ObservationRounds looks,
+            RolloutProposer changes,
+            Clock clock,
+            Runnable answered) {
+        this.replica = replica;
+        this.config = config;
+        this.agents = agents;
+        this.looks = looks;
+        this.changes = changes;
+        this.clock = clock;
+        this.answered = answered;
+    }
+
+    /** One survey, and what it found. */
+    private final class Round {
+        private final long term = replica.term();
+        private final Duration began = clock.passed();
+        private final RolloutState asked;
+        private final Optional<DataFit> fit;
+        private final boolean sharedData;
+
+        /** The reports that led to it. They lead to no other. */
+        private final Set<GateProblem> suspicions = new HashSet<>();
+
+        private final List<GateProblem> found = new ArrayList<>();
+        private Map<String, NodeObservation> view = Map.of();
+        private boolean running = true;
+
+        Round(RolloutState asked) {
+            this.asked = asked;
+            this.fit = fit(asked.plan());
+            this.sharedData = fit.filter(DataFit::sharesData).isPresent();
+        }
+
+        /** The nodes that were {@code busy} with a step during the survey may show any state, and so may the data that they share. */
+        void complete(Map<String, NodeObservation> answers, Set<String> busy) {
+            running = false;
+            view = answers;
+            List<NodeObservation> idle = answers.values().stream()
+                    .filter(o -> !busy.contains(o.node()))
+                    .toList();
+            idle.forEach(o -> OutsideChanges.of(asked, o).ifPresent(found::add));
+            fit.filter(any -> !sharedData || busy.isEmpty())
+                    .map(known -> dataVersions(asked, known))
+                    .ifPresent(data -> idle.forEach(o -> data.contradiction(o).ifPresent(found::add)));
+            found.sort(Comparator.comparing(p -> p.code() == HoldCode.NODE_RESTARTED));
+        }
+
+        boolean blocks(RolloutState r, String node, Phase phase, GateProblem change, NodeObservation seen) {
+            return fit.map(known -> OutsideChanges.blocks(r, node, phase, known, change, seen))
+                    .orElse(true);
+        }
+
+        /** Whether it was requested while the node was at its current step. */
+        boolean covers(RolloutState r, String node) {
+            NodeState then = asked.node(node);
+            return asked.batch() == r.batch()
+                    && then.step() == r.node(node).step()
+                    && asked.rollbacks().containsKey(node) == r.rollbacks().containsKey(node);
+        }
+    }
+
+    /** The differences that a rollout begins with. Its plan was made with them, so they do not hold it. */
+    List<BaselineProblem> baseline(Plan plan, Map<String, NodeObservation> view) {
+        RolloutState r = RolloutState.start("", plan, "", clock.now());
+        Optional<DataVersions> data = fit(plan).map(fit -> dataVersions(r, fit));
+        List<BaselineProblem> known = new ArrayList<>();
+        for (NodeObservation o : view.values()) {
+            if (r.nodes().containsKey(o.node())) {
+                new ExpectedNode(r, o.node())
+                        .changedInstallation(o)
+                        .flatMap(p -> o.installed())
+                        .ifPresent(v -> known.add(new BaselineProblem(
+                                o.node(),
+                                HoldCode.VERSION_WRONG.name(),
+                                o.node() + " already has " + v + " installed")));
+                data.flatMap(d -> d.contradiction(o))
+                        .ifPresent(p ->
+                                known.add(new BaselineProblem(p.node(), p.code().name(), p.sentence())));
+            }
+        }
+        return known;
+    }
+
+    /** Sees each transition. The survey on which the first change is {@code admitted} spares the rollout another. */
+    void transition(RolloutState before, RolloutState after, Supplier<Optional<PlanSurvey>> admitted) {
+        boolean waited = before.status().waitsSince().isPresent()
+                && !before.status().waitsSince().equals(after.status().waitsSince());
+        if (waited
+                || after.status().ended()
+                || before.batchNodes().anyMatch(n -> pauses(before.node(n)) && !pauses(after.node(n)))) {
+            rounds.remove(after.id());
+        }
+        Optional<PlanSurvey> survey =
+                (waited || before.batch() < 0) && !after.status().ended() ? admitted.get() : Optional.empty();
+        if (survey.isPresent()) {
+            Round round = new Round(after);
+            round.complete(survey.get().report().nodes(), Set.of());
+            rounds.put(after.id(), round);
+        }
+    }
+
+    private static boolean pauses(NodeState node) {
+        return node instanceof NodeState.Retrying
+                || (node instanceof NodeState.Gating g && g.purpose() == GatePurpose.METRICS);
+    }
+
+    @Override
+    public void connected(String node) {
+        rounds.values()
+                .removeIf(round ->
+                        round.term != replica.term() || nodes(round.asked).contains(node));
+    }
+
+    @Override
+    public boolean admits(String rolloutId, String node, Predicate<String> underWay) {
+        return replica.featureLevel() < FeatureLevel.OUTCOMES
+                || changes.speculativeState(rolloutId)
+                        .filter(r -> checkedPhase(r, node)
+                                .map(phase -> admits(r, node, phase, underWay))
+                                .orElse(!(r.node(node) instanceof NodeState.Stuck)))
+                        .isPresent();
+    }
+
+    private static Optional<Phase> checkedPhase(RolloutState r, String node) {
+        if (!r.plan().operation().operatesProduct() || r.status().ended()) {
+            return Optional.empty();
+        } else if (r.node(node) instanceof NodeState.Working w) {
+            return Optional.of(w.phase())
+                    .filter(phase -> !UNCHECKED.contains(phase)
+                            && !r.lane(node).get(w.step()).undo());
+        }
+        // Until the first change, a gate leads to the plan's requirements.
+        return r.node(node) instanceof NodeState.Gating g && GATES.contains(g.purpose()) && !FirstChange.ahead(r)
+                ? Optional.of(g.phase())
+                : Optional.empty();
+    }
+
+    private boolean admits(RolloutState r, String node, Phase phase, Predicate<String> underWay) {
+        Round round = rounds.get(r.id());
+        if (round == null || round.term != replica.term()) {
+            survey(r, true, List.of(), underWay);
+            return false;
+        } else if (round.running) {
+            return false;
+        }
+        List<GateProblem> suspicions = suspicions(r, node, phase, round, underWay);
+        boolean allStopped = OutsideChanges.needsAllStopped(r, phase, round.sharedData);
+        boolean covered = round.covers(r, node);
+        boolean unseen = r.node(node) instanceof NodeState.Working w
+                && w.executor().equals(node)
+                && !round.view.containsKey(node);
+        boolean doubtful = unseen || !round.suspicions.containsAll(suspicions) || (!covered && !round.found.isEmpty());
+        if (doubtful || (allStopped && !covered)) {
+            survey(r, doubtful, suspicions, underWay);
+            return false;
+        }
+        List<GateProblem> problems = round.found.stream()
+                        .anyMatch(
+                                p -> round.blocks(r, node, phase, p, Objects.requireNonNull(round.view.get(p.node()))))
+                ? round.found
+                : List.of();
+        if (problems.isEmpty() && allStopped) {
+            problems = silent(r, round.view);
+            if (!problems.isEmpty() && clock.passed().minus(round.began).compareTo(RECONNECT) < 0) {
+                return false;
+            }
+        }
+        List<BaselineProblem> recovered = SmokeEvaluation.recovered(r, round.view);
+        if (problems.isEmpty() && recovered.isEmpty()) {
+            return true;
+        }
+        changes.propose(r.id(), new Event.Rechecked(node, problems, recovered, clock.now()));
+        return false;
+    }
+
+    /** The changed releases in the latest reports. Most steps follow a gate, which has just compared all nodes. */
+    private List<GateProblem> suspicions(
+            RolloutState r, String node, Phase phase, Round round, Predicate<String> underWay) {
+        boolean all = r.node(node) instanceof NodeState.Gating || r.batchNodes().count() == 1;
+        return (all ? r.nodes().keySet().stream() : Stream.of(node))
+                .filter(underWay.negate())
+                .flatMap(n -> agents.node(n).observation().stream())
+                .flatMap(o -> OutsideChanges.reported(r, o)
+                        .filter(p -> p.code() == HoldCode.VERSION_WRONG && round.blocks(r, node, phase, p, o))
+                        .stream())
+                .toList();
+    }
+
+    private static List<GateProblem> silent(RolloutState r, Map<String, NodeObservation> view) {
+        return r.facts().down().stream()
+                .filter(n -> !view.containsKey(n))
+                .map(n -> new GateProblem(
+                        HoldCode.AGENT_SILENT,
+                        "the agent of " + n + " is not responding, so nothing proves that " + n + " is still stopped",
+                        n))
+                .toList();
+    }
+
+    /** Unless it is {@code full}, it asks only what runs. */
+    private void survey(RolloutState r, boolean full, List<GateProblem> suspicions, Predicate<String> underWay) {
+        Round round = new Round(r);
+        round.suspicions.addAll(suspicions);
+        Optional.ofNullable(rounds.put(r.id(), round))
+                .filter(last -> last.asked.history().size() == r.history().size())
+                .ifPresent(last -> round.suspicions.addAll(last.suspicions));
+        Set<String> busy = r.nodes().keySet().stream()
+                .filter(n -> underWay.test(n) && checkedPhase(r, n).isPresent())
+                .collect(Collectors.toSet());
+        boolean smoke =
+                full && r.monitoring().known().stream().anyMatch(k -> k.code().equals(BaselineProblem.SMOKE_FAILED));
+        looks.start(
+                nodes(r), Observe.newBuilder().setSurvey(full).setSmoke(smoke).setStopped(true), Set.of(), view -> {
+                    round.complete(view, busy);
+                    answered.run();
+                });
+    }
+
+    private static List<String> nodes(RolloutState r) {
+        return Stream.concat(r.nodes().keySet().stream(), r.plan().safeguards().absent().stream())
+                .toList();
+    }
+
+    private Optional<DataFit> fit(Plan plan) {
+        return config.recipes()
+                .find(plan.product(), plan.recipeDigest())
+                .or(() -> config.recipes().find(plan.product()))
+                .map(DataFit::new);
+    }
+
+    private DataVersions dataVersions(RolloutState r, DataFit fit) {
+        return new DataVersions(r, fit, DataRecords.during(replica.state(), r));
+    }
+}
