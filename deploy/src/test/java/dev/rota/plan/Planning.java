@@ -135,7 +135,8 @@ final class Planning {
                         Set.of()),
                 PlanRequests.of("prod", upgrade).request(),
                 upgrade,
-                Rehearsals.NONE);
+                Rehearsals.NONE,
+                List.of());
         return result instanceof PlanResult.Planned p
                 ? stable(PlanView.text(PlanViews.plan(PlanCodec.address(p.plan()), false), PAGE, explain))
                 : refused((PlanResult.Refused) result);

@@ -196,6 +196,7 @@ public final class Rota {
                         new ControlCommands.Rollback(),
                         new ControlCommands.Skip(),
                         new ControlCommands.AcceptMigration(),
+                        new ControlCommands.DismissEvidence(),
                         new ControlCommands.AdoptRecipe(),
                         new FinalizeCommand(),
                         new ControlCommands.Confirm());

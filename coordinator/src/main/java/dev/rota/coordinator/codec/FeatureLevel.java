@@ -35,6 +35,9 @@ public final class FeatureLevel {
     /** The first level that stores what observations and operators say about the data. */
     public static final int OBSERVED_DATA = 9;
 
+    /** The first level that stores evidence from production, and the bans on rollbacks. */
+    public static final int HOP_FAILURES = 9;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = GUARDED_RESTORES;
 

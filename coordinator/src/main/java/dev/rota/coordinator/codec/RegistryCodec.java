@@ -2,11 +2,14 @@ package dev.rota.coordinator.codec;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.ledger.Registry;
+import dev.rota.wire.journal.registry.v1.HopFailureRecord;
 import dev.rota.wire.journal.registry.v1.RegistryChangeRecord;
 import dev.rota.wire.journal.registry.v1.ReleaseWatchRecord;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +41,12 @@ final class RegistryCodec {
         if (!Deltas.same(before.console(), after.console())) {
             b.setConsole(AccessCodec.diff(before.console(), after.console()));
         }
+        if (!Deltas.same(before.hopFailures(), after.hopFailures())) {
+            b.getHopFailuresBuilder()
+                    .addAllFailures(after.hopFailures().stream()
+                            .map(RegistryCodec::encode)
+                            .toList());
+        }
         Deltas.diff(before.watches(), after.watches(), b::addRemovedWatches)
                 .forEach((cluster, watch) -> b.putWatches(cluster, encode(watch)));
         return b.build();
@@ -66,6 +75,11 @@ final class RegistryCodec {
         if (change.hasConsole()) {
             after = after.with(AccessCodec.apply(before.console(), change.getConsole()));
         }
+        if (change.hasHopFailures()) {
+            after = after.withHopFailures(change.getHopFailures().getFailuresList().stream()
+                    .map(RegistryCodec::decode)
+                    .toList());
+        }
         Map<String, ReleaseWatch> watches = new TreeMap<>();
         change.getWatchesMap().forEach((cluster, watch) -> watches.put(cluster, decode(watch)));
         return after.withWatches(Deltas.apply(before.watches(), watches, change.getRemovedWatchesList()));
@@ -81,6 +95,33 @@ final class RegistryCodec {
                 .setPolicySentence(w.policy().sentence());
         w.offers().forEach((version, since) -> b.putOffersUs(version.text(), TimeCodec.micros(since)));
         return b.build();
+    }
+
+    private static HopFailureRecord encode(HopFailure f) {
+        return HopFailureRecord.newBuilder()
+                .setProduct(f.hop().product())
+                .setFrom(f.hop().from().text())
+                .setTo(f.hop().to().text())
+                .setArtifactSha256(f.hop().artifactSha256())
+                .setKind(f.kind().name())
+                .setCluster(f.cluster())
+                .setRollout(f.rollout())
+                .putAllNodes(f.nodes())
+                .setCause(f.cause())
+                .addAllWaivedFor(f.waivedFor())
+                .build();
+    }
+
+    private static HopFailure decode(HopFailureRecord r) {
+        return new HopFailure(
+                new HopFailure.Key(
+                        r.getProduct(), Version.parse(r.getFrom()), Version.parse(r.getTo()), r.getArtifactSha256()),
+                HopFailure.Kind.valueOf(r.getKind()),
+                r.getCluster(),
+                r.getRollout(),
+                new TreeMap<>(r.getNodesMap()),
+                r.getCause(),
+                List.copyOf(r.getWaivedForList()));
     }
 
     private static ReleaseWatch decode(ReleaseWatchRecord r) {

@@ -140,6 +140,7 @@ final class RolloutChangeCodec {
                 new MonitoringState(probe, s.monitoring().known()),
                 s.admission(),
                 s.closing(),
-                s.amendments());
+                s.amendments(),
+                s.rollbackBan());
     }
 }

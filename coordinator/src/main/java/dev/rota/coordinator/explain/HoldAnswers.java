@@ -2,6 +2,7 @@ package dev.rota.coordinator.explain;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.rollout.cluster.BackupWaiver;
@@ -61,6 +62,7 @@ public final class HoldAnswers {
             if (!othersToGoBack(s).isEmpty()
                     && !alreadyAll(s)
                     && !othersAreDown(s, stuck)
+                    && s.rollbackBan().isEmpty()
                     && s.hop().rollbackPath().obstacle().isEmpty()) {
                 answers.add(new Answer(
                         "rollback-all",
@@ -68,6 +70,7 @@ public final class HoldAnswers {
                         "rota rollouts rollback " + id + " --all"));
             }
         }
+        s.rollbackBan().ifPresent(ban -> answers.addAll(despite(s, ban)));
         List<String> unsaved = BackupWaiver.blocked(s).stream()
                 .filter(n -> BackupWaiver.atBackup(s, n))
                 .toList();
@@ -85,6 +88,27 @@ public final class HoldAnswers {
                 && stuck.entrySet().stream().allMatch(e -> SkipRules.helps(s, e.getKey(), e.getValue()));
         if (skippable) {
             answers.add(new Answer("skip", without(s, stuck), "rota rollouts skip " + id));
+        }
+        return answers;
+    }
+
+    /** The answers that lead to the old release despite a ban. */
+    private static List<Answer> despite(RolloutState s, NodeRollback.Ban ban) {
+        List<Answer> answers = new ArrayList<>();
+        if (!s.facts().backedUp().isEmpty()
+                && s.hop().rollbackPath().steps().stream().anyMatch(step -> step.phase() == Phase.RESTORE)) {
+            answers.add(new Answer(
+                    "restore",
+                    "abort first; this then returns to " + s.plan().from()
+                            + " with the backups, and loses the data written since",
+                    "rota plan " + s.plan().cluster() + " --rollback-of " + s.id() + " --from-backups --accept-loss"));
+        }
+        if (ban.waivable() && s.rollbacks().isEmpty()) {
+            answers.add(new Answer(
+                    "waive-evidence",
+                    "if you know that " + s.hop().from()
+                            + " can use the data, allow the rollback; if it cannot, no node may work afterwards",
+                    HopFailure.waiver(s.id())));
         }
         return answers;
     }

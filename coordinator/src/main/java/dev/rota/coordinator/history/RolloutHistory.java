@@ -2,6 +2,7 @@ package dev.rota.coordinator.history;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
@@ -51,6 +52,8 @@ import java.util.stream.Stream;
 /** Derives a rollout's effects on its cluster from its step records. */
 public final class RolloutHistory {
     static final List<Phase> CHANGES_DATA = List.of(Phase.MIGRATE, Phase.RESTORE, Phase.CONTRACT);
+
+    private static final String NOT_NEEDED = "not needed: no node has a release that it installed";
 
     private final RolloutState state;
 
@@ -427,6 +430,9 @@ public final class RolloutHistory {
                     sentence(state, missed),
                     state.status().ended() && reloaded && reversibility == Reversibility.REVERSIBLE);
         }
+        if (returned(state)) {
+            return new Outlook(Reversibility.REVERSIBLE, NOT_NEEDED);
+        }
         Optional<String> rolledBackBy = new RollbackChain(all, state).rolledBackBy();
         if (rolledBackBy.isPresent()) {
             return new Outlook(fromHere(state, missed), "done by rollout " + rolledBackBy.get());
@@ -445,12 +451,12 @@ public final class RolloutHistory {
         Optional<Release> release = all.release(state.plan().product(), from);
         Verdict verdict = release.isPresent() ? past.verdict() : RolloutSummary.verdict(state.plan(), past.hops());
         if (!verdict.possible()) {
-            return Outlook.impossible("not possible: " + verdict.why());
+            return Outlook.impossible(describe(state, past.hops(), verdict, missed));
         }
         boolean unchanged = verdict.reversibility() == Reversibility.REVERSIBLE
                 && past.hops().stream().allMatch(done -> done.changed().isEmpty());
         if (unchanged && past.departed().isEmpty()) {
-            return new Outlook(Reversibility.REVERSIBLE, "not needed: no node has a release that it installed");
+            return new Outlook(Reversibility.REVERSIBLE, NOT_NEEDED);
         }
         if (release.flatMap(Release::withdrawn).isPresent() && state.plan().returnsToOlder()) {
             return new Outlook(verdict.reversibility(), "not possible now: " + from + " was withdrawn");
@@ -500,7 +506,7 @@ public final class RolloutHistory {
         }
         String statement = unchanged
                 ? "possible, but only needed if a node is still outside the cluster"
-                : describe(state, past.hops(), verdict);
+                : describe(state, past.hops(), verdict, missed);
         Optional<String> failed = new RollbackChain(all, state)
                 .attempts().stream()
                         .filter(r -> verdict.reversibility() == Reversibility.REVERSIBLE
@@ -544,7 +550,27 @@ public final class RolloutHistory {
             };
         }
         List<RolloutSummary.Done> hops = new RolloutHistory(state).hops(missed);
-        return describe(state, hops, RolloutSummary.verdict(state.plan(), hops));
+        return returned(state) ? NOT_NEEDED : describe(state, hops, RolloutSummary.verdict(state.plan(), hops), missed);
+    }
+
+    /** Whether the rollout has ended by rolling back every node that it changed. */
+    private static boolean returned(RolloutState state) {
+        return state.status() instanceof RolloutStatus.RolledBack
+                && new RolloutHistory(state)
+                        .hops(MissedHazards.NONE).stream()
+                                .allMatch(done -> done.changed().isEmpty());
+    }
+
+    private static String describe(
+            RolloutState state, List<RolloutSummary.Done> hops, Verdict verdict, MissedHazards missed) {
+        return missed.doubt(state)
+                .filter(f -> hops.stream().anyMatch(done -> done.progress().touchedData()))
+                .map(f -> verdict.reversibility() == Reversibility.REVERSIBLE
+                        ? "unproven: " + f.sentence()
+                        : verdict.code() == RefusalCode.NO_BACKUP
+                                ? "not possible with the current data: " + f.sentence()
+                                : describe(state, hops, verdict) + "; " + f.sentence())
+                .orElseGet(() -> describe(state, hops, verdict));
     }
 
     private static String describe(RolloutState state, List<RolloutSummary.Done> hops, Verdict verdict) {
@@ -595,14 +621,14 @@ public final class RolloutHistory {
             if (hop.firstBatch() <= state.batch()) {
                 all.add(new RolloutSummary.Done(
                         state.id() + "." + number,
-                        hop,
+                        missed.corrected(state.plan(), hop),
                         phases(hop),
                         started(hop),
                         backups(hop),
                         byHand(hop),
                         begun(hop, HopProgress.CHANGES),
                         begun(hop, HopProgress.TAKES_OUT),
-                        missed.converts(state.plan(), hop) || halfMigrated(hop)));
+                        missed.converts(state, hop) || halfMigrated(hop)));
             }
         }
         return all;

@@ -4,6 +4,7 @@ import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.audit.Approvals;
 import dev.rota.coordinator.domain.audit.AuditLog;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
@@ -11,10 +12,11 @@ import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.rollout.state.ImmutableSorted;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The administrative part of the replicated state, which rollouts never change. Immutable. */
+/** The administrative part of the replicated state. Immutable. */
 public record Registry(
         Access access,
         InventoryChanges inventory,
@@ -23,7 +25,8 @@ public record Registry(
         NotesReviews reviews,
         Rehearsals rehearsals,
         ConsoleSessions console,
-        SortedMap<String, ReleaseWatch> watches) {
+        SortedMap<String, ReleaseWatch> watches,
+        List<HopFailure> hopFailures) {
     public static final Registry EMPTY = new Registry(
             Access.NONE,
             InventoryChanges.NONE,
@@ -32,39 +35,53 @@ public record Registry(
             NotesReviews.NONE,
             Rehearsals.NONE,
             ConsoleSessions.NONE,
-            Collections.emptySortedMap());
+            Collections.emptySortedMap(),
+            List.of());
 
     public Registry with(Access changed) {
-        return new Registry(changed, inventory, audit, approvals, reviews, rehearsals, console, watches);
+        return new Registry(changed, inventory, audit, approvals, reviews, rehearsals, console, watches, hopFailures);
     }
 
     public Registry with(InventoryChanges changed) {
-        return new Registry(access, changed, audit, approvals, reviews, rehearsals, console, watches);
+        return new Registry(access, changed, audit, approvals, reviews, rehearsals, console, watches, hopFailures);
     }
 
     public Registry with(AuditLog changed) {
-        return new Registry(access, inventory, changed, approvals, reviews, rehearsals, console, watches);
+        return new Registry(access, inventory, changed, approvals, reviews, rehearsals, console, watches, hopFailures);
     }
 
     public Registry with(Approvals changed) {
-        return new Registry(access, inventory, audit, changed, reviews, rehearsals, console, watches);
+        return new Registry(access, inventory, audit, changed, reviews, rehearsals, console, watches, hopFailures);
     }
 
     public Registry with(NotesReviews changed) {
-        return new Registry(access, inventory, audit, approvals, changed, rehearsals, console, watches);
+        return new Registry(access, inventory, audit, approvals, changed, rehearsals, console, watches, hopFailures);
     }
 
     public Registry with(Rehearsals changed) {
-        return new Registry(access, inventory, audit, approvals, reviews, changed, console, watches);
+        return new Registry(access, inventory, audit, approvals, reviews, changed, console, watches, hopFailures);
     }
 
     public Registry with(ConsoleSessions changed) {
-        return new Registry(access, inventory, audit, approvals, reviews, rehearsals, changed, watches);
+        return new Registry(access, inventory, audit, approvals, reviews, rehearsals, changed, watches, hopFailures);
     }
 
     public Registry withWatches(SortedMap<String, ReleaseWatch> changed) {
         return new Registry(
-                access, inventory, audit, approvals, reviews, rehearsals, console, ImmutableSorted.copyOf(changed));
+                access,
+                inventory,
+                audit,
+                approvals,
+                reviews,
+                rehearsals,
+                console,
+                ImmutableSorted.copyOf(changed),
+                hopFailures);
+    }
+
+    public Registry withHopFailures(List<HopFailure> changed) {
+        return new Registry(
+                access, inventory, audit, approvals, reviews, rehearsals, console, watches, List.copyOf(changed));
     }
 
     /** A cluster that was created again with another product has none. */

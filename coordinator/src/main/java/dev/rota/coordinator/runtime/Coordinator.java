@@ -1,13 +1,16 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.Recipes;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.EvidenceLedger;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.AgentLinks;
@@ -210,7 +213,7 @@ public final class Coordinator implements AutoCloseable {
                 journal,
                 leadership.andThen(notifications::leads).andThen(leads -> elected.run()),
                 fatal,
-                ledger,
+                (s, entry) -> decide(ledger, s, entry),
                 notifications::applied);
         this.members = new CoordinatorMembers(journal, replica::state, replica::featureLevel, addresses);
         members.inventory(addresses.own(), InventoryDigest.of(inventory));
@@ -695,5 +698,16 @@ public final class Coordinator implements AutoCloseable {
         watchers.close();
         journal.close();
         notifications.close();
+    }
+
+    private Outcome decide(BiFunction<CoordinatorState, Entry, Outcome> ledger, CoordinatorState s, Entry entry) {
+        return replica.featureLevel() < FeatureLevel.HOP_FAILURES
+                ? ledger.apply(s, entry)
+                : new EvidenceLedger(
+                                ledger,
+                                (all, r) -> new MissedHazards(
+                                                config.recipes().find(r.plan().product()), all)
+                                        .ban(r))
+                        .apply(s, entry);
     }
 }

@@ -139,7 +139,9 @@ public final class PlanService {
                 plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         RehearsalViews.add(state.get().registry().rehearsals(), plan, b);
         RehearsalViews.addEvidence(
-                new PlanEvidence(plan, recipe, state.get().registry().rehearsals()), b);
+                new PlanEvidence(plan, recipe, state.get().registry().rehearsals()),
+                revisions.hazards(plan, state.get()),
+                b);
         ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {
             ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);

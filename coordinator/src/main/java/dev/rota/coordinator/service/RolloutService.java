@@ -4,7 +4,6 @@ import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
@@ -106,6 +105,17 @@ public final class RolloutService {
                 String reason = Requests.reason(q.getReason(), "accepting a migration");
                 return gate.respond(rollouts.acceptMigration(q.getRequestId(), q.getRollout(), reason, by), this::view);
             }
+            boolean rollbackOnly = q.getControl() == RolloutControl.ROLLOUT_CONTROL_WAIVE_EVIDENCE;
+            if (rollbackOnly || q.getControl() == RolloutControl.ROLLOUT_CONTROL_DISMISS_EVIDENCE) {
+                RequestGate.authorize(caller, rollbackOnly ? Role.OPERATOR : Role.ADMIN);
+                Requests.reason(q.getReason(), "dismissing evidence");
+                return gate.respond(
+                        rollouts.dismissEvidence(q.getRequestId(), q.getRollout(), rollbackOnly),
+                        id -> state.get()
+                                .rollout(id)
+                                .map(this::view)
+                                .orElseGet(() -> Rollout.newBuilder().setId(id).build()));
+            }
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT) {
                 RequestGate.authorize(caller, Role.ADMIN);
                 String reason = Requests.reason(q.getReason(), "a forced abort");
@@ -169,12 +179,7 @@ public final class RolloutService {
     }
 
     private Rollout view(RolloutState s) {
-        RolloutHistory.Outlook outlook = views.outlook(s);
-        Rollout r = views.rollout(s).toBuilder()
-                .setGoingBack(outlook.sentence())
-                .setRollbackPlannable(outlook.plannable())
-                .setReversibility(outlook.reversibility().label())
-                .build();
+        Rollout r = views.rollout(s);
         return r.hasBinding() && !s.status().ended()
                 ? r.toBuilder()
                         .setBinding(ScheduleViews.with(r.getBinding(), s.id(), s.plan(), forecasts.of(s)))

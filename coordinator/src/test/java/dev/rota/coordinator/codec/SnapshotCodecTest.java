@@ -185,7 +185,8 @@ class SnapshotCodecTest {
                 r.monitoring(),
                 r.admission(),
                 r.closing(),
-                r.amendments());
+                r.amendments(),
+                r.rollbackBan());
     }
 
     @Test

@@ -230,7 +230,8 @@ final class States {
                 overseen(status),
                 status instanceof RolloutStatus.WaitingForCalendar ? CalendarSamples.closed() : CalendarSamples.open(),
                 mixed ? "" : "the window has closed",
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static MonitoringState overseen(RolloutStatus status) {

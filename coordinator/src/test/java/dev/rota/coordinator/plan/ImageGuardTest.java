@@ -60,7 +60,7 @@ class ImageGuardTest {
         }
         return new ImageGuard(new TreeMap<>(Map.of("n1", "nextcloud:29")), offered, Set.of())
                 .guarding((in, request) -> UpgradePlanner.plan(
-                        in, request, (OperationRequest.Upgrade) request.operation(), Rehearsals.NONE))
+                        in, request, (OperationRequest.Upgrade) request.operation(), Rehearsals.NONE, List.of()))
                 .plan(
                         cloud.inputs(),
                         cloud.request().with(cloud.request().options().withImage(named)));

@@ -197,7 +197,8 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                 r.monitoring(),
                 r.admission(),
                 r.closing(),
-                r.amendments());
+                r.amendments(),
+                r.rollbackBan());
     }
 
     private static CoordinatorState with(CoordinatorState s, RolloutState r) {

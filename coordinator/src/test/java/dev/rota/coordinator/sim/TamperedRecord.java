@@ -64,6 +64,7 @@ final class TamperedRecord {
                 r.monitoring(),
                 r.admission(),
                 r.closing(),
-                r.amendments());
+                r.amendments(),
+                r.rollbackBan());
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that control a rollout: pause, resume, abort, retry, rollback, skip, confirm, accept-migration and adopt-recipe. */
+/** The commands that control a rollout. */
 public final class ControlCommands {
     private ControlCommands() {}
 
@@ -233,6 +233,46 @@ public final class ControlCommands {
                     ControlRolloutRequest.newBuilder()
                             .setControl(RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION)
                             .setReason(reason));
+        }
+    }
+
+    @Command(
+            name = "dismiss-evidence",
+            header = "Set aside a failure that Rota holds against an upgrade.",
+            description =
+                    "When the old release fails beside the new one or on its data, Rota stops promising the opposite"
+                            + " for all clusters. If the failure had another cause, this removes the evidence against the"
+                            + " rollout's hops. Admins only, except with --rollback-only.",
+            footer = "  rota rollouts dismiss-evidence chat-5 --reason 'the disk of n2 was full'")
+    public static final class DismissEvidence extends RolloutsCommand.OneRollout {
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                description = "What you found, for the audit log.")
+        String reason;
+
+        @Option(
+                names = "--rollback-only",
+                description = "Keep the evidence, but let this upgrade be rolled back with its data.")
+        boolean rollbackOnly;
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
+                    .setRequestId(context().requestId())
+                    .setRollout(name())
+                    .setControl(
+                            rollbackOnly
+                                    ? RolloutControl.ROLLOUT_CONTROL_WAIVE_EVIDENCE
+                                    : RolloutControl.ROLLOUT_CONTROL_DISMISS_EVIDENCE)
+                    .setReason(reason)
+                    .build();
+            return context()
+                    .show(
+                            client,
+                            client.call(OperatorGrpc.getControlRolloutMethod(), request),
+                            (rollout, page) -> RolloutView.dismissed(rollout, rollbackOnly, page));
         }
     }
 

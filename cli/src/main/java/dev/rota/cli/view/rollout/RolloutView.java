@@ -85,6 +85,17 @@ public final class RolloutView {
         return amendment.getSentence() + (amendment.getBy().isEmpty() ? "" : " (by " + amendment.getBy() + ")");
     }
 
+    /** Confirms that evidence was set aside, and shows the answers that a hold has now. */
+    public static String dismissed(Rollout rollout, boolean rollbackOnly, Page page) {
+        Text text = new Text(page)
+                .line("the evidence against rollout " + IdFormat.shown(rollout.getId())
+                        + (rollbackOnly ? " no longer restricts its rollback" : " was removed"));
+        if (rollout.hasHold()) {
+            HoldView.add(rollout.getHold(), text);
+        }
+        return text.toString();
+    }
+
     /** The state after a command, and how to follow the rollout. */
     public static String acknowledged(Rollout rollout, Page page) {
         String id = IdFormat.shown(rollout.getId());

@@ -53,6 +53,7 @@ public final class RolloutCodec {
                 .forEach((step, count) ->
                         b.addAttempts(AttemptsRecord.newBuilder().setStep(step).setCount(count)));
         s.history().forEach(step -> b.addHistory(encode(step)));
+        s.rollbackBan().ifPresent(ban -> b.setRollbackBan(ban.why()).setRollbackBanWaivable(ban.waivable()));
         s.mixedSince().ifPresent(t -> b.setMixedSinceUs(TimeCodec.micros(t)));
         s.added().forEach(step -> b.addAdded(EvidenceCodec.encode(step)));
         MonitoringStateCodec.encode(s.monitoring()).ifPresent(b::setOverseen);
@@ -104,7 +105,10 @@ public final class RolloutCodec {
                 MonitoringStateCodec.decode(r),
                 CalendarCodec.decode(r.getAdmission()),
                 r.getClosing(),
-                r.getAmendmentsList().stream().map(RolloutCodec::decode).toList());
+                r.getAmendmentsList().stream().map(RolloutCodec::decode).toList(),
+                Optional.of(r.getRollbackBan())
+                        .filter(why -> !why.isEmpty())
+                        .map(why -> new NodeRollback.Ban(why, r.getRollbackBanWaivable())));
     }
 
     /** A rollout's record that also holds its plan. */

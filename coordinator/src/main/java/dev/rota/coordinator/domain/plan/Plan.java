@@ -175,7 +175,7 @@ public record Plan(
 
     /** Whether Rota runs SQL statements in a hop. */
     public boolean runsSql(PlannedHop hop) {
-        return evidence.sql().stream().anyMatch(s -> hopOf(s.batch()).equals(hop));
+        return evidence.sql().stream().anyMatch(s -> hopOf(s.batch()).firstBatch() == hop.firstBatch());
     }
 
     /** Why the installed release cannot be installed again; empty when no node reported an obstacle. */

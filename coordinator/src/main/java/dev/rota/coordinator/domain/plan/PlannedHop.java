@@ -3,6 +3,7 @@ package dev.rota.coordinator.domain.plan;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,22 @@ public record PlannedHop(
     /** Nodes that are outside the cluster when it begins; see {@link RollbackSource#detached}. */
     public List<String> detached() {
         return rollbackOf.map(RollbackSource::detached).orElse(List.of());
+    }
+
+    public PlannedHop with(RollbackPath path) {
+        return new PlannedHop(
+                from, to, firstBatch, mode, strategy, reasons, migrations, downgrade, artifact, undo, path, rollbackOf);
+    }
+
+    /** Identifies its evidence from production. A hop downwards has that of the upgrade which it reverses. */
+    public HopFailure.Key key(String product) {
+        return downgrade
+                ? new HopFailure.Key(
+                        product,
+                        to,
+                        from,
+                        rollbackPath.artifact().map(Release.ArtifactRef::sha256).orElse(""))
+                : new HopFailure.Key(product, from, to, artifact.sha256());
     }
 
     /** Merges this hop and the following ones, up to {@code last}, into one. */

@@ -11,6 +11,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.FailedVersion;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
@@ -64,6 +65,7 @@ final class HopPlanner {
     private final List<Inventory.Node> todo;
     private final boolean partial;
     private final Rehearsals rehearsals;
+    private final List<HopFailure> failures;
     private final ProductNotes notes;
     private final UpgradeData data;
     private final List<String> hopWarnings = new ArrayList<>();
@@ -89,7 +91,9 @@ final class HopPlanner {
             OperationRequest.Upgrade upgrade,
             List<Inventory.Node> todo,
             boolean partial,
-            Rehearsals rehearsals) {
+            Rehearsals rehearsals,
+            List<HopFailure> failures) {
+        this.failures = failures;
         this.rehearsals = rehearsals;
         this.partial = partial;
         this.in = in;
@@ -227,10 +231,18 @@ final class HopPlanner {
         HopNotes read = HopNotes.of(in, upgrade, hop, notes);
         SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
         HopReview review = HopReview.of(in, hop, notes, read);
-        Optional<String> conversion =
-                RehearsalRules.conversion(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
+        Optional<String> mixed = seen(hop, HopFailure.Kind.MIXED);
+        Optional<String> unreadable = seen(hop, HopFailure.Kind.DATA);
+        Optional<String> refuted = unreadable.or(() -> mixed);
+        if (hop.change() == Change.DOWNGRADE && refuted.isPresent()) {
+            return Optional.of(new Refused(RefusalCode.DOWNGRADE, "a downgrade keeps the data, but " + refuted.get()));
+        }
+        Optional<String> conversion = RehearsalRules.conversion(
+                        rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact())
+                .or(() -> unreadable);
         // In soft mode, later nodes may back up converted data. Nodes that join need only the first backup.
         var rehearsed = RehearsalRules.hazard(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact())
+                .or(() -> mixed.map(why -> new Reason(Reason.Code.SCHEMA_HAZARD, why, true)))
                 .or(() -> conversion
                         .filter(why -> in.recipe().dataShared() || !BatchLayout.joins(in.recipe()))
                         .map(why -> new Reason(Reason.Code.SCHEMA_HAZARD, why, true)));
@@ -303,6 +315,10 @@ final class HopPlanner {
         places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
         batches.addAll(own);
         conversion.filter(why -> rehearsed.isEmpty()).ifPresent(hopWarnings::add);
+        refuted.filter(why -> rehearsed
+                        .filter(reason -> !decision.reasons().contains(reason))
+                        .isPresent())
+                .ifPresent(hopWarnings::add);
         boolean converts = rehearsed.isPresent() || conversion.isPresent();
         planned.add(new PlannedHop(
                 hop.from(),
@@ -318,6 +334,21 @@ final class HopPlanner {
                 RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, converts),
                 Optional.empty()));
         return Optional.empty();
+    }
+
+    /** Describes the evidence from production against the hop, or against the upgrade that it reverses. */
+    private Optional<String> seen(Hop hop, HopFailure.Kind kind) {
+        boolean down = hop.change() == Change.DOWNGRADE;
+        return in.release(down ? hop.from() : hop.to())
+                .map(newer -> new HopFailure.Key(
+                        in.recipe().name(),
+                        down ? hop.to() : hop.from(),
+                        newer.version(),
+                        newer.artifact().sha256()))
+                .flatMap(key -> failures.stream()
+                        .filter(f -> f.hop().equals(key) && f.kind() == kind)
+                        .findFirst())
+                .map(HopFailure::withRemedy);
     }
 
     /** A stopped node may go without a backup only while other nodes or their backups hold the data that it changes. */

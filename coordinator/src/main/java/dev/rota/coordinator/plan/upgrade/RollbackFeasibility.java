@@ -150,8 +150,7 @@ public record RollbackFeasibility(
         if (path.needsBackup() && scope == Scope.NODE && progress.touchedData()) {
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK,
-                    "a rehearsal found that " + to
-                            + " converts the data; abort, and roll back the whole rollout from its backup");
+                    to + " is known to convert the data; abort, and roll back the whole rollout from its backup");
         }
         boolean allNodes = scope == Scope.ALL_NODES
                 || (mode == Mode.FULL_STOP && progress.phases().contains(Phase.INSTALL));

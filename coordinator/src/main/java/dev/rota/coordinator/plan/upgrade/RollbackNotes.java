@@ -34,7 +34,7 @@ final class RollbackNotes {
     static List<RollbackNote> of(
             PlanInputs in, Hop hop, Mode mode, HopNotes notes, List<Batch> batches, String obstacle, boolean converts) {
         Recipe recipe = in.recipe();
-        boolean kept = !converts && RollbackPaths.keepsData(recipe, hop);
+        boolean kept = !converts && RollbackPaths.keepsData(recipe, hop.scripts());
         RollbackNotes u = new RollbackNotes();
         batches.stream()
                 .skip(ManualSteps.firstEffect(batches))

@@ -13,6 +13,7 @@ import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.path.Hop;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,7 +58,7 @@ public final class RollbackPaths {
             Estimates estimates,
             String obstacle,
             boolean converts) {
-        boolean kept = !converts && keepsData(recipe, hop);
+        boolean kept = !converts && keepsData(recipe, hop.scripts());
         boolean downgrades = recipe.downgradeAllowed(hop.from(), hop.to());
         boolean whileMixed =
                 !converts && !downgrades && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT;
@@ -76,12 +77,43 @@ public final class RollbackPaths {
                 whileMixed && recipe.availability().mixEndsAtDrain());
     }
 
+    /**
+     * A stored path, limited to what the current recipe also promises. The restore is that recipe's, because a rollback plan runs with it.
+     *
+     * @param soft whether the releases can still run together
+     */
+    public static RollbackPath stricter(PlannedHop hop, Recipe recipe, boolean soft) {
+        RollbackPath stored = hop.rollbackPath();
+        boolean reads = keepsData(recipe, hop.migrations())
+                || recipe.downgradeAllowed(hop.from(), hop.to())
+                || (soft && recipe.dataShared());
+        boolean whileMixed = (stored.readsNewerData() || stored.whileMixed())
+                && (reads ? stored.whileMixed() : soft && recipe.availability().rollbackWhileMixed());
+        List<PlannedStep> steps = Stream.concat(
+                        stored.steps().stream()
+                                .filter(s -> s.phase() != Phase.RESTORE
+                                        && (s.phase() != Phase.MIGRATE
+                                                || recipe.rollback().containsKey(Phase.MIGRATE))),
+                        steps(recipe, new Estimates(recipe, Map.of(), recipe.gate())).stream()
+                                .filter(s -> s.phase() == Phase.RESTORE && !keepsData(recipe, hop.migrations())))
+                .toList();
+        return new RollbackPath(
+                steps,
+                stored.artifact(),
+                reads && stored.readsNewerData(),
+                whileMixed,
+                stored.obstacle(),
+                stored.needsBackup(),
+                stored.endsAtDrain()
+                        || (whileMixed && !reads && recipe.availability().mixEndsAtDrain()));
+    }
+
     /** Whether all the hop runs is the script for hops within a series, which leaves the data as it is. */
-    static boolean keepsData(Recipe recipe, Hop hop) {
+    static boolean keepsData(Recipe recipe, List<String> scripts) {
         return recipe.path()
                 .migrations()
                 .flatMap(MigrationChain::withinSeries)
-                .filter(script -> hop.scripts().equals(List.of(script)))
+                .filter(script -> scripts.equals(List.of(script)))
                 .isPresent();
     }
 

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan.upgrade;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
@@ -30,7 +31,11 @@ public final class UpgradePlanner {
 
     /** Makes the plan that takes a cluster to the target release, or says why there can be none. */
     public static PlanResult plan(
-            PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, Rehearsals rehearsals) {
+            PlanInputs in,
+            PlanRequest request,
+            OperationRequest.Upgrade upgrade,
+            Rehearsals rehearsals,
+            List<HopFailure> failures) {
         Optional<Refused> notReady =
                 in.notReady(request.options().selection()).or(() -> MonitoringPlanner.refused(in, request));
         if (notReady.isPresent()) {
@@ -117,7 +122,7 @@ public final class UpgradePlanner {
                             + hops.get(0).to()
                             + "; " + spread.advice());
         }
-        PlanResult result = new HopPlanner(in, request, upgrade, todo, partial, rehearsals).plan(hops);
+        PlanResult result = new HopPlanner(in, request, upgrade, todo, partial, rehearsals, failures).plan(hops);
         // The rollback of a soft turn, and the choice of scripts and SQL, assume one source release.
         if (versions.size() > 1
                 && result instanceof PlanResult.Planned planned

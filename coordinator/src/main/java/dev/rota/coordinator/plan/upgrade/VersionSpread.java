@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** The versions of a cluster whose nodes were upgraded manually, and the way back to one version. */
+/** The versions of a cluster whose nodes were upgraded manually, and the upgrades that lead to one version. */
 public record VersionSpread(
         String cluster, Recipe recipe, SortedMap<String, Version> nodes, Collection<Release> releases) {
     /** Whether an upgrade moves nodes towards the newest version. A release on the way could never be finalized. */

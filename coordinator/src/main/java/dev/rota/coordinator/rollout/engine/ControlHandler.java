@@ -166,13 +166,11 @@ final class ControlHandler {
         if (!(state.status() instanceof Held h)) {
             return refuse(state, "rolled back");
         }
-        if (all
-                && !state.hop().rollbackPath().obstacle().isEmpty()
-                && !state.facts().upgraded().isEmpty()) {
-            return new Rejected(
-                    RefusalCode.NO_WAY_BACK,
-                    "the upgraded nodes cannot be rolled back: "
-                            + state.hop().rollbackPath().obstacle());
+        String ofAll = state.rollbackBan()
+                .map(ban -> ban.why() + "; see 'rota why " + state.id() + "'")
+                .orElse(state.hop().rollbackPath().obstacle());
+        if (all && !ofAll.isEmpty() && !state.facts().upgraded().isEmpty()) {
+            return new Rejected(RefusalCode.NO_WAY_BACK, "the upgraded nodes cannot be rolled back: " + ofAll);
         }
         RolloutState s = state.with(h.goesOn()).closing("");
         for (Map.Entry<String, Stuck> stuck : WindowCloseRules.stuck(state).entrySet()) {

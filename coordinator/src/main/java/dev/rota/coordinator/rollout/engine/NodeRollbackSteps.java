@@ -151,6 +151,9 @@ public final class NodeRollbackSteps {
         if (!verdict.possible()) {
             return Optional.of(verdict.why());
         }
+        if (state.rollbackBan().isPresent() && (begun(Phase.START) || begun(Phase.MIGRATE))) {
+            return state.rollbackBan().map(NodeRollback.Ban::why);
+        }
         if (verdict.reversibility() == Reversibility.REVERSIBLE && keepsHalfMigratedData()) {
             return Optional.of("the migration of " + node + " broke off, and " + hop.from()
                     + " may not run on half-migrated data; retry, or abort and plan a rollback");

@@ -21,4 +21,7 @@ public record NodeRollback(String by, Instant at, String why, boolean all, List<
     public NodeRollback andAll() {
         return new NodeRollback(by, at, why, true, steps);
     }
+
+    /** Why nodes must not be rolled back as planned. An operator can waive evidence from production, but not a recipe. */
+    public record Ban(String why, boolean waivable) {}
 }

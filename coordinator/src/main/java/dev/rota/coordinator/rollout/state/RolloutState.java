@@ -40,6 +40,7 @@ import org.immutables.value.Value;
  * @param admission the leader's latest calendar decision
  * @param closing the reason turns must end after their current step; empty if they continue
  * @param amendments the changes that {@code plan} has had since it was applied, oldest first
+ * @param rollbackBan what has become known since planning against rolling back a node that ran the new release
  */
 @Value.Builder
 public record RolloutState(
@@ -63,7 +64,8 @@ public record RolloutState(
         MonitoringState monitoring,
         CalendarAdmission admission,
         String closing,
-        List<Amendment> amendments)
+        List<Amendment> amendments,
+        Optional<NodeRollback.Ban> rollbackBan)
         implements WithRolloutState {
     /** Phases that change a node's state. */
     private static final Set<Phase> EFFECTS = EnumSet.of(
@@ -124,7 +126,8 @@ public record RolloutState(
                 MonitoringState.begin(at, known),
                 CalendarAdmission.FREE,
                 "",
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** The hop the current batch belongs to; the last one after the last batch. */

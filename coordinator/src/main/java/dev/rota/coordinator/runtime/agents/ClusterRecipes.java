@@ -5,9 +5,9 @@ import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.history.MissedHazards;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -74,8 +74,8 @@ public final class ClusterRecipes {
     }
 
     /** The hazards of the newest revision of a plan's recipe. */
-    public MissedHazards hazards(Plan plan, Rehearsals rehearsals) {
-        return new MissedHazards(recipes.get().find(plan.product()), rehearsals);
+    public MissedHazards hazards(Plan plan, CoordinatorState state) {
+        return new MissedHazards(recipes.get().find(plan.product()), state);
     }
 
     /** The revision that undoes what a plan left behind: its own, as long as all agents have it. */

@@ -7,9 +7,12 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -130,7 +133,11 @@ public final class ServiceDoctor {
             }
             for (BaselineProblem failure : BaselineProblem.smoke(o)) {
                 if (o.smoke().isPresent()) {
-                    add(node, HoldCode.SMOKE_FAILED, failure.sentence(), observe);
+                    add(
+                            node,
+                            HoldCode.SMOKE_FAILED,
+                            failure.sentence(),
+                            suspicion(o, failure).orElse(observe));
                 } else {
                     warnings.add(failure.sentence());
                 }
@@ -158,6 +165,25 @@ public final class ServiceDoctor {
             new ClusterSurvey(List.of(node), report.nodes())
                     .unsupportedInstallation()
                     .ifPresent(why -> add(node, RefusalCode.UNSUPPORTED_INSTALLATION, why, observe));
+        }
+
+        /** Points to the last upgrade, if the node has failed this test since then. */
+        private Optional<String> suspicion(NodeObservation o, BaselineProblem failure) {
+            Optional<RolloutState> active = state.get().active(cluster.name());
+            return state.get().inOrder().stream()
+                    .filter(r -> r.plan().cluster().equals(cluster.name())
+                            && r.plan().operation() instanceof Operation.Upgrade)
+                    .reduce((earlier, later) -> later)
+                    .flatMap(upgrade -> new MissedHazards(Optional.empty(), state.get())
+                            .doubt(upgrade)
+                            .filter(f -> f.cluster().equals(cluster.name())
+                                    && o.version().equals(Optional.of(f.hop().from()))
+                                    && f.nodes().containsValue(failure.test()))
+                            .map(f -> f.hop().to() + " may have converted the data; "
+                                    + active.map(r -> "rota why " + r.id() + " shows the possible answers")
+                                            .orElse("plan a restore with 'rota plan " + cluster.name()
+                                                    + " --rollback-of " + upgrade.id()
+                                                    + " --from-backups --dry-run', or upgrade again")));
         }
 
         private void add(String node, Enum<?> code, String sentence, String advice) {

@@ -10,6 +10,8 @@ import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -19,6 +21,7 @@ import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,8 +88,7 @@ final class PlanStaleness {
 
     /** A hazard that was not known when a soft upgrade was planned, or a rollback of one that keeps the data. */
     private Optional<String> missedHazard(Plan plan) {
-        MissedHazards missed = new MissedHazards(
-                config.recipes().find(plan.product()), state.get().registry().rehearsals());
+        MissedHazards missed = new MissedHazards(config.recipes().find(plan.product()), state.get());
         Plan upgrade = plan.rollbackOf()
                 .flatMap(state.get()::rollout)
                 .map(RolloutState::plan)
@@ -97,19 +100,28 @@ final class PlanStaleness {
                                         && back.rollbackOf()
                                                 .filter(source -> !source.restores())
                                                 .isPresent()))
-                .flatMap(hop ->
-                        missed
-                                .of(upgrade, hop)
-                                .or(() -> missed.rehearsed(upgrade, hop).filter(why -> revertsData(plan)))
-                                .stream())
-                .findFirst();
+                .flatMap(hop -> missed
+                        .of(upgrade, hop)
+                        .or(() ->
+                                plan.rollbackOf().flatMap(state.get()::rollout).flatMap(r -> outgrown(r, hop, missed)))
+                        .stream())
+                .findFirst()
+                .or(() -> missed.refutation(plan));
     }
 
-    /** Whether the plan is a rollback, and the new release has run or migrated in the rollout that it undoes. */
-    private boolean revertsData(Plan plan) {
-        return plan.rollbackOf().flatMap(state.get()::rollout).stream()
-                .flatMap(r -> RolloutHistory.of(state.get(), r).hops().stream())
-                .anyMatch(done -> done.progress().touchedData());
+    /** Why the rollback of a hop can no longer keep the data, judging by what has become known since the upgrade. */
+    private Optional<String> outgrown(RolloutState upgrade, PlannedHop hop, MissedHazards missed) {
+        Predicate<MissedHazards> keepsData = known -> {
+            RolloutSummary past = RolloutHistory.of(state.get(), upgrade, known);
+            return past.hops().stream()
+                    .filter(done -> done.hop().firstBatch() == hop.firstBatch())
+                    .allMatch(done -> past.verdict(done, RollbackFeasibility.Scope.CHANGED_NODES)
+                                    .reversibility()
+                            == Reversibility.REVERSIBLE);
+        };
+        return keepsData.test(missed) || !keepsData.test(MissedHazards.NONE)
+                ? Optional.empty()
+                : missed.finding(upgrade, hop).or(() -> Optional.of(MissedHazards.correction(hop)));
     }
 
     /** Why the rollout that the plan rolls back is gone, or has been followed by another since planning. Only for a plan that is not applied. */

@@ -7,12 +7,14 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MissedHazards;
@@ -123,20 +125,40 @@ public final class PlannerFactory {
     /** Clients get "not found" when the release to return to was never added, and a plain refusal when it was withdrawn. */
     private static Planner rollbackPlanner(
             CoordinatorState state, Recipe recipe, String id, OperationRequest.Rollback rollback) throws Refusal {
-        RolloutSummary past = RolloutHistory.of(
-                state,
-                RolloutLookup.find(state, id),
-                new MissedHazards(Optional.of(recipe), state.registry().rehearsals()));
+        RolloutState upgrade = RolloutLookup.find(state, id);
+        MissedHazards missed = new MissedHazards(Optional.of(recipe), state);
+        RolloutSummary past = RolloutHistory.of(state, upgrade, missed);
+        Optional<String> doubt = missed.doubt(upgrade)
+                .filter(f -> past.state().isEmpty()
+                        && past.later().isEmpty()
+                        && past.hops().stream().anyMatch(done -> done.progress().touchedData()))
+                .map(f -> f.sentence()
+                        + (f.waivedFor().contains(id)
+                                        || RolloutHistory.of(state, upgrade)
+                                                        .verdict()
+                                                        .reversibility()
+                                                != Reversibility.REVERSIBLE
+                                ? ""
+                                : "; if you know that " + f.hop().from() + " can use the data, first run '"
+                                        + HopFailure.waiver(id) + "'"));
         boolean unknown =
                 state.release(past.plan().product(), past.plan().from()).isEmpty();
         return (in, request) -> {
             PlanResult result = rollback.fromBackups()
                     ? BackupRollbackPlanner.plan(in, request, past, rollback.loss())
-                    : RollbackPlanner.plan(in, request, past, rollback.loss());
+                    : noting(doubt, RollbackPlanner.plan(in, request, past, rollback.loss()));
             return unknown && result instanceof PlanResult.Refused no && RefusalCode.RELEASE_MISSING.matches(no.code())
                     ? new PlanResult.Refused(RefusalCode.NO_RELEASE, no.sentence())
                     : result;
         };
+    }
+
+    private static PlanResult noting(Optional<String> evidence, PlanResult result) {
+        return evidence.<PlanResult>map(note -> result instanceof PlanResult.Refused no
+                        ? new PlanResult.Refused(no.code(), no.sentence() + ". Evidence: " + note)
+                        : new PlanResult.Planned(
+                                ((PlanResult.Planned) result).plan().withWarnings(List.of(note))))
+                .orElse(result);
     }
 
     private final class Preparation implements OperationRequest.Visitor<CompletableFuture<Prepared>, Refusal> {
@@ -158,7 +180,8 @@ public final class PlannerFactory {
             usableRelease(upgrade.to());
             return ready(upgrade, now -> {
                 Rehearsals rehearsals = now.registry().rehearsals();
-                return (in, request) -> UpgradePlanner.plan(in, request, upgrade, rehearsals);
+                return (in, request) -> UpgradePlanner.plan(
+                        in, request, upgrade, rehearsals, now.registry().hopFailures());
             });
         }
 

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Starts and controls rollouts. A repeated request id returns its original rollout. Thread-safe. */
 public final class RolloutCommands {
@@ -137,6 +139,37 @@ public final class RolloutCommands {
         return control(requestId, rolloutRef, Event.Control.RETRY, reason, by);
     }
 
+    /** Removes the evidence against a rollout's hops, or waives it for the rollback of that upgrade. Returns the rollout's id. */
+    public CompletableFuture<String> dismissEvidence(String requestId, String rolloutRef, boolean rollbackOnly) {
+        return proposer.submit(() -> Optional.ofNullable(state.get().requests().get(requestId)), () -> {
+            List<HopFailure> all = state.get().registry().hopFailures();
+            // Evidence outlasts the rollout that it names.
+            String id = all.stream().anyMatch(f -> f.rollout().equals(rolloutRef))
+                    ? rolloutRef
+                    : state.rollout(rolloutRef).id();
+            Optional<Plan> plan = state.get().rollout(id).map(RolloutState::plan);
+            List<HopFailure.Key> hops = Stream.concat(
+                            all.stream().filter(f -> f.rollout().equals(id)).map(HopFailure::hop),
+                            plan.stream().flatMap(p -> p.hops().stream().map(hop -> hop.key(p.product()))))
+                    .toList();
+            if (all.stream().noneMatch(f -> hops.contains(f.hop()))) {
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.NO_PROBLEM,
+                        "there is no evidence against the hops of rollout " + id);
+            }
+            String upgrade = plan.filter(p -> p.to().compareTo(p.from()) < 0)
+                    .flatMap(Plan::rollbackOf)
+                    .orElse(id);
+            List<HopFailure> left = all.stream()
+                    .filter(f -> rollbackOnly || !hops.contains(f.hop()))
+                    .map(f -> hops.contains(f.hop()) ? f.waived(upgrade) : f)
+                    .toList();
+            return proposer.propose(new Entry.RegistryChanged(
+                    requestId, id, state.get().registry().withHopFailures(left)));
+        });
+    }
+
     /** Confirms manual steps. An empty list confirms all that the rollout waits for. */
     public CompletableFuture<RolloutState> confirm(String requestId, String rolloutRef, List<String> steps, String by) {
         return change(requestId, rolloutRef, now -> new Event.Confirmed(steps, by, now));
@@ -192,7 +225,7 @@ public final class RolloutCommands {
         }
     }
 
-    /** Refuses to return nodes to a release that cannot use the cluster's data any more. The engine knows only the plan. */
+    /** Refuses to return nodes to a release that cannot use the cluster's data any more. Below feature level 9, the engine knows only the plan. */
     private void requireUnconvertedData(RolloutState rollout, Event event) throws Refusal {
         Plan plan = rollout.plan();
         boolean rollsBack = event instanceof Event.Controlled c
@@ -202,10 +235,8 @@ public final class RolloutCommands {
                 || plan.members().stream().noneMatch(m -> rollout.begun(m.node(), Phase.START))) {
             return;
         }
-        Optional<String> hazard = new MissedHazards(
-                        config.recipes().find(plan.product()),
-                        state.get().registry().rehearsals())
-                .of(plan, rollout.hop());
+        Optional<String> hazard =
+                new MissedHazards(config.recipes().find(plan.product()), state.get()).of(plan, rollout.hop());
         if (hazard.isPresent()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

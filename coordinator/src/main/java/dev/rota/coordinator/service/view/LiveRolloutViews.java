@@ -6,8 +6,8 @@ import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
-import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.EvidenceLedger;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
@@ -55,21 +55,23 @@ public final class LiveRolloutViews {
     }
 
     /** The rollout, with only those answers to a hold that can work now. */
-    public Rollout rollout(RolloutState s) {
+    public Rollout rollout(RolloutState stored) {
+        RolloutState s = withCurrentBan(stored);
         Finalization finalization = Finalization.of(state.get(), s);
-        MissedHazards missed =
-                revisions.hazards(s.plan(), state.get().registry().rehearsals());
+        RolloutHistory.Outlook outlook =
+                RolloutHistory.outlook(state.get(), s, revisions.hazards(s.plan(), state.get()));
         LiveCauses live = causes(s);
         Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
                 .setServiceDown(live.serviceDown())
                 .addAllLongWaits(longWaits(live))
-                .setReversibility(RolloutHistory.fromHere(s, missed).label())
-                .setGoingBack(RolloutHistory.sentence(s, missed))
+                .setReversibility(outlook.reversibility().label())
+                .setGoingBack(outlook.sentence())
+                .setRollbackPlannable(outlook.plannable())
                 .setFinalization(
                         finalization == Finalization.NONE
                                 ? ""
                                 : finalization.name().toLowerCase(Locale.ROOT));
-        if (b.hasHold() && !recipes.status(s).available()) {
+        if (b.hasHold() && (!recipes.status(s).available() || s.rollbackBan().isPresent())) {
             WaitExplanation why = why(s);
             b.getHoldBuilder()
                     .clearEvidence()
@@ -104,15 +106,15 @@ public final class LiveRolloutViews {
                 .build();
     }
 
-    /** What a rollback plan for the rollout would find. */
-    public RolloutHistory.Outlook outlook(RolloutState s) {
-        return RolloutHistory.outlook(
-                state.get(),
-                s,
-                revisions.hazards(s.plan(), state.get().registry().rehearsals()));
+    private RolloutState withCurrentBan(RolloutState s) {
+        return s.status().ended()
+                ? s
+                : EvidenceLedger.preview(
+                        s, revisions.hazards(s.plan(), state.get()).ban(s));
     }
 
-    WaitExplanation why(RolloutState s) {
+    WaitExplanation why(RolloutState stored) {
+        RolloutState s = withCurrentBan(stored);
         WaitExplanation why = WaitExplanation.explain(
                         s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s))
                 .withEvidence(OutsideChanges.whileWaiting(s, n -> agents.node(n).observation()));

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service.view;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -11,11 +12,13 @@ import dev.rota.coordinator.domain.rehearsal.HopTrial;
 import dev.rota.coordinator.domain.rehearsal.Rehearsal;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rehearsal.RehearsedDurations;
 import dev.rota.wire.operator.v1.PlanRehearsal;
 import dev.rota.wire.operator.v1.RehearsalHopReport;
+import java.util.List;
 
 /** Builds the responses that describe rehearsals. */
 public final class RehearsalViews {
@@ -35,19 +38,27 @@ public final class RehearsalViews {
     }
 
     /** Adds the evidence for each promise that the view of an upgrade makes. */
-    public static void addEvidence(PlanEvidence evidence, dev.rota.wire.operator.v1.Plan.Builder to) {
+    public static void addEvidence(
+            PlanEvidence evidence, MissedHazards missed, dev.rota.wire.operator.v1.Plan.Builder to) {
         Plan plan = evidence.plan();
         for (int i = 0; i < to.getHopsCount() && plan.operation() instanceof Operation.Upgrade; i++) {
             PlannedHop hop = plan.hops().get(i);
+            List<HopFailure.Kind> failed =
+                    missed.failures(plan, hop).map(HopFailure::kind).toList();
             if (hop.mode() == Mode.SOFT) {
                 to.getHopsBuilder(i)
-                        .setSoftEvidence(evidence.soft(hop).label())
+                        .setSoftEvidence((failed.contains(HopFailure.Kind.MIXED)
+                                        ? PlanEvidence.Source.UNPROVEN
+                                        : evidence.soft(hop))
+                                .label())
                         .setRehearsable(evidence.rehearsable(hop));
             }
             int end = plan.first(hop, Phase.FINALIZE).orElse(plan.endOf(hop));
             if (to.getBatchesList().subList(hop.firstBatch(), end).stream()
                     .allMatch(b -> b.getReversibility().equals(Reversibility.REVERSIBLE.label()))) {
-                to.getHopsBuilder(i).setRollbackEvidence(evidence.rollback(hop).label());
+                to.getHopsBuilder(i)
+                        .setRollbackEvidence(
+                                (failed.isEmpty() ? evidence.rollback(hop) : PlanEvidence.Source.UNPROVEN).label());
             }
         }
     }

@@ -180,9 +180,7 @@ public final class StatusViews {
         state.get().active(c.name()).ifPresent(r -> {
             b.setActiveRollout(r.id())
                     .setActiveRolloutState(r.status().label())
-                    .setGoingBack(RolloutHistory.sentence(
-                            r,
-                            revisions.hazards(r.plan(), state.get().registry().rehearsals())));
+                    .setGoingBack(RolloutHistory.sentence(r, revisions.hazards(r.plan(), state.get())));
             alarms(r).forEach(alarm -> alarm.addTo(b));
             ScheduleViews.barred(r).ifPresent(b::setBarred);
         });

@@ -189,7 +189,8 @@ final class RecordedCluster {
 
     PlanResult upgrade(PlanRequests request, Optional<Mode> mode, String... only) {
         return plan(
-                (in, r) -> UpgradePlanner.plan(in, r, (OperationRequest.Upgrade) r.operation(), Rehearsals.NONE),
+                (in, r) -> UpgradePlanner.plan(
+                        in, r, (OperationRequest.Upgrade) r.operation(), Rehearsals.NONE, List.of()),
                 request,
                 mode,
                 only);

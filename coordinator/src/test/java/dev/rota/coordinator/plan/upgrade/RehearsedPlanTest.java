@@ -64,7 +64,7 @@ final class RehearsedPlanTest {
 
     private PlanResult result(Situation s) {
         return UpgradePlanner.plan(
-                s.inputs(), s.request(), (OperationRequest.Upgrade) s.request().operation(), rehearsals);
+                s.inputs(), s.request(), (OperationRequest.Upgrade) s.request().operation(), rehearsals, List.of());
     }
 
     private Plan plan(Situation s) {

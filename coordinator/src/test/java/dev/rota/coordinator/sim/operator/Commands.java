@@ -185,6 +185,13 @@ final class Commands {
                 CONTROLS.get(a.at(2) + (a.has("--force") ? " --force" : a.has("--all") ? " --all" : ""));
         if (control != null) {
             control(rollout, control, a);
+        } else if (a.at(2).equals("dismiss-evidence")) {
+            control(
+                    rollout,
+                    a.has("--rollback-only")
+                            ? RolloutControl.ROLLOUT_CONTROL_WAIVE_EVIDENCE
+                            : RolloutControl.ROLLOUT_CONTROL_DISMISS_EVIDENCE,
+                    a);
         } else if (a.at(2).equals("finalize")) {
             var q = FinalizeRolloutRequest.newBuilder().setRollout(rollout);
             client.call(

@@ -163,6 +163,28 @@ final class Generator {
         }
     }
 
+    /** Upgrades and returns twice. The recipe may be corrected at any point. */
+    void runFalsePromise() {
+        for (int round = 0; round < 2; round++) {
+            maybe(35, () -> line("fail undrain FAILS_BEFORE_EFFECT"));
+            line("rota plan shop --to 2.0 --again retry"
+                    + option(40, "--on-failure " + pick("rollback-node", "rollback-all")) + " --apply");
+            line("until drain");
+            for (String next : List.of(
+                    "settle",
+                    "rota rollouts " + pick("retry shop", "skip shop", "rollback shop", "rollback shop --all"),
+                    "rota rollouts abort shop",
+                    "rota plan shop --rollback-of UPGRADE --accept-loss --apply",
+                    "rota rollouts abort shop",
+                    "rota plan shop --rollback-of UPGRADE --from-backups --accept-loss --apply")) {
+                maybe(10, () -> List.of("config corrected-recipe", "sleep 2").forEach(this::line));
+                line(next);
+                line("settle");
+                maybe(10, () -> List.of("leader killed", "sleep 30").forEach(this::line));
+            }
+        }
+    }
+
     /** Starts an operation that has to wait, and changes its requirements meanwhile. */
     private void waitingOperation() {
         int kind = random.nextInt(3);

@@ -46,6 +46,12 @@ class OperatorSimulationTest {
 
     @Test
     @Tag("soak")
+    void noSequenceWithAFalsePromiseBreaksARule() {
+        check(seeds(Integer.getInteger("sim.sequences", SAMPLE / 5)), Session::generateFalsePromise);
+    }
+
+    @Test
+    @Tag("soak")
     void noSequenceOnAComposeServiceBreaksARule() {
         check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generateCompose);
     }

@@ -228,8 +228,8 @@ final class OperatorWorld extends Site {
             case Requirements.ALWAYS_REVIEW -> alwaysReview = on;
             case Requirements.REHEARSAL -> rehearsal = on;
             case Requirements.NO_POLICY -> policy = !on;
-            case "recipe" -> {
-                revision = 1;
+            case "recipe", "corrected-recipe" -> {
+                revision = setting.equals("recipe") ? 1 : ShopRecipe.CORRECTED;
                 agents().forEach(a -> a.crash(500));
             }
             default -> throw new IllegalArgumentException("no setting " + setting);

@@ -22,6 +22,7 @@ final class Session {
     private final Client client;
     private final Commands commands;
     private final Events events;
+    private final PromiseOracle promises;
     private final OutsideEvents outside;
     private final List<String> lines = new ArrayList<>();
 
@@ -33,6 +34,7 @@ final class Session {
         client = new Client(world);
         commands = new Commands(world, client);
         events = new Events(world);
+        promises = new PromiseOracle(world, client);
         outside = new OutsideEvents(world, () -> {
             world.sleep(15_000);
             Commands.Output output = commands.run("rota doctor");
@@ -51,6 +53,16 @@ final class Session {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         Set<Trait> traits = EnumSet.of(Trait.COMPOSE, Trait.FULL_STOP, Trait.STOPPED_BACKUP, Trait.RESTORE);
         return run(seed, traits, session -> new Generator(session, random).run(), false);
+    }
+
+    /** A sequence on a product whose recipe wrongly promises that its releases are compatible. */
+    static Result generateFalsePromise(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Set<Trait> traits =
+                (random.nextBoolean() ? Trait.BREAKS_OLD_NODES : Trait.REJECTS_NEWER_DATA).withRandom(random);
+        traits.addAll(List.of(Trait.DOWNGRADE, Trait.RESTORE));
+        List.of(Trait.REVERT, Trait.FINALIZE, Trait.MANUAL).forEach(traits::remove);
+        return run(seed, traits, session -> new Generator(session, random).runFalsePromise(), false);
     }
 
     /** A sequence on a product with this trait. */
@@ -115,6 +127,12 @@ final class Session {
 
     /** Runs and records a line. */
     Commands.Output run(String line) {
+        Commands.Output output = perform(line);
+        promises.after(line);
+        return output;
+    }
+
+    private Commands.Output perform(String line) {
         lines.add(line);
         if (NOT_ON_AGENTS.matcher(line).lookingAt()) {
             outside.outdateJournalBackup();

@@ -94,6 +94,17 @@ final class Shop {
         return s.runs() && !s.store.empty && (!s.drained || has(Trait.NO_UNDRAIN));
     }
 
+    /** Whether the node fails its users because of a newer release. */
+    boolean outdated(Server s) {
+        return has(Trait.BREAKS_OLD_NODES)
+                && s.runs()
+                && (s.store.version > s.running || members(s).stream().anyMatch(m -> m.running > s.running));
+    }
+
+    boolean rejectsData(Server s) {
+        return has(Trait.REJECTS_NEWER_DATA) && !s.store.empty && s.store.version > s.installed;
+    }
+
     boolean allServe() {
         return servers.values().stream().allMatch(s -> serves(s) && members(s).size() == servers.size());
     }
@@ -160,7 +171,7 @@ final class Shop {
     }
 
     void start(Server s) {
-        if (s.runs()) {
+        if (s.runs() || rejectsData(s)) {
             return;
         }
         startObstacle(s).ifPresent(rule -> {

@@ -100,7 +100,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         }
         if (ask.getSmoke() && answers && server.slow) {
             b.getSmokeBuilder().putFailures("checkout/time limit", "no result in 10s");
-        } else if (ask.getSmoke() && answers && (server.failing || !server.brokenIn.isEmpty())) {
+        } else if (ask.getSmoke()
+                && answers
+                && (server.failing || shop.outdated(server) || !server.brokenIn.isEmpty())) {
             b.getSmokeBuilder().putFailures("checkout", "the cart is empty");
         }
         if (answers) {

@@ -16,6 +16,9 @@ final class ShopRecipe {
     /** The name of the cluster, and usually of its recipe. */
     static final String NAME = "shop";
 
+    /** The revision that promises no compatibility between releases. */
+    static final int CORRECTED = 2;
+
     private static final Map<String, Recipes> LOADED = new ConcurrentHashMap<>();
     private static final String FIXED = """
             format: 1
@@ -63,8 +66,12 @@ final class ShopRecipe {
                 .append("}\n");
         line(Trait.SHARED, "shared_data: true");
         line(Trait.SHRINK, "full_stop: {strategy: shrink}");
-        line(Trait.DOWNGRADE, "downgrade: true");
-        line(Trait.FULL_STOP, "procedure: full-stop");
+        if (revision != CORRECTED) {
+            line(Trait.DOWNGRADE, "downgrade: true");
+        }
+        if (has(Trait.FULL_STOP) || (revision == CORRECTED && has(Trait.SHARED))) {
+            text.append("procedure: full-stop\n");
+        }
         String indent = has(Trait.ROLES) ? "    " : "";
         line(Trait.ROLES, "roles:\n  - name: meta");
         line(

@@ -211,6 +211,9 @@ final class ShopSteps {
                         // A recipe that shrinks must start a node that the cluster does not list without its old data.
                         server.store.erase();
                     }
+                    if (shop.rejectsData(server)) {
+                        return "the data is too new";
+                    }
                     shop.start(server);
                     shop.running().stream()
                             .filter(s -> s.fragile && s.brokenIn.isEmpty())

@@ -48,6 +48,10 @@ enum Trait {
     SHARED_HOSTS,
     /** The recipe restores with a command of its own, which keeps nothing, and its backup needs the running product. */
     OVERWRITES,
+    /** Whatever the recipe says, a node fails its users on newer data or beside a newer node. */
+    BREAKS_OLD_NODES,
+    /** Whatever the recipe says, a release does not start on newer data. */
+    REJECTS_NEWER_DATA,
     /** The agents cannot guard a restore. */
     OLD_AGENTS,
     /** A start may take ten minutes, and the health gate has a stable time of 20 seconds and may fail for two minutes. */
@@ -107,6 +111,7 @@ enum Trait {
             case JOIN, STOPPED_BACKUP, NO_UNDRAIN, SLOW -> 25;
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
+            case BREAKS_OLD_NODES, REJECTS_NEWER_DATA -> 0;
             case COMPOSE, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS, DATA_VERSION -> 0;
         };
     }
