@@ -113,7 +113,7 @@ final class ChaosStage extends Stage {
         // The manual restore is drift, and contradicts the data record. The doctor exits with 7 for both until it is
         // accepted.
         Outcome repaired = rota().rota("doctor", cluster, "--fix", "--wait");
-        if (!repaired.output().contains("DRIFT") && !repaired.output().contains("DATA_UNFIT")) {
+        if (!repaired.output().contains("DRIFT") && !repaired.output().contains("DATA_UN")) {
             repaired.orThrow("rota doctor --fix");
         }
         rota().rota("nodes", "accept", cluster, "--restored", "--reason", "restored manually")

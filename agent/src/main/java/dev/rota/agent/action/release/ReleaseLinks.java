@@ -108,6 +108,16 @@ public final class ReleaseLinks {
         }
     }
 
+    boolean holdsInstalledRelease(Path directory) throws IOException {
+        for (Link link : links) {
+            Optional<Path> current = link.current();
+            if (current.isPresent() && Files.exists(directory) && current.get().startsWith(directory.toRealPath())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether a directory holds an adopted release that is not the installed one. */
     boolean holdsReplacedRelease(Path directory) throws IOException {
         for (Link link : links) {

@@ -94,6 +94,10 @@ public final class UnpackAction implements Action<Work.Unpack> {
             return;
         }
         boolean foreign = FileTrees.exists(to) && marker(to).isEmpty();
+        if (foreign && ReleaseLinks.of(context).holdsInstalledRelease(to)) {
+            // An operator has installed this release. The product may be running from it.
+            return;
+        }
         if (foreign && !ReleaseLinks.of(context).holdsReplacedRelease(to)) {
             throw new ActionFailure(StepCode.BAD_PATH, to + " exists and was not unpacked by Rota; move it away first");
         }

@@ -126,6 +126,16 @@ class ReleaseFilesTest {
     }
 
     @Test
+    void aReleaseThatWasInstalledManuallyKeepsItsFiles() throws ActionFailure, IOException, InterruptedException {
+        preinstall("releases/3.4.0");
+
+        perform(context("3.4.0", bundle(NATIVE, zip(Map.of("new", SCRIPT)))), new Work.Fetch(), UNPACK, LINK);
+
+        assertThat(root.resolve("current/server")).exists();
+        assertThat(UnpackAction.marker(root.resolve("current"))).isEmpty();
+    }
+
+    @Test
     void aDirectoryThatWasNeverInstalledIsNotReplaced() throws IOException, InterruptedException {
         preinstall("releases/3.3.15");
         Files.createDirectories(root.resolve("releases/3.4.0"));

@@ -16,6 +16,14 @@ public record Contradiction(Kind kind, String evidence) {
         JOURNAL
     }
 
+    /** Keeps the kind that leaves more open, and at most one piece of evidence for each kind. */
+    Contradiction and(Contradiction later) {
+        if (later.kind.compareTo(kind) > 0) {
+            return new Contradiction(later.kind, evidence + ", and " + later.evidence);
+        }
+        return kind == Kind.RELEASE ? later : this;
+    }
+
     /** Whether a finalize phase may have run, or been undone, without any change of a version. */
     public boolean concernsFinalize() {
         return kind != Kind.RELEASE;

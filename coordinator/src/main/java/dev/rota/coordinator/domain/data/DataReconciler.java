@@ -108,8 +108,14 @@ public final class DataReconciler {
         if (fit.migrates()) {
             return !s.version().equals(release);
         }
+        boolean unreadable = !fit.sharesData()
+                && s.version().compareTo(release) > 0
+                && !fit.recipe().downgradeAllowed(release, s.version());
         return release.compareTo(left) < 0
-                && s.floor().filter(floor -> floor.compareTo(release) > 0).isPresent();
+                && (unreadable
+                        || s.floor()
+                                .filter(floor -> floor.compareTo(release) > 0)
+                                .isPresent());
     }
 
     /** A product without a migration converts its data when it starts. */
@@ -278,7 +284,9 @@ public final class DataReconciler {
                                 .isPresent())
                 || (soft
                         && (fit.sharesData()
-                                || (recipe.phases().containsKey(Phase.JOIN) && !fit.migrates())
+                                || (recipe.phases().containsKey(Phase.JOIN)
+                                        && !fit.migrates()
+                                        && s.contradiction().isEmpty())
                                 || (recipe.availability().rollbackWhileMixed() && oldest.compareTo(format) < 0)));
         return usable ? s.at(format) : s.at(format).withFloor(format);
     }

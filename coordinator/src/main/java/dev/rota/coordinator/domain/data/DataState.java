@@ -55,13 +55,13 @@ public record DataState(
         return new DataState(release, floor, Optional.empty());
     }
 
-    /** Makes the store unknown. Of two contradictions, the one that leaves more open is kept. */
+    /** Makes the store unknown.  */
     public DataState contradicted(Contradiction seen) {
         return new DataState(
                 version,
                 floor,
                 unfinished,
-                contradiction.filter(c -> c.kind().compareTo(seen.kind()) > 0).or(() -> Optional.of(seen)));
+                Optional.of(contradiction.map(earlier -> earlier.and(seen)).orElse(seen)));
     }
 
     /** Records that the state is right after all. */

@@ -30,7 +30,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         Optional<NodeObservation> seen = Optional.ofNullable(view.get(node));
         Optional<Version> running = seen.flatMap(NodeObservation::version);
         return running.isPresent()
-                ? misfit(node, running.get(), " --mode full-stop")
+                ? misfit(node, running.get(), true)
                 : seen.flatMap(NodeObservation::survey)
                         .flatMap(Survey::installed)
                         .or(() -> Optional.ofNullable(data.installed().get(node)))
@@ -46,7 +46,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
 
     /** Why a node must not start the release that it has installed. */
     public Optional<Refused> startRefusal(String node, Version release, Map<String, NodeObservation> view) {
-        return misfit(node, release, "")
+        return misfit(node, release, false)
                 .or(() -> leftBehind(node, release))
                 .or(() -> cannotMix(node, release, view.values().stream().flatMap(o -> o.version().stream())));
     }
@@ -76,10 +76,10 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         return "if the release of " + node + " was changed by mistake, install " + release + " there manually";
     }
 
-    private Optional<Refused> misfit(String node, Version release, String options) {
+    private Optional<Refused> misfit(String node, Version release, boolean running) {
         return new DataFit(recipe)
                 .misfit(data, node, release)
-                .map(misfit -> refusal(misfit, node, release, true, options));
+                .map(misfit -> refusal(misfit, node, release, true, running));
     }
 
     /** A node that missed a full stop must not start beside the nodes that took part in it. */
@@ -93,7 +93,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                         .flatMap(other -> Optional.ofNullable(data.installed().get(other)).stream())
                         .filter(v -> t.version().compareTo(release) > 0
                                 ? v.compareTo(release) > 0
-                                : recorded && v.equals(t.version()))
+                                : recorded && v.equals(t.version()) && recipe.downgradeAllowed(v, release))
                         .findFirst())
                 .map(other -> {
                     String sentence =
@@ -112,28 +112,30 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
 
     /** {@code installed} means that the node already has the release, so finishing the upgrade is a remedy. */
     Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed) {
-        return refusal(misfit, node, release, installed, "");
+        return refusal(misfit, node, release, installed, false);
     }
 
-    /** A node that runs on unfit data needs {@code options}: a soft upgrade would count it as upgraded. */
-    private Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed, String options) {
+    /** A node that is {@code running} on half-changed or newer data needs a full stop. */
+    private Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed, boolean running) {
         if (misfit.problem() == DataFit.Problem.UNKNOWN) {
             return questions().about(misfit, node).refusal();
         }
         DataState state = misfit.state();
         List<String> ways = new ArrayList<>();
+        boolean runsUnmigrated = running && misfit.problem() == DataFit.Problem.NOT_MIGRATED;
         boolean reverting = state.awaits(DataState.Change.RESTORE) || state.awaits(DataState.Change.REVERT);
         if (!reverting) {
             Version target = state.unfinished()
                     .map(DataState.Unfinished::target)
                     .orElse(misfit.problem() == DataFit.Problem.TOO_NEW ? state.version() : release);
-            if ((installed || misfit.problem() != DataFit.Problem.TOO_NEW) && upgradesStoppedNodes()) {
+            if ((installed || misfit.problem() != DataFit.Problem.TOO_NEW)
+                    && (upgradesStoppedNodes() || runsUnmigrated)) {
                 ways.add("to finish the upgrade, run 'rota upgrade " + cluster + " --to " + target + selection()
-                        + options + "'");
+                        + (running && !runsUnmigrated ? " --mode full-stop" : "") + "'");
             }
         }
         rollback(misfit.problem() != DataFit.Problem.NOT_MIGRATED).ifPresent(ways::add);
-        if (BatchLayout.joins(recipe) && nodes.size() > 1 && !new DataFit(recipe).sharesData()) {
+        if (BatchLayout.joins(recipe) && nodes.size() > 1 && !runsUnmigrated && !new DataFit(recipe).sharesData()) {
             ways.add("if the other nodes serve all the data, set " + node + " up like them and run 'rota nodes replace "
                     + node + "'");
         }

@@ -81,6 +81,16 @@ public final class DataRules {
                                 + f.rollout() + "', then plan again"));
     }
 
+    /** An upgrade must not count a node as done, and succeed, while its migration is in doubt. */
+    private Optional<Refused> uncheckedNode() {
+        return plan.members().stream()
+                .filter(m -> plan.operation() instanceof Operation.Upgrade
+                        && m.version().equals(plan.to())
+                        && plan.options().selection().includes(m.node()))
+                .flatMap(m -> unknown(plan.hops().get(0), m.node()).stream())
+                .findFirst();
+    }
+
     private Optional<Refused> firstBadStep() {
         for (int batch = 0; batch < plan.batches().size(); batch++) {
             for (Plan.Lane lane : plan.batches().get(batch).lanes()) {
@@ -95,7 +105,7 @@ public final class DataRules {
                 }
             }
         }
-        return Optional.empty();
+        return uncheckedNode();
     }
 
     private Optional<Refused> check(PlannedHop hop, String node, Phase phase) {

@@ -268,7 +268,12 @@ final class HealthGate {
         }
         boolean stays = back || hop.from().equals(hop.to());
         String artifact = stays ? state.artifactBefore(node) : hop.artifact().sha256();
-        if (!own.artifactSha256().equals(artifact) && !((stays || hop.usesLocalRelease()) && artifact.isEmpty())) {
+        boolean installedManually = own.artifactSha256().isEmpty()
+                && state.artifactBefore(node).isEmpty()
+                && state.versionBefore(node).equals(expected);
+        if (!own.artifactSha256().equals(artifact)
+                && !installedManually
+                && !((stays || hop.usesLocalRelease()) && artifact.isEmpty())) {
             String has = own.artifactSha256().isEmpty() ? "an unknown artifact" : shortDigest(own.artifactSha256());
             add(HoldCode.ARTIFACT_WRONG, "expected artifact " + shortDigest(artifact) + ", found " + has);
         }

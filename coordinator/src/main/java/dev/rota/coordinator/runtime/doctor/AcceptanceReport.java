@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
@@ -9,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.data.DataQuestions;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells an operator what {@code nodes accept} has recorded, and what it has left open. */
 final class AcceptanceReport {
@@ -52,7 +55,23 @@ final class AcceptanceReport {
                     .limit(1)
                     .forEach(misfit -> lines.add(misfit.sentence() + "; see 'rota doctor " + cluster.name() + "'"));
         }
+        data.target()
+                .filter(t -> data.installed().values().stream().allMatch(t.version()::equals))
+                .flatMap(t -> state.rollout(t.rollout()))
+                .ifPresent(upgrade -> omittedSql(upgrade).forEach(lines::add));
         return lines;
+    }
+
+    /** An upgrade that was finished manually leaves no later plan that would run its remaining statements. */
+    private static Stream<String> omittedSql(RolloutState upgrade) {
+        return upgrade.plan().evidence().sql().stream()
+                .filter(step -> upgrade.history().stream()
+                        .noneMatch(ran -> ran.batch() == step.batch()
+                                && ran.gate().isEmpty()
+                                && ran.outcome() == StepReport.Outcome.DONE))
+                .flatMap(step -> step.statements().stream())
+                .map(statement -> "rollout " + upgrade.id()
+                        + " did not run this statement, so run it yourself unless you have: " + statement);
     }
 
     private static Map<String, List<String>> grouped(List<String> nodes, Function<String, Optional<String>> fact) {

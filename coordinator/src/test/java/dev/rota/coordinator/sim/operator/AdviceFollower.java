@@ -171,7 +171,7 @@ final class AdviceFollower {
         if (!output.refused()) {
             return true;
         }
-        if (world.wasChangedOutside() && output.text().contains("one version first with the product's own procedure")) {
+        if (world.wasChangedOutside() && output.text().contains("own procedure [MIXED_VERSIONS]")) {
             upgradeManually();
             return true;
         }

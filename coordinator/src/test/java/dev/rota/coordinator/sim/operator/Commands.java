@@ -339,6 +339,7 @@ final class Commands {
                 "AcceptNodes",
                 (s, id) -> s.api().doctor().accept(ADMIN, q.setRequestId(id).build()));
         named.forEach(s -> s.store.changedOutside = false);
+        named.forEach(s -> s.unmigrated = 0);
     }
 
     /** Instead of a file, {@code rota run} takes the steps: a version to upgrade to, {@code restart} or {@code manual}. */

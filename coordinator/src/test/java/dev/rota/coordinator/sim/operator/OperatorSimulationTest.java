@@ -88,6 +88,12 @@ class OperatorSimulationTest {
         check(seeds(SEQUENCES), Session::generateWithOutsideEvents);
     }
 
+    @Test
+    @Tag("soak")
+    void noSampledSequenceWithOutsideEventsBreaksARule() {
+        check(Runs.seeds(2 * SAMPLE), Session::generateWithOutsideEvents);
+    }
+
     private static List<Long> seeds(int count) {
         String only = System.getProperty("sim.only", "");
         return only.isEmpty()

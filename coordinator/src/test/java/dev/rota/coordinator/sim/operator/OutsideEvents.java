@@ -78,6 +78,11 @@ final class OutsideEvents {
                 .count();
     }
 
+    private boolean noticeable(Snapshot snapshot) {
+        return steps(snapshot.machine()) > snapshot.steps()
+                || snapshot.machine().installed != snapshot.copy().installed;
+    }
+
     private void revert(List<Server> hosts, boolean withStore) {
         List<Snapshot> chosen = snapshots.values().stream()
                 .filter(s -> hosts.contains(s.machine()))
@@ -87,11 +92,12 @@ final class OutsideEvents {
                 || (chosen.size() < shop.servers().size() && !clearOfSteps(hosts, withStore))) {
             return;
         }
+        boolean allNoticed =
+                chosen.size() == shop.servers().size() && chosen.stream().anyMatch(this::noticeable);
         chosen.forEach(snapshot -> powerOff(snapshot.machine()));
         for (Snapshot snapshot : chosen) {
             Server s = snapshot.machine();
-            boolean noticeable = steps(s) > snapshot.steps() || s.installed != snapshot.copy().installed;
-            if (noticeable && (withStore || !shop.has(Trait.SHARED))) {
+            if ((allNoticed || noticeable(snapshot)) && (withStore || !shop.has(Trait.SHARED))) {
                 s.store.replaceWith(snapshot.copy().store);
                 s.store.changedOutside = true;
             }
@@ -129,6 +135,7 @@ final class OutsideEvents {
                     && shop.has(Trait.MIGRATE)
                     && !shop.has(Trait.FULL_STOP)) {
                 s.running = release;
+                s.unmigrated = release;
             }
         }
     }

@@ -28,6 +28,9 @@ final class Server {
     int group;
 
     boolean drained;
+
+    /** A release that was started manually without its migration, and may be restarted until Rota is told so; or 0. */
+    int unmigrated;
     /** It serves, but one of its health checks fails. */
     boolean sick;
 

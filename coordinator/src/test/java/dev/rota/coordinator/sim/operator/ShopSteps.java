@@ -214,6 +214,9 @@ final class ShopSteps {
                     if (shop.rejectsData(server)) {
                         return "the data is too new";
                     }
+                    if (from == to && server.unmigrated == to && server.store.version < to) {
+                        server.running = to;
+                    }
                     shop.start(server);
                     shop.running().stream()
                             .filter(s -> s.fragile && s.brokenIn.isEmpty())
