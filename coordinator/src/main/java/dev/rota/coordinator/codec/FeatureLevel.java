@@ -38,6 +38,9 @@ public final class FeatureLevel {
     /** The first level that stores evidence from production, and the bans on rollbacks. */
     public static final int HOP_FAILURES = 9;
 
+    /** The first level that stores vetoes on releases, the times of trials, and replaced files. */
+    public static final int RELEASE_RECORDS = 9;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = GUARDED_RESTORES;
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
 import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
@@ -114,6 +115,12 @@ public final class JournalState {
                 && e.plan().hops().stream().anyMatch(hop -> hop.rollbackPath().endsAtDrain())) {
             return needs(FeatureLevel.ROLLBACK_BY_HOP);
         }
+        if (entry instanceof Entry.ReleaseWithdrawn e
+                && featureLevel < FeatureLevel.RELEASE_RECORDS
+                && legacy.isEmpty()
+                && state.release(e.product(), e.version()).isEmpty()) {
+            return needs(FeatureLevel.RELEASE_RECORDS);
+        }
         if (legacy.isPresent()) {
             return decideLegacy(entry);
         }
@@ -122,6 +129,10 @@ public final class JournalState {
             return new Decision(ByteString.EMPTY, outcome, this);
         }
         CoordinatorState after = storable(accepted.state());
+        if (featureLevel < FeatureLevel.RELEASE_RECORDS
+                && !after.registry().releases().equals(ReleaseRecords.NONE)) {
+            after = after.with(after.registry().with(ReleaseRecords.NONE));
+        }
         OutcomeRecord.Builder record = OutcomeRecord.newBuilder()
                 .setFormat(featureLevel)
                 .setBase(head)

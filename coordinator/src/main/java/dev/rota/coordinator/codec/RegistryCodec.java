@@ -47,6 +47,8 @@ final class RegistryCodec {
                             .map(RegistryCodec::encode)
                             .toList());
         }
+
+        ReleaseRecordsCodec.diff(before.releases(), after.releases(), b);
         Deltas.diff(before.watches(), after.watches(), b::addRemovedWatches)
                 .forEach((cluster, watch) -> b.putWatches(cluster, encode(watch)));
         return b.build();
@@ -82,7 +84,8 @@ final class RegistryCodec {
         }
         Map<String, ReleaseWatch> watches = new TreeMap<>();
         change.getWatchesMap().forEach((cluster, watch) -> watches.put(cluster, decode(watch)));
-        return after.withWatches(Deltas.apply(before.watches(), watches, change.getRemovedWatchesList()));
+        return after.with(ReleaseRecordsCodec.apply(before.releases(), change))
+                .withWatches(Deltas.apply(before.watches(), watches, change.getRemovedWatchesList()));
     }
 
     private static ReleaseWatchRecord encode(ReleaseWatch w) {

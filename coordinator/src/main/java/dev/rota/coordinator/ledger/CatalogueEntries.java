@@ -5,6 +5,9 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
+import dev.rota.coordinator.domain.catalogue.ReleaseVeto;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -43,13 +46,30 @@ final class CatalogueEntries {
                     "the catalogue has " + s.releases().size() + " releases, which is the limit; "
                             + "remove one with 'rota releases remove'");
         }
-        return CoordinatorStateMachine.accepted(with(s, r), e.requestId(), r.key());
+        Optional<Release.Withdrawal> earlier = s.registry().releases().vetoes(r.product(), "").stream()
+                .filter(v -> v.version().equals(r.version())
+                        && (v.cause() == ReleaseVeto.Cause.WITHDRAWN
+                                || r.addedBy().equals(ReleasePolicy.AUTHOR)))
+                .map(ReleaseVeto::withdrawal)
+                .findFirst();
+        ReleaseRecords records = s.registry().releases().lifted(r.product(), "", r.version());
+        CoordinatorState after = with(s, earlier.map(r::withdrawn).orElse(r));
+        return CoordinatorStateMachine.accepted(
+                records.equals(s.registry().releases())
+                        ? after
+                        : after.with(s.registry().with(records)),
+                e.requestId(),
+                r.key());
     }
 
     static Outcome withdrawn(CoordinatorState s, Entry.ReleaseWithdrawn e) {
         Optional<Release> known = s.release(e.product(), e.version());
         if (known.isEmpty()) {
-            return none(e.product(), e.version());
+            ReleaseVeto veto = new ReleaseVeto(
+                    e.product(), "", e.version(), ReleaseVeto.Cause.WITHDRAWN, e.reason(), e.by(), e.at());
+            return Withdrawals.possible(s, e.product(), e.version())
+                    ? CoordinatorStateMachine.accepted(with(s, veto), e.requestId(), e.product() + "/" + e.version())
+                    : none(e.product(), e.version());
         }
         Release r = known.get();
         boolean same = r.withdrawn().filter(w -> w.reason().equals(e.reason())).isPresent();
@@ -97,20 +117,24 @@ final class CatalogueEntries {
 
     /** The outcome's subject is the digest of the artifact, which may now be deleted. */
     static Outcome removed(CoordinatorState s, Entry.ReleaseRemoved e) {
-        Optional<Release> known = s.release(e.product(), e.version());
+        Optional<Release> known =
+                s.release(e.product(), e.version()).or(() -> Withdrawals.unfetched(s, e.product(), e.version()));
         if (known.isEmpty()) {
             return none(e.product(), e.version());
         }
         Release r = known.get();
-        Optional<String> need = need(s, r);
+        Optional<String> need = r.hasFile() ? need(s, r) : Optional.empty();
         if (need.isPresent()) {
             return new Outcome.Rejected(
                     RefusalCode.RELEASE_NEEDED, r.product() + " " + r.version() + " is still needed: " + need.get());
         }
         SortedMap<String, Release> releases = new TreeMap<>(s.releases());
         releases.remove(r.key());
+        CoordinatorState after = r.withdrawn()
+                .map(w -> with(s, ReleaseVeto.of(r.product(), r.version(), ReleaseVeto.Cause.REMOVED, w)))
+                .orElse(s);
         return CoordinatorStateMachine.accepted(
-                s.withReleases(releases), e.requestId(), r.artifact().sha256());
+                after.withReleases(releases), e.requestId(), r.artifact().sha256());
     }
 
     static Outcome imported(CoordinatorState s, Entry.NotesImported e) {
@@ -153,15 +177,24 @@ final class CatalogueEntries {
         s.planOrder().stream()
                 .flatMap(id -> Optional.ofNullable(s.plans().get(id)).stream())
                 .forEach(p -> newest.put(p.cluster(), p));
+        boolean unusable = r.withdrawn().isPresent() || s.registry().releases().replaced(r);
         // Removing and adding a withdrawn release is the only way to finish its interrupted migration.
         return newest.values().stream()
                 .filter(p -> r.withdrawn().isEmpty()
                         || !DataRecords.of(s, p.cluster()).awaitsMigration(r.version()))
+                .filter(p -> !unusable
+                        || s.rollouts().values().stream()
+                                .anyMatch(x -> x.plan().id().equals(p.id()))
+                        || p.operation().recovers())
                 .filter(p ->
                         installs(r, p) && s.inventory().cluster(p.cluster()).isPresent() && !applied(s, p))
                 .findFirst()
                 .map(p -> "plan " + p.shortId() + " of cluster " + p.cluster()
-                        + " installs it and has not been completed; apply it, or make another plan for the cluster");
+                        + " installs it and has not been completed; "
+                        + (p.createdBy().equals(ReleasePolicy.AUTHOR) && !unusable
+                                ? "to keep the release policy from it, run 'rota releases withdraw " + r.product() + " "
+                                        + r.version() + " --reason TEXT'"
+                                : "apply it, or make another plan for the cluster"));
     }
 
     private static boolean applied(CoordinatorState s, Plan plan) {
@@ -192,6 +225,10 @@ final class CatalogueEntries {
 
     private static Outcome none(String product, Version version) {
         return new Outcome.Rejected(RefusalCode.NO_RELEASE, "there is no release " + version + " of " + product);
+    }
+
+    private static CoordinatorState with(CoordinatorState s, ReleaseVeto veto) {
+        return s.with(s.registry().with(s.registry().releases().with(veto)));
     }
 
     private static CoordinatorState with(CoordinatorState s, Release r) {

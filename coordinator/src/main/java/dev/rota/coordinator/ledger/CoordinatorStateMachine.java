@@ -251,7 +251,7 @@ public final class CoordinatorStateMachine {
                             + same.get().id() + " (" + same.get().status().label() + ")");
         }
         Optional<Outcome> withdrawn =
-                ReleaseHistory.ignoresWithdrawals(s, plan) ? Optional.empty() : CatalogueEntries.withdrawn(s, plan);
+                Withdrawals.ignoredBy(s, plan) ? Optional.empty() : CatalogueEntries.withdrawn(s, plan);
         if (withdrawn.isPresent()) {
             return withdrawn.get();
         }

@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.audit.Approvals;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
+import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
@@ -26,7 +27,8 @@ public record Registry(
         Rehearsals rehearsals,
         ConsoleSessions console,
         SortedMap<String, ReleaseWatch> watches,
-        List<HopFailure> hopFailures) {
+        List<HopFailure> hopFailures,
+        ReleaseRecords releases) {
     public static final Registry EMPTY = new Registry(
             Access.NONE,
             InventoryChanges.NONE,
@@ -36,34 +38,47 @@ public record Registry(
             Rehearsals.NONE,
             ConsoleSessions.NONE,
             Collections.emptySortedMap(),
-            List.of());
+            List.of(),
+            ReleaseRecords.NONE);
 
     public Registry with(Access changed) {
-        return new Registry(changed, inventory, audit, approvals, reviews, rehearsals, console, watches, hopFailures);
+        return new Registry(
+                changed, inventory, audit, approvals, reviews, rehearsals, console, watches, hopFailures, releases);
     }
 
     public Registry with(InventoryChanges changed) {
-        return new Registry(access, changed, audit, approvals, reviews, rehearsals, console, watches, hopFailures);
+        return new Registry(
+                access, changed, audit, approvals, reviews, rehearsals, console, watches, hopFailures, releases);
     }
 
     public Registry with(AuditLog changed) {
-        return new Registry(access, inventory, changed, approvals, reviews, rehearsals, console, watches, hopFailures);
+        return new Registry(
+                access, inventory, changed, approvals, reviews, rehearsals, console, watches, hopFailures, releases);
     }
 
     public Registry with(Approvals changed) {
-        return new Registry(access, inventory, audit, changed, reviews, rehearsals, console, watches, hopFailures);
+        return new Registry(
+                access, inventory, audit, changed, reviews, rehearsals, console, watches, hopFailures, releases);
     }
 
     public Registry with(NotesReviews changed) {
-        return new Registry(access, inventory, audit, approvals, changed, rehearsals, console, watches, hopFailures);
+        return new Registry(
+                access, inventory, audit, approvals, changed, rehearsals, console, watches, hopFailures, releases);
     }
 
     public Registry with(Rehearsals changed) {
-        return new Registry(access, inventory, audit, approvals, reviews, changed, console, watches, hopFailures);
+        return new Registry(
+                access, inventory, audit, approvals, reviews, changed, console, watches, hopFailures, releases);
     }
 
     public Registry with(ConsoleSessions changed) {
-        return new Registry(access, inventory, audit, approvals, reviews, rehearsals, changed, watches, hopFailures);
+        return new Registry(
+                access, inventory, audit, approvals, reviews, rehearsals, changed, watches, hopFailures, releases);
+    }
+
+    public Registry with(ReleaseRecords changed) {
+        return new Registry(
+                access, inventory, audit, approvals, reviews, rehearsals, console, watches, hopFailures, changed);
     }
 
     public Registry withWatches(SortedMap<String, ReleaseWatch> changed) {
@@ -76,12 +91,22 @@ public record Registry(
                 rehearsals,
                 console,
                 ImmutableSorted.copyOf(changed),
-                hopFailures);
+                hopFailures,
+                releases);
     }
 
     public Registry withHopFailures(List<HopFailure> changed) {
         return new Registry(
-                access, inventory, audit, approvals, reviews, rehearsals, console, watches, List.copyOf(changed));
+                access,
+                inventory,
+                audit,
+                approvals,
+                reviews,
+                rehearsals,
+                console,
+                watches,
+                List.copyOf(changed),
+                releases);
     }
 
     /** A cluster that was created again with another product has none. */

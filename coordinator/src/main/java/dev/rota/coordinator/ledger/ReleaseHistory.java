@@ -1,37 +1,30 @@
 package dev.rota.coordinator.ledger;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.ReleaseVeto;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** What the ended rollouts of a cluster show about its releases. */
+/** The releases that a cluster has installed, and those that its operators have turned down. */
 public final class ReleaseHistory {
     /** The upgrades, downgrades and rollbacks, oldest first. */
     private final List<RolloutState> changes;
 
+    private final List<ReleaseVeto> stored;
+
     public ReleaseHistory(CoordinatorState s, String cluster, String product) {
+        stored = s.registry().releases().vetoes(product, cluster);
         changes = s.inOrder().stream()
                 .filter(r ->
                         r.plan().cluster().equals(cluster) && r.plan().product().equals(product))
                 .filter(ReleaseHistory::isChange)
                 .toList();
-    }
-
-    /** Whether the plan is a recovery that may install a withdrawn release: any but the reversal of a rollback. */
-    public static boolean ignoresWithdrawals(CoordinatorState s, Plan plan) {
-        return plan.operation().recovers()
-                && plan.rollbackOf()
-                        .flatMap(s::rollout)
-                        .filter(r -> r.plan().returnsToOlder())
-                        .isEmpty();
     }
 
     private static boolean isChange(RolloutState r) {
@@ -40,31 +33,52 @@ public final class ReleaseHistory {
                 && !r.plan().from().equals(r.plan().to());
     }
 
-    /** The rollout that did not reach the release or returned from it, unless a later one has installed it. */
-    public Optional<RolloutState> failure(Version release) {
-        return changes.stream()
-                .filter(r -> r.plan().path().contains(release)
-                        && release.compareTo(Collections.min(r.plan().path())) > 0)
-                .reduce((a, b) -> b)
-                .filter(r -> !upgraded(r));
-    }
-
-    /** The longest time from an upgrade of all nodes to the release until the next change, or until {@code now} if none followed. */
-    public Optional<Duration> longestRun(Version release, Optional<Instant> now) {
-        List<Duration> runs = new ArrayList<>();
-        for (int i = 0; i < changes.size(); i++) {
-            RolloutState r = changes.get(i);
-            if (upgraded(r)
-                    && r.plan().to().equals(release)
-                    && r.plan().safeguards().absent().isEmpty()
-                    && r.nodes().keySet().stream().noneMatch(r::passedOver)) {
-                Optional<Instant> end =
-                        i + 1 < changes.size() ? Optional.of(changes.get(i + 1).startedAt()) : now;
-                end.ifPresent(
-                        at -> runs.add(Duration.between(r.status().endedAt().orElseThrow(), at)));
+    /**
+     * The vetoes in force, by release. A rollout that installs a release lifts its veto.
+     *
+     * @param running the newest release on the cluster's nodes
+     */
+    public NavigableMap<Version, ReleaseVeto> vetoes(Version running) {
+        NavigableMap<Version, ReleaseVeto> all = new TreeMap<>();
+        for (RolloutState r : changes) {
+            for (Version release : r.plan().path().stream().sorted().skip(1).toList()) {
+                if (upgraded(r)) {
+                    all.remove(release);
+                } else {
+                    all.put(release, veto(r, release, ReleaseVeto.Cause.ROLLED_BACK, "rollout "));
+                }
             }
         }
-        return runs.stream().max(Comparator.naturalOrder());
+        stored.stream()
+                .filter(v -> v.version().compareTo(running) > 0
+                        || installing(v.version()).noneMatch(r -> r.startedAt().isAfter(v.at())))
+                .forEach(v -> all.putIfAbsent(v.version(), v));
+        // Also a step back that no leader has watched.
+        changes.stream()
+                .filter(r -> upgraded(r) && r.plan().to().compareTo(running) > 0)
+                .forEach(r -> all.putIfAbsent(
+                        r.plan().to(), veto(r, r.plan().to(), ReleaseVeto.Cause.REVERTED, "after rollout ")));
+        return all;
+    }
+
+    private static ReleaseVeto veto(RolloutState r, Version release, ReleaseVeto.Cause cause, String prefix) {
+        return new ReleaseVeto(
+                r.plan().product(),
+                r.plan().cluster(),
+                release,
+                cause,
+                prefix + r.id(),
+                "",
+                r.status().endedAt().orElseThrow());
+    }
+
+    /** The plans of the successful upgrades that have installed the release, as their target or on the way. */
+    public List<Plan> upgradesThrough(Version release) {
+        return installing(release).map(RolloutState::plan).toList();
+    }
+
+    private Stream<RolloutState> installing(Version release) {
+        return changes.stream().filter(r -> upgraded(r) && r.plan().path().indexOf(release) > 0);
     }
 
     /** Whether the rollout must stay in the history, so that no policy tries its release again. */

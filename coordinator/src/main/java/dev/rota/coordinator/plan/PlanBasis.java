@@ -104,6 +104,7 @@ public final class PlanBasis {
         Version low = from.compareTo(to) < 0 ? from : to;
         Version high = from.compareTo(to) < 0 ? to : from;
         return digest(all.stream()
+                .filter(Release::hasFile)
                 .filter(r -> r.version().compareTo(low) >= 0 && r.version().compareTo(high) <= 0)
                 .sorted(Comparator.comparing(Release::version))
                 .flatMap(r -> Stream.of(

@@ -97,6 +97,7 @@ import dev.rota.coordinator.runtime.rehearsal.RehearsalDispatcher;
 import dev.rota.coordinator.runtime.release.PolicyRunner;
 import dev.rota.coordinator.runtime.release.ReleaseFetcher;
 import dev.rota.coordinator.runtime.release.ReleaseFinder;
+import dev.rota.coordinator.runtime.release.ReleaseMonitor;
 import dev.rota.coordinator.runtime.release.ReleaseWatches;
 import dev.rota.coordinator.runtime.script.ScriptChecks;
 import dev.rota.coordinator.runtime.script.ScriptControl;
@@ -492,8 +493,10 @@ public final class Coordinator implements AutoCloseable {
     public Releases startReleases(
             ReleaseSources sources, Catalogue catalogue, PlanCreation operations, Executor workers) {
         ReleaseFinder finder = new ReleaseFinder(config, agentQueries, sources, workers);
-        ReleaseWatches watches = new ReleaseWatches(state, config, proposer, finder, policies, clock);
-        ReleaseFetcher fetcher = new ReleaseFetcher(state, config, finder, observer, policies, catalogue, clock);
+        ReleaseWatches watches = new ReleaseWatches(state, config, members, proposer, finder, policies, clock);
+        ReleaseFetcher fetcher =
+                new ReleaseFetcher(state, config, finder, watches, observer, policies, catalogue, clock);
+        onTick(new ReleaseMonitor(state, config, members, agents, watches, post, clock)::tick);
         onTick(new PolicyRunner(
                 state,
                 config,

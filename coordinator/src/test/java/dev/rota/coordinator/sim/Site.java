@@ -46,6 +46,7 @@ public abstract class Site {
     private final List<String> trace = new ArrayList<>();
     private int instances;
     private Duration clockError = Duration.ZERO;
+    private boolean clockSet;
 
     /** A site with an empty journal, where only the faults happen that the subclass asks for. */
     protected Site(long seed, List<String> coordinators) {
@@ -143,6 +144,11 @@ public abstract class Site {
     /** Sets the clocks of all coordinators by that much. */
     public final void stepClock(Duration by) {
         clockError = clockError.plus(by);
+        clockSet = true;
+    }
+
+    public final boolean clockWasSet() {
+        return clockSet;
     }
 
     final Clock clock() {

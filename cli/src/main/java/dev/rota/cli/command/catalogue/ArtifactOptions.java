@@ -108,6 +108,13 @@ public final class ArtifactOptions {
         return url == null ? ModuleArchive.name(UserPaths.of(files.get(0))) : Download.fileName(Download.url(url));
     }
 
+    /** The file's name with its directories. */
+    String path() {
+        return url == null
+                ? UserPaths.of(files.get(0)).toAbsolutePath().normalize().toString()
+                : Download.url(url).getPath();
+    }
+
     /** Why a local file is unusable, as the end of a sentence; empty if it is usable. */
     static String wrong(Path file) throws IOException {
         if (!Files.exists(file)) {

@@ -8,9 +8,11 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.ListReleasesRequest;
 import dev.rota.wire.operator.v1.Node;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.OperatorGrpc;
+import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +66,25 @@ public final class RunningVersion {
                 .map(Node::getVersion)
                 .findFirst()
                 .orElseThrow(() -> refused(request, "no node is selected"));
+    }
+
+    /** Refuses if Rota has installed a file on a selected node that is no longer in the catalogue. */
+    public static void requireArtifact(OperatorClient client, String product, CreatePlanRequest.Builder request) {
+        List<Release> releases = client.call(
+                        OperatorGrpc.getListReleasesMethod(),
+                        ListReleasesRequest.newBuilder().setProduct(product).build())
+                .getReleasesList();
+        for (Node node : selected(client, request)) {
+            // After a manual upgrade, a node may still name the file of its previous release.
+            if (!node.getArtifactSha256().isEmpty()
+                    && releases.stream().noneMatch(r -> r.getSha256().equals(node.getArtifactSha256()))) {
+                throw CommandFailure.of(
+                        ExitCode.REFUSED,
+                        "node " + node.getName() + " runs " + node.getVersion()
+                                + " from another file, with the SHA-256 " + node.getArtifactSha256(),
+                        "Rota does not reinstall a running version: roll its upgrade back first, or upgrade to a newer release");
+            }
+        }
     }
 
     /** An unknown release is refused before the nodes are observed. Planning a restart observes them without one. */

@@ -65,8 +65,13 @@ public final class UploadOptions {
                         ExitCode.USAGE, "--sha256 applies to --url or to a single --file without ARCH=");
             }
             String name = source.fileName();
-            sha256 = Checksums.of(name, checksums())
-                    .orElseThrow(() -> CommandFailure.of(ExitCode.USAGE, "--sha256 has no checksum for " + name));
+            try {
+                sha256 = Checksums.of(source.path(), checksums())
+                        .orElseThrow(() -> CommandFailure.of(ExitCode.USAGE, "--sha256 has no checksum for " + name));
+            } catch (IllegalArgumentException e) {
+                throw CommandFailure.of(
+                        ExitCode.USAGE, "--sha256: " + e.getMessage(), "give only the line of this file");
+            }
         }
         toSend = NotesFolder.of(Version.upstream(version), notes);
     }

@@ -21,8 +21,9 @@ public final class WithdrawCommands {
     @Command(
             name = "withdraw",
             header = "Withdraw a release.",
-            description = "Mark a release as not installable. New and existing plans that lead to it are refused. It"
-                    + " stays in the catalogue, and a rollout in progress continues.",
+            description =
+                    "Mark a release as not installable, also before it is fetched. New and existing plans that lead to it are"
+                            + " refused, except for rollbacks. A rollout in progress continues.",
             footer = "  rota releases withdraw ejabberd 24.02 --reason 'loses offline messages'")
     public static final class Withdraw extends OneRelease {
         @Option(

@@ -129,6 +129,9 @@ public final class UpgradeCommand extends RemoteCommand {
 
     private ExitCode nothingToDo(OperatorClient client, String why) {
         String version = RunningVersion.require(context(), client, request());
+        if (source != null) {
+            RunningVersion.requireArtifact(client, product(client), request());
+        }
         return IfNeeded.holds(
                 context(),
                 Rollout.newBuilder()

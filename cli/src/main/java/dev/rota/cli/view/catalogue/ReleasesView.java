@@ -72,8 +72,10 @@ public final class ReleasesView {
                                 + TextWidth.orDash(release.getVersion())))
                 .field(
                         "file",
-                        release.getFileName() + ", " + Units.size(release.getSizeBytes()) + " ("
-                                + release.getSizeBytes() + " bytes)")
+                        release.hasWithdrawn() && release.getSha256().isEmpty()
+                                ? "not fetched"
+                                : release.getFileName() + ", " + Units.size(release.getSizeBytes()) + " ("
+                                        + release.getSizeBytes() + " bytes)")
                 .field("sha256", release.getSha256())
                 .field("date", release.getReleased())
                 .field("follows", release.getFollows())
@@ -100,8 +102,10 @@ public final class ReleasesView {
                         + TextWidth.orDash(removed.getVersion()))
                 .field(
                         "artifact",
-                        IdFormat.shown(removed.getSha256())
-                                + (removed.getBytesRemoved() ? ", removed" : ", kept: still referenced"))
+                        removed.getSha256().isEmpty()
+                                ? ""
+                                : IdFormat.shown(removed.getSha256())
+                                        + (removed.getBytesRemoved() ? ", removed" : ", kept: still referenced"))
                 .toString();
     }
 

@@ -86,6 +86,20 @@ class AddReleaseTest {
     }
 
     @Test
+    void theDirectoryChoosesBetweenChecksumsOfOneName() throws IOException {
+        String add = "releases add p 2 --file " + artifact() + " --sha256";
+        String other = "0".repeat(64) + "  arm64/artifact.tar\n";
+
+        assertThat(rota.line(add, other + DIGEST + "  ./" + directory.getFileName() + "/artifact.tar")
+                        .exitCode())
+                .isZero();
+        assertThat(rota.line(add, other + DIGEST + "  artifact.tar").exitCode()).isZero();
+        assertThat(rota.line(add, DIGEST + "  build/artifact.tar").exitCode()).isZero();
+        assertThat(rota.line(add, other + DIGEST + "  amd64/artifact.tar").exitCode())
+                .isEqualTo(2);
+    }
+
+    @Test
     void aJudgementNeedsAReason() throws IOException {
         usage("releases add p 2 --soft --file " + artifact(), "--soft needs a --reason");
         usage("releases add p 2 --reason why --file " + artifact(), "--reason needs --soft or --full-stop");

@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
+import dev.rota.contract.BundleManifest;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
@@ -26,16 +27,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.ZipInputStream;
 import org.apache.commons.io.function.IOConsumer;
 import org.apache.commons.io.function.IOFunction;
 
@@ -110,17 +115,91 @@ final class Downloads {
         });
     }
 
+    /** Whether a stored artifact is, or bundles, these files. Their checksums decide, or else their signatures. */
+    boolean contains(Release.ArtifactRef artifact, List<PublishedFile> files, Optional<ByteString> keys)
+            throws IOException {
+        for (PublishedFile file : files) {
+            String name = Download.fileName(file.url());
+            List<String> sums = expected(file, checksums(file));
+            boolean found;
+            if (!sums.isEmpty()) {
+                found = sums.stream().allMatch(artifact.sha256()::equalsIgnoreCase)
+                        || (isBundle(artifact)
+                                && anyPart(artifact, part -> sums.stream().allMatch(sha256(part)::equalsIgnoreCase)));
+            } else if (keys.isPresent() && file.signature().isPresent()) {
+                byte[] signature = required(file.signature().get());
+                found = anyPart(artifact, part -> {
+                    try (InputStream in = Files.newInputStream(part)) {
+                        return !new PinnedKeys(keys.get())
+                                .verify(name, in, signature)
+                                .isEmpty();
+                    } catch (VerificationException otherContent) {
+                        return false;
+                    }
+                });
+            } else {
+                throw new IOException(name + " has neither a checksum nor a signature by a pinned key");
+            }
+            if (!found) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isBundle(Release.ArtifactRef artifact) {
+        return artifact.fileName().endsWith(BundleManifest.SUFFIX);
+    }
+
+    private boolean anyPart(Release.ArtifactRef artifact, IOFunction<Path, Boolean> test) throws IOException {
+        return inScratch(directory -> {
+            Path copy = directory.resolve("artifact");
+            try (ArtifactStore.Content content = store.open(artifact.sha256());
+                    FileChannel out = FileChannel.open(copy, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                ByteBuffer piece = ByteBuffer.allocate(1 << 18);
+                while (content.read(piece.clear(), out.position()) > 0) {
+                    out.write(piece.flip());
+                }
+            }
+            if (!isBundle(artifact)) {
+                return test.apply(copy);
+            }
+            try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(copy))) {
+                Path part = directory.resolve("part");
+                while (zip.getNextEntry() != null) {
+                    Files.copy(zip, part, StandardCopyOption.REPLACE_EXISTING);
+                    if (test.apply(part)) {
+                        return true;
+                    }
+                }
+                return false;
+            }
+        });
+    }
+
+    private byte[] checksums(PublishedFile file) throws IOException {
+        return file.checksums().isPresent() ? required(file.checksums().get()) : new byte[0];
+    }
+
+    private static List<String> expected(PublishedFile file, byte[] checksums) throws VerificationException {
+        List<String> expected = new ArrayList<>(file.sha256().isEmpty() ? List.of() : List.of(file.sha256()));
+        if (file.checksums().isPresent()) {
+            try {
+                expected.add(Checksums.of(file.url().getPath(), text(checksums))
+                        .orElseThrow(() -> new VerificationException(
+                                "the published checksums have no SHA-256 for " + Download.fileName(file.url()))));
+            } catch (IllegalArgumentException e) {
+                throw new VerificationException(String.valueOf(e.getMessage()), e);
+            }
+        }
+        return expected;
+    }
+
     private String verify(PublishedFile file, Path local, Optional<ByteString> keys) throws IOException {
         String name = Download.fileName(file.url());
         String actual = sha256(local);
-        List<String> expected = new ArrayList<>(file.sha256().isEmpty() ? List.of() : List.of(file.sha256()));
-        byte[] checksums =
-                file.checksums().isPresent() ? required(file.checksums().get()) : new byte[0];
-        if (file.checksums().isPresent()) {
-            expected.add(Checksums.of(name, text(checksums))
-                    .orElseThrow(
-                            () -> new VerificationException("the published checksums have no SHA-256 for " + name)));
-        }
+        byte[] checksums = checksums(file);
+        List<String> expected = expected(file, checksums);
         for (String sum : expected) {
             if (!sum.equalsIgnoreCase(actual)) {
                 throw new VerificationException(name + ": expected SHA-256 " + sum + ", found " + actual);

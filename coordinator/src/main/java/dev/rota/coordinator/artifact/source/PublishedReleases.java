@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.apache.commons.io.function.IOSupplier;
 
 /** The sources that a coordinator reaches over HTTP or in a directory. */
 public final class PublishedReleases implements ReleaseSources {
@@ -64,7 +65,7 @@ public final class PublishedReleases implements ReleaseSources {
                                         e.version(),
                                         !e.version().released(),
                                         e.published(),
-                                        () -> downloads.files(settings, recipe, e.version(), e.files())))
+                                        files(settings, recipe, e.version(), e::files)))
                                 .toList()));
     }
 
@@ -93,9 +94,27 @@ public final class PublishedReleases implements ReleaseSources {
                             v,
                             e.prerelease() || !v.released(),
                             Optional.ofNullable(e.publishedAt()).map(Instant::parse),
-                            () -> downloads.files(settings, recipe, v, e.files(source, architectures)))));
+                            files(settings, recipe, v, () -> e.files(source, architectures)))));
         }
         return new Listing("the GitHub repository " + source.github(), offers);
+    }
+
+    private Artifact files(
+            ReleaseSettings settings, Recipe recipe, Version version, IOSupplier<List<PublishedFile>> files) {
+        return new Artifact() {
+            @Override
+            public Stored store() throws IOException {
+                return downloads.files(settings, recipe, version, files.get());
+            }
+
+            @Override
+            public boolean matches(Release.ArtifactRef existing) throws IOException {
+                return downloads.contains(
+                        existing,
+                        files.get(),
+                        Optional.ofNullable(settings.keys().get(recipe.name())));
+            }
+        };
     }
 
     private Listing packages(Recipe recipe, ReleaseOrigin origin) {
@@ -146,11 +165,20 @@ public final class PublishedReleases implements ReleaseSources {
             /** Services of the generic recipe share one catalogue, and so do the variants of an image. */
             @Override
             public boolean isMetBy(Release.ArtifactRef existing) throws IOException {
+                return names(existing, tagged + "@");
+            }
+
+            @Override
+            public boolean matches(Release.ArtifactRef existing) throws IOException {
+                return names(existing, registries.pin(scheme + tagged));
+            }
+
+            private boolean names(Release.ArtifactRef existing, String image) throws IOException {
                 ByteBuffer head = ByteBuffer.allocate(IMAGE_BYTES);
                 try (ArtifactStore.Content content = store.open(existing.sha256())) {
                     content.read(head, 0);
                 }
-                return new String(head.array(), StandardCharsets.ISO_8859_1).contains("\0" + tagged + "@");
+                return new String(head.array(), StandardCharsets.ISO_8859_1).contains("\0" + image);
             }
         };
     }

@@ -43,8 +43,13 @@ public record Release(
     /** Finds the release whose artifact has this SHA-256. */
     public static Optional<Release> from(String artifactSha256, Collection<Release> releases) {
         return releases.stream()
-                .filter(r -> r.artifact().sha256().equals(artifactSha256))
+                .filter(r -> r.hasFile() && r.artifact().sha256().equals(artifactSha256))
                 .findFirst();
+    }
+
+    /** False for a withdrawn release that is not in the catalogue. */
+    public boolean hasFile() {
+        return !artifact.equals(ArtifactRef.NONE);
     }
 
     /** The catalogue key {@code product/version}, with the version as it was written. */

@@ -19,7 +19,7 @@ public record ReleaseWatch(
         String problem,
         SortedMap<Version, Instant> offers,
         PolicyState policy) {
-    /** Only the newest offers are kept. */
+    /** Beyond this number, offers are dropped if they are older than the cluster's release. */
     public static final int MAX_OFFERS = 500;
 
     public ReleaseWatch {

@@ -5,6 +5,7 @@ import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Evidence;
@@ -277,7 +278,19 @@ final class RecoveryPlanBuilder {
                 .evidence(Evidence.of(manual, in.survey().warnings(stopped)))
                 .basis(basis)
                 .build(operation, hops, batches)
-                .withWarnings(reinstalled(hops));
+                .withWarnings(reinstalled(hops))
+                .withWarnings(withdrawn(hops));
+    }
+
+    private List<String> withdrawn(List<PlannedHop> hops) {
+        return hops.stream()
+                .flatMap(hop -> in
+                        .release(hop.to())
+                        .flatMap(Release::withdrawn)
+                        .map(w -> "this returns to " + hop.to() + ", which was withdrawn by " + w.by() + ": "
+                                + w.reason())
+                        .stream())
+                .toList();
     }
 
     /** The rollback of a rollback is an upgrade, but needs no {@code --again} and counts as a rollback for freezes. */

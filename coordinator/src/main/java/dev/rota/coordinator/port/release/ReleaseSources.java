@@ -37,6 +37,15 @@ public interface ReleaseSources {
         /** Downloads, verifies and stores it. */
         Stored store() throws IOException;
 
+        /**
+         * Whether a stored artifact has this content, without downloading it. True for a package, whose content only the nodes know.
+         *
+         * @throws IOException if that cannot be established
+         */
+        default boolean matches(Release.ArtifactRef existing) throws IOException {
+            return true;
+        }
+
         /** Whether the catalogue's artifact of the same version can take its place. */
         default boolean isMetBy(Release.ArtifactRef existing) throws IOException {
             return !existing.fileName().endsWith(Compose.IMAGE_SUFFIX);

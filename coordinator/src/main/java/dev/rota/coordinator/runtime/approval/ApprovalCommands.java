@@ -3,6 +3,8 @@ package dev.rota.coordinator.runtime.approval;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
+import dev.rota.coordinator.domain.catalogue.ReleaseVeto;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
@@ -120,6 +122,19 @@ public final class ApprovalCommands {
         Approval approval =
                 new Approval(plan.id(), recipeDigest, by, clock.now().truncatedTo(ChronoUnit.MICROS), rejection);
         Registry registry = now.registry();
+        if (!rejection.isEmpty()
+                && plan.operation() instanceof Operation.Upgrade
+                && plan.to().compareTo(plan.from()) > 0) {
+            registry = registry.with(registry.releases()
+                    .with(new ReleaseVeto(
+                            plan.product(),
+                            plan.cluster(),
+                            plan.to(),
+                            ReleaseVeto.Cause.REJECTED,
+                            rejection,
+                            by,
+                            approval.at())));
+        }
         proposer.propose(new Entry.RegistryChanged(
                 "", plan.id(), registry.with(registry.approvals().with(approval, known))));
     }

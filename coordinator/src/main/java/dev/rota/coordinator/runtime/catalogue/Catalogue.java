@@ -10,6 +10,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.NoteLimits;
+import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.text.Document;
 import dev.rota.coordinator.notes.text.SourceText;
@@ -24,6 +25,7 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,7 +142,13 @@ public final class Catalogue {
     public CompletableFuture<Release> withdraw(
             String requestId, String product, Version version, String reason, String by) {
         return proposer.submit(() -> {
-            release(product, version);
+            if (!Withdrawals.possible(state.get(), product, version)) {
+                throw new Refusal(
+                        Kind.NOT_FOUND,
+                        RefusalCode.NO_RELEASE,
+                        "there is no release " + version + " of " + product
+                                + " in the catalogue, on a node or at a source; if it is new, run 'rota releases check' first");
+            }
             proposer.propose(new Entry.ReleaseWithdrawn(requestId, product, version, reason, by, clock.now()));
             return release(product, version);
         });
@@ -153,10 +162,13 @@ public final class Catalogue {
                     }
                     String sha256 =
                             proposer.propose(new Entry.ReleaseRemoved(requestId, product, version, by, clock.now()));
-                    proposer.onCommit(() -> dropUnused(List.of(sha256)));
+                    if (!sha256.isEmpty()) {
+                        proposer.onCommit(() -> dropUnused(List.of(sha256)));
+                    }
                     return sha256;
                 })
-                .thenApply(sha256 -> new Removed(sha256, store.find(sha256).isEmpty()));
+                .thenApply(sha256 -> new Removed(
+                        sha256, sha256.isEmpty() || store.find(sha256).isEmpty()));
     }
 
     /**
@@ -244,8 +256,10 @@ public final class Catalogue {
         return release(state.get(), product, version);
     }
 
+    /** A withdrawn release may have no file. */
     public static Release release(CoordinatorState state, String product, Version version) throws Refusal {
-        Optional<Release> release = state.release(product, version);
+        Optional<Release> release =
+                state.release(product, version).or(() -> Withdrawals.unfetched(state, product, version));
         if (release.isEmpty()) {
             List<String> known = state.releasesOf(product).stream()
                     .map(r -> r.version().text())
@@ -261,9 +275,12 @@ public final class Catalogue {
         return release.get();
     }
 
-    /** All releases of a product, by version. */
+    /** All releases of a product by version, including those that were withdrawn before they were fetched. */
     public List<Release> releases(String product) {
-        return state.get().releasesOf(product);
+        return Stream.concat(
+                        state.get().releasesOf(product).stream(), Withdrawals.unfetched(state.get(), product).stream())
+                .sorted(Comparator.comparing(Release::version))
+                .toList();
     }
 
     /** The bytes of a product's notes. */

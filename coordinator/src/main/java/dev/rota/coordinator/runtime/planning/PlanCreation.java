@@ -5,6 +5,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -15,6 +16,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.FailedVersions;
+import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.MonitoringInputs;
@@ -37,6 +39,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.wire.agent.v1.Observe;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,6 +158,19 @@ public final class PlanCreation {
         }
     }
 
+    /** An upgrade also needs to know the withdrawn releases that it skips and that have no file. */
+    private static List<Release> releases(
+            CoordinatorState s, Inventory.Cluster cluster, PlanRequest request, ClusterObserver.Report seen) {
+        Optional<Version> newest = seen.nodes().values().stream()
+                .flatMap(n -> n.version().or(() -> n.survey().flatMap(Survey::installed)).stream())
+                .max(Comparator.naturalOrder())
+                .filter(v -> request.operation() instanceof OperationRequest.Upgrade);
+        return Withdrawals.withCatalogue(s, cluster.recipe()).stream()
+                .filter(r -> r.hasFile()
+                        || newest.filter(v -> v.compareTo(r.version()) < 0).isPresent())
+                .toList();
+    }
+
     /** Runs off the loop, on committed state. */
     private Plan compute(
             Inventory.Cluster cluster,
@@ -177,7 +193,7 @@ public final class PlanCreation {
                         new PlanInputs(
                                 cluster,
                                 recipe,
-                                s.releasesOf(cluster.recipe()),
+                                releases(s, cluster, request, seen),
                                 kind.readsNotes() ? notes.apply(cluster.recipe()) : NoteSource.NONE,
                                 PlanBasis.notes(s.notes(cluster.recipe())),
                                 seen.nodes(),
@@ -201,6 +217,7 @@ public final class PlanCreation {
             throw preconditions.refusal(no, cluster, seen.nodes());
         }
         Plan made = ((PlanResult.Planned) result).plan();
+        PlanPreconditions.notReplaced(s, made);
         Plan tested = SmokeBaseline.planned(
                 made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
         Plan plan = PlanCodec.address(bindings.bound(tested, cluster));

@@ -3,11 +3,16 @@ package dev.rota.coordinator.runtime.planning;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.ledger.PendingCompensations;
 import dev.rota.coordinator.plan.PlanResult;
@@ -150,6 +155,32 @@ public final class PlanPreconditions {
                     Kind.REFUSED,
                     RefusalCode.RELEASE_WITHDRAWN,
                     release.product() + " " + release.version() + " was withdrawn by " + w.by() + ": " + w.reason());
+        }
+    }
+
+    /** Refuses an upgrade to a file that its source has replaced. One that has begun with that file may be completed. */
+    static void notReplaced(CoordinatorState s, Plan plan) throws Refusal {
+        if (!(plan.operation() instanceof Operation.Upgrade)) {
+            return;
+        }
+        for (PlannedHop hop : plan.hops()) {
+            if (plan.members().stream().allMatch(m -> m.version().compareTo(hop.to()) < 0)
+                    && !DataRecords.of(s, plan.cluster()).awaitsMigration(hop.to())) {
+                notReplaced(s, plan.product(), hop.to(), plan.cluster());
+            }
+        }
+    }
+
+    public static void notReplaced(CoordinatorState s, String product, Version version, String cluster) throws Refusal {
+        if (s.release(product, version)
+                .filter(s.registry().releases()::replaced)
+                .isPresent()) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.RELEASE_REPLACED,
+                    "the source has replaced the file of " + product + " " + version
+                            + " since it was added; to use the new file, run 'rota releases remove " + product + " "
+                            + version + "', then 'rota releases fetch " + cluster + " " + version + "'");
         }
     }
 }

@@ -14,11 +14,12 @@ import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.HostExclusion;
-import dev.rota.coordinator.ledger.ReleaseHistory;
+import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
+import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.LiveNode;
@@ -205,7 +206,10 @@ public final class PlanRequirements {
 
         private void inputs() throws Refusal {
             requireFresh(staleness.releases(plan));
-            if (!plan.operation().keepsReleaseAndData() && !ReleaseHistory.ignoresWithdrawals(state.get(), plan)) {
+            if (rollout.map(FirstChange::ahead).orElse(true)) {
+                PlanPreconditions.notReplaced(state.get(), plan);
+            }
+            if (!plan.operation().keepsReleaseAndData() && !Withdrawals.ignoredBy(state.get(), plan)) {
                 for (PlannedHop hop : plan.hops()) {
                     var release = state.get().release(plan.product(), hop.to());
                     if (release.isPresent() && (!hop.usesLocalRelease() || RehearsalRules.upgrades(plan))) {
@@ -378,7 +382,8 @@ public final class PlanRequirements {
     static boolean needsNewPlan(String code) {
         return RefusalCode.STALE_PLAN.matches(code)
                 || RefusalCode.SOFT_FORBIDDEN.matches(code)
-                || RefusalCode.RELEASE_WITHDRAWN.matches(code);
+                || RefusalCode.RELEASE_WITHDRAWN.matches(code)
+                || RefusalCode.RELEASE_REPLACED.matches(code);
     }
 
     /** The command for the same operation, without the plan's options. */

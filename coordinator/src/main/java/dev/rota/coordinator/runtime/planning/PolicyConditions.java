@@ -4,8 +4,11 @@ import com.google.common.collect.Lists;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.DurationText;
+import dev.rota.coordinator.domain.catalogue.ObservedReleases;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
+import dev.rota.coordinator.domain.catalogue.ReleaseVeto;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -13,6 +16,10 @@ import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.ledger.ReleaseHistory;
+import dev.rota.coordinator.ledger.Withdrawals;
+import dev.rota.coordinator.plan.path.Hop;
+import dev.rota.coordinator.plan.path.PathFinder;
+import dev.rota.coordinator.plan.path.PathResult;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -22,11 +29,14 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,14 +74,34 @@ public final class PolicyConditions {
 
     /** The offers that are newer than a node's release and not withdrawn, oldest first. */
     public List<Version> available(Inventory.Cluster cluster, Collection<Version> offers) {
-        return oldest(cluster).stream()
-                .flatMap(running -> offers.stream().filter(v -> v.compareTo(running) > 0))
-                .filter(v -> state.get()
-                        .release(cluster.recipe(), v)
-                        .flatMap(Release::withdrawn)
-                        .isEmpty())
+        return oldest(cluster)
+                .map(running -> available(cluster, offers, running))
+                .orElse(List.of());
+    }
+
+    public List<Version> available(Inventory.Cluster cluster, Collection<Version> offers, Version from) {
+        List<Version> withdrawn = Withdrawals.of(state.get(), cluster.recipe()).stream()
+                .map(Release::version)
+                .toList();
+        return offers.stream()
+                .filter(v -> v.compareTo(from) > 0 && !withdrawn.contains(v))
                 .sorted()
                 .toList();
+    }
+
+    /** The releases that an upgrade would install, if the available ones were in the catalogue. */
+    public List<Version> path(Inventory.Cluster cluster, List<Version> available, Version from, Version to)
+            throws Refusal {
+        List<Version> installable = new ArrayList<>(available);
+        List<Version> withdrawn = new ArrayList<>();
+        Withdrawals.withCatalogue(state.get(), cluster.recipe())
+                .forEach(r -> (r.withdrawn().isPresent() ? withdrawn : installable).add(r.version()));
+        PathResult path = PathFinder.find(
+                config.recipes().find(cluster.recipe()).orElseThrow(), from, to, installable, withdrawn, false);
+        if (path instanceof PathResult.Refused no) {
+            throw new Refusal(Refusal.Kind.REFUSED, no.code(), no.sentence());
+        }
+        return ((PathResult.Found) path).hops().stream().map(Hop::to).toList();
     }
 
     /** The newest release that the policy permits now. Otherwise the refusal explains the newest one that it is meant for. */
@@ -81,21 +111,29 @@ public final class PolicyConditions {
         if (!state.get().calendar().windows().containsKey(policy.window())) {
             throw blocked("there is no window " + policy.window() + "; create it with 'rota windows add'");
         }
-        if (policy.after().isPresent()) {
-            var unused = trialCluster(cluster, policy.after().get());
-        }
+        Evaluation evaluation = new Evaluation(cluster, policy, from, watch.offers());
+        List<Version> available = available(cluster, watch.offers().keySet());
         List<Refusal> refusals = new ArrayList<>();
-        for (Version to : Lists.reverse(available(cluster, watch.offers().keySet()))) {
+        for (Version to : Lists.reverse(available)) {
+            if (!covers(cluster, policy, from, to)) {
+                continue;
+            }
+            List<Version> path;
             try {
-                if (covers(cluster, policy, from, to)) {
-                    require(cluster, policy, List.of(from, to));
-                    requireHealthy(cluster);
-                    requireOneRelease(cluster);
-                    return to;
-                }
+                // The target alone rules most releases out, without the search for a path.
+                evaluation.require(List.of(to));
+                path = path(cluster, available, from, to);
+                evaluation.require(path);
             } catch (Refusal no) {
                 refusals.add(no);
+                continue;
             }
+            requireHealthy(cluster);
+            requireOneRelease(cluster);
+            for (Version release : path) {
+                PlanPreconditions.notReplaced(state.get(), cluster.recipe(), release, cluster.name());
+            }
+            return to;
         }
         throw refusals.stream()
                 .findFirst()
@@ -111,67 +149,169 @@ public final class PolicyConditions {
                 .filter(p -> plan.options().binding().map(WindowBinding::window).equals(Optional.of(p.window())))
                 .filter(p -> covers(cluster, p, plan.from(), plan.to()))
                 .orElseThrow(() -> PlanPreconditions.stale(plan, "the release policy was removed or changed"));
-        require(cluster, policy, plan.path());
+        new Evaluation(
+                        cluster,
+                        policy,
+                        plan.from(),
+                        state.get()
+                                .registry()
+                                .watch(cluster)
+                                .map(ReleaseWatch::offers)
+                                .orElseGet(TreeMap::new))
+                .require(plan.path().subList(1, plan.path().size()));
     }
 
     private boolean covers(Inventory.Cluster cluster, ReleasePolicy policy, Version from, Version to) {
-        return !policy.patchesOnly()
-                || config.recipes()
-                        .find(cluster.recipe())
-                        .filter(r -> to.sameSeries(from, r.seriesParts()))
-                        .isPresent();
+        return !policy.patchesOnly() || sameSeries(cluster, from, to);
     }
 
-    private void require(Inventory.Cluster cluster, ReleasePolicy policy, List<Version> path) throws Refusal {
-        Version to = path.get(path.size() - 1);
-        requireNoFailure(cluster, path);
-        Instant ripe = state.get()
-                .registry()
-                .watch(cluster)
-                .map(watch -> watch.offers().get(to))
-                .orElseThrow(() -> blocked("the source no longer offers " + to))
-                .plus(policy.minAge());
-        if (policy.after().isPresent()) {
-            requireTrial(cluster, policy.after().get(), path);
+    private boolean sameSeries(Inventory.Cluster cluster, Version one, Version other) {
+        return config.recipes()
+                .find(cluster.recipe())
+                .filter(r -> one.sameSeries(other, r.seriesParts()))
+                .isPresent();
+    }
+
+    /** The conditions of one policy, for upgrades from one release. */
+    private final class Evaluation {
+        private final Inventory.Cluster cluster;
+        private final ReleasePolicy policy;
+        private final Version from;
+        private final Map<Version, Instant> offers;
+        private final NavigableMap<Version, ReleaseVeto> vetoes;
+
+        Evaluation(Inventory.Cluster cluster, ReleasePolicy policy, Version from, Map<Version, Instant> offers)
+                throws Refusal {
+            this.cluster = cluster;
+            this.policy = policy;
+            this.from = from;
+            this.offers = offers;
+            this.vetoes = vetoes(cluster, from);
+            if (policy.after().isPresent()) {
+                var unused = trialCluster(cluster, policy.after().get());
+            }
         }
-        if (clock.now().isBefore(ripe)) {
-            throw waits(to + " is too recent until " + ripe.truncatedTo(ChronoUnit.SECONDS));
+
+        /** {@code path} has the releases to install, in order. */
+        void require(List<Version> path) throws Refusal {
+            Version to = path.get(path.size() - 1);
+            requireNoVeto(vetoes, path);
+            Instant published = published(to, to);
+            for (ReleaseVeto veto : vetoes.tailMap(to, false).descendingMap().values()) {
+                if (!spares(veto, to, published)) {
+                    throw refusal(
+                            veto, ", so the policy waits for a newer release; only an operator can install " + to);
+                }
+            }
+            if (policy.after().isPresent()) {
+                requireTrial(policy.after().get(), path, to);
+            }
+            for (Version release : Lists.reverse(path)) {
+                Instant ripe = published(release, to).plus(policy.minAge());
+                if (clock.now().isBefore(ripe)) {
+                    throw waits(name(release, to) + " is too recent until " + ripe.truncatedTo(ChronoUnit.SECONDS));
+                }
+            }
+        }
+
+        /** A veto on another series does not end the patches of the running one. */
+        private boolean spares(ReleaseVeto veto, Version to, Instant published) {
+            return sameSeries(cluster, from, to)
+                    && !sameSeries(cluster, from, veto.version())
+                    && (published.isAfter(veto.at())
+                            || (veto.cause() == ReleaseVeto.Cause.REJECTED && policy.patchesOnly()));
+        }
+
+        /** A release on the way may come from an operator. A file that replaces another is as young as the replacement. */
+        private Instant published(Version release, Version to) throws Refusal {
+            Instant first = Optional.ofNullable(offers.get(release))
+                    .or(() -> state.get()
+                            .release(cluster.recipe(), release)
+                            .filter(r -> !release.equals(to) && !r.addedBy().equals(ReleasePolicy.AUTHOR))
+                            .map(r -> r.released()
+                                    .map(day -> day.atStartOfDay(ZoneOffset.UTC).toInstant())
+                                    .orElse(r.addedAt())))
+                    .orElseThrow(() -> blocked("the source no longer offers " + release
+                            + (release.equals(to) ? "" : ", which is on the way to " + to)));
+            ReleaseRecords records = state.get().registry().releases();
+            return Optional.ofNullable(records.of(cluster).files().get(release))
+                    .filter(file -> state.get()
+                            .release(cluster.recipe(), release)
+                            .filter(records::replaced)
+                            .isEmpty())
+                    .map(ObservedReleases.SourceFile::changedAt)
+                    .filter(first::isBefore)
+                    .orElse(first);
+        }
+
+        private void requireTrial(ReleasePolicy.Trial trial, List<Version> path, Version to) throws Refusal {
+            Inventory.Cluster first = trialCluster(cluster, trial);
+            Optional<RolloutState> busy = state.get().active(first.name()).filter(r -> !FirstChange.ahead(r));
+            if (busy.isPresent()) {
+                throw waits("rollout " + busy.get().id() + " of " + first.name() + " has not ended");
+            }
+            requireNoVeto(vetoes(first, to), path);
+            requireHealthy(first);
+            boolean reached = oldest(first).filter(v -> v.compareTo(to) >= 0).isPresent();
+            for (Version release : Lists.reverse(path)) {
+                // A stepping stone runs only for minutes there too.
+                boolean passed = !release.equals(to)
+                        && history(first).upgradesThrough(release).stream()
+                                .anyMatch(p -> !p.to().equals(release)
+                                        && p.hops().stream()
+                                                .anyMatch(hop -> hop.to().equals(release)
+                                                        && sameFile(
+                                                                release,
+                                                                hop.artifact().sha256())));
+                ObservedReleases.TrialRun run =
+                        state.get().registry().releases().of(first).trials().get(release);
+                if (!passed && run != null && !sameFile(release, run.sha256())) {
+                    throw blocked(first.name() + " has run another file of " + release
+                            + " than the catalogue has, so only an operator can install it");
+                }
+                if (!reached || (!passed && (run == null || run.time().compareTo(trial.time()) < 0))) {
+                    String sentence = name(release, to) + " has not run on " + first.name() + " for "
+                            + DurationText.text(trial.time());
+                    throw release.equals(to)
+                            ? waits(sentence)
+                            : blocked(sentence + ", so only an operator can install it");
+                }
+            }
+            requireOneRelease(first);
+        }
+
+        private boolean sameFile(Version release, String sha256) {
+            return sha256.isEmpty()
+                    || state.get().release(cluster.recipe(), release).stream()
+                            .allMatch(r -> r.artifact().sha256().equals(sha256));
         }
     }
 
-    private void requireNoFailure(Inventory.Cluster cluster, List<Version> path) throws Refusal {
-        for (Version release : path.subList(1, path.size())) {
-            Optional<RolloutState> failure = history(cluster).failure(release);
-            if (failure.isPresent()) {
-                throw blocked(release + " was aborted or rolled back on " + cluster.name() + " (rollout "
-                        + failure.get().id() + "), so only an operator can try it again");
+    private NavigableMap<Version, ReleaseVeto> vetoes(Inventory.Cluster cluster, Version assumed) {
+        return history(cluster)
+                .vetoes(versions(cluster).values().stream()
+                        .max(Comparator.naturalOrder())
+                        .orElse(assumed));
+    }
+
+    private static void requireNoVeto(Map<Version, ReleaseVeto> vetoes, List<Version> path) throws Refusal {
+        for (Version release : path) {
+            ReleaseVeto veto = vetoes.get(release);
+            if (veto != null) {
+                throw refusal(veto, ", so only an operator can try it again");
             }
         }
     }
 
-    private void requireTrial(Inventory.Cluster cluster, ReleasePolicy.Trial trial, List<Version> path) throws Refusal {
-        Version to = path.get(path.size() - 1);
-        Inventory.Cluster first = trialCluster(cluster, trial);
-        requireNoFailure(first, path);
-        Optional<RolloutState> busy = state.get().active(first.name()).filter(r -> !FirstChange.ahead(r));
-        if (busy.isPresent()) {
-            throw waits("rollout " + busy.get().id() + " of " + first.name() + " has not ended");
-        }
-        requireHealthy(first);
-        int ahead = oldest(first).map(v -> v.compareTo(to)).orElse(-1);
-        boolean recorded = first.nodeNames().stream()
-                .allMatch(node -> recorded(node)
-                        .filter(r -> r.version().equals(to) && !clock.now().isBefore(r.at().plus(trial.time())))
-                        .isPresent());
-        // A restart renews the records, and the cluster may have moved to a newer release.
-        boolean ran = history(first)
-                .longestRun(to, Optional.of(clock.now()).filter(now -> ahead == 0))
-                .filter(run -> run.compareTo(trial.time()) >= 0)
-                .isPresent();
-        if (ahead < 0 || !((recorded && ahead == 0) || ran)) {
-            throw waits(to + " has not run on " + first.name() + " for " + DurationText.text(trial.time()));
-        }
-        requireOneRelease(first);
+    private static Refusal refusal(ReleaseVeto veto, String consequence) {
+        return new Refusal(
+                Refusal.Kind.REFUSED,
+                veto.cause() == ReleaseVeto.Cause.REJECTED ? RefusalCode.PLAN_REJECTED : RefusalCode.POLICY_BLOCKED,
+                veto.sentence() + consequence);
+    }
+
+    private static String name(Version release, Version to) {
+        return release.equals(to) ? release.text() : release + ", on the way to " + to + ",";
     }
 
     private Inventory.Cluster trialCluster(Inventory.Cluster cluster, ReleasePolicy.Trial trial) throws Refusal {

@@ -61,17 +61,16 @@ public final class PolicyRunner {
     /** How long a new leader waits for agents before it reports them as missing. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
-    /** A plan can wait for days, and the vendor may correct its notes. They are at most this old when it is applied. */
-    private static final Duration FRESH = Duration.ofMinutes(1);
+    /** The check of each cluster's source after which its planned release was last fetched. */
+    private final Map<String, Instant> fetchedAfter = new HashMap<>();
 
-    private final Map<String, Instant> fetchedAt = new HashMap<>();
     private final Set<String> busy = new HashSet<>();
     private final Map<String, Pause> pauses = new HashMap<>();
 
     /** The last plan of each cluster that only the survey of its start found to be stale. */
     private final Map<String, String> stale = new HashMap<>();
 
-    private Optional<Instant> leadsSince = Optional.empty();
+    private Optional<Duration> leadsSince = Optional.empty();
 
     private final StateReader state;
     private final ClusterConfig config;
@@ -87,8 +86,8 @@ public final class PolicyRunner {
     private final Executor loop;
     private final Clock clock;
 
-    /** A delay that applies only while the last check and the settings stay the same. */
-    private record Pause(Optional<Instant> checkedAt, ReleaseSettings settings, Instant until) {}
+    /** A delay that applies only while the last check and the settings stay the same. {@code until} is monotonic time. */
+    private record Pause(Optional<Instant> checkedAt, ReleaseSettings settings, Duration until) {}
 
     public PolicyRunner(
             StateReader state,
@@ -125,7 +124,7 @@ public final class PolicyRunner {
             leadsSince = Optional.empty();
             return;
         }
-        leadsSince = leadsSince.or(() -> Optional.of(clock.now()));
+        leadsSince = leadsSince.or(() -> Optional.of(clock.passed()));
         for (Inventory.Cluster cluster : config.inventory().clusters()) {
             config.releases()
                     .interval(cluster)
@@ -136,7 +135,7 @@ public final class PolicyRunner {
 
     private boolean settled() {
         return leadsSince
-                        .filter(since -> clock.now().isAfter(since.plus(SETTLING)))
+                        .filter(since -> clock.passed().compareTo(since.plus(SETTLING)) > 0)
                         .isPresent()
                 || config.inventory().clusters().stream()
                         .flatMap(c -> c.nodeNames().stream())
@@ -152,13 +151,15 @@ public final class PolicyRunner {
         boolean paused = pause != null
                 && pause.checkedAt().equals(checkedAt)
                 && pause.settings().equals(settings)
-                && clock.now().isBefore(pause.until());
+                && clock.passed().compareTo(pause.until()) < 0;
         // A check refreshes the nodes' package lists, which would disturb a rollout.
         boolean due = state.get()
                         .active(cluster.name())
                         .filter(r -> r.status().waitsSince().isEmpty())
                         .isEmpty()
-                && watch.filter(w -> clock.now().isBefore(nextCheck(w, every))).isEmpty();
+                && watch.filter(w -> !clock.now().isBefore(w.checkedAt())
+                                && clock.now().isBefore(nextCheck(w, every)))
+                        .isEmpty();
         Optional<ReleasePolicy> policy = settings.policy(cluster.name());
         if (paused || !(due || (watch.isPresent() && policy.isPresent()))) {
             return;
@@ -182,9 +183,13 @@ public final class PolicyRunner {
                             new Pause(
                                     checkedAt,
                                     settings,
-                                    watch.map(w -> nextCheck(w, every))
-                                            .filter(next -> next.isAfter(clock.now()) && next.isBefore(until))
-                                            .orElse(until)));
+                                    clock.passed()
+                                            .plus(Duration.between(
+                                                    clock.now(),
+                                                    watch.map(w -> nextCheck(w, every))
+                                                            .filter(next ->
+                                                                    next.isAfter(clock.now()) && next.isBefore(until))
+                                                            .orElse(until)))));
                 },
                 loop);
     }
@@ -209,7 +214,7 @@ public final class PolicyRunner {
                 return report(cluster, no)
                         .thenApply(done -> RefusalCode.BAD_ARTIFACT.matches(no.code())
                                 ? config.releases().interval(cluster).orElse(RETRY)
-                                : RETRY);
+                                : RefusalCode.RELEASE_REPLACED.matches(no.code()) ? EVERY : RETRY);
             });
         } catch (Refusal no) {
             return report(cluster, no).thenApply(done -> EVERY);
@@ -249,8 +254,7 @@ public final class PolicyRunner {
         }
         Plan plan = made.orElseThrow();
         boolean ready = requirements.stream().allMatch(r -> r.state() == PlanRequirement.State.MET);
-        Instant fetched = fetchedAt.getOrDefault(cluster.name(), Instant.EPOCH);
-        if (fetched.plus(FRESH).isBefore(clock.now()) && (ready || fetched.isBefore(watch.checkedAt()))) {
+        if (!ready && !watch.checkedAt().equals(fetchedAfter.get(cluster.name()))) {
             return fetch(cluster, to);
         }
         for (PlanRequirement r : requirements) {
@@ -261,7 +265,17 @@ public final class PolicyRunner {
                         : PolicyConditions.waits(sentence);
             }
         }
-        return apply(policy, plan);
+        // A plan can wait for days, and the vendor may correct its notes or its file.
+        return fetch(cluster, to)
+                .thenComposeAsync(
+                        fetched -> ready(plan)
+                                ? Futures.unchecked(() -> apply(policy, plan)).thenApply(done -> true)
+                                : CompletableFuture.completedFuture(false),
+                        loop);
+    }
+
+    private boolean ready(Plan plan) {
+        return admission.of(plan).stream().allMatch(r -> r.state() == PlanRequirement.State.MET);
     }
 
     private void requireIdle(Inventory.Cluster cluster) throws Refusal {
@@ -280,7 +294,12 @@ public final class PolicyRunner {
 
     private CompletableFuture<?> fetch(Inventory.Cluster cluster, Version to) {
         return fetcher.fetch(cluster, Optional.of(to), ReleasePolicy.AUTHOR)
-                .thenRunAsync(() -> fetchedAt.put(cluster.name(), clock.now()), loop);
+                .thenRunAsync(
+                        () -> state.get()
+                                .registry()
+                                .watch(cluster)
+                                .ifPresent(w -> fetchedAfter.put(cluster.name(), w.checkedAt())),
+                        loop);
     }
 
     private CompletableFuture<?> plan(Inventory.Cluster cluster, ReleasePolicy policy, Version to) {

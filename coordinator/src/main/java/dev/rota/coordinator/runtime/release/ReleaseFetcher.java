@@ -4,30 +4,37 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.catalogue.ReleaseVeto;
 import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.plan.path.Hop;
-import dev.rota.coordinator.plan.path.PathFinder;
-import dev.rota.coordinator.plan.path.PathResult;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
 import dev.rota.coordinator.port.release.ReleaseSources.Offer;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.runtime.planning.PolicyConditions;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /** Adds a release from a cluster's source to the catalogue, with everything that the upgrade needs. Thread-safe. */
@@ -35,6 +42,7 @@ public final class ReleaseFetcher {
     private final StateReader state;
     private final ClusterConfig config;
     private final ReleaseFinder finder;
+    private final ReleaseWatches watches;
     private final ClusterObserver observer;
     private final PolicyConditions conditions;
     private final Catalogue catalogue;
@@ -44,6 +52,7 @@ public final class ReleaseFetcher {
             StateReader state,
             ClusterConfig config,
             ReleaseFinder finder,
+            ReleaseWatches watches,
             ClusterObserver observer,
             PolicyConditions conditions,
             Catalogue catalogue,
@@ -51,6 +60,7 @@ public final class ReleaseFetcher {
         this.state = state;
         this.config = config;
         this.finder = finder;
+        this.watches = watches;
         this.observer = observer;
         this.conditions = conditions;
         this.catalogue = catalogue;
@@ -64,8 +74,34 @@ public final class ReleaseFetcher {
     public CompletableFuture<Fetched> fetch(Inventory.Cluster cluster, Optional<Version> wanted, String by) {
         return finder.list(cluster)
                 .thenCompose(found -> observer.survey(cluster)
-                        .thenCompose(
-                                seen -> Futures.unchecked(() -> new Fetch(cluster, found, by).start(wanted, seen))));
+                        .thenCompose(seen -> Futures.unchecked(() -> new Fetch(
+                                        cluster,
+                                        found,
+                                        installed(cluster, seen)
+                                                .or(() -> wanted)
+                                                .orElseThrow(
+                                                        () -> ReleaseFinder.unavailable("no node of " + cluster.name()
+                                                                + " reports its version; name the version to fetch")),
+                                        by)
+                                .start(wanted, seen))));
+    }
+
+    /** While no node runs, the upgrade may start from the release that a failed rollout began with. */
+    private Optional<Version> installed(Inventory.Cluster cluster, ClusterObserver.Report seen) {
+        return conditions
+                .oldest(cluster)
+                .or(() -> Stream.concat(
+                                seen.nodes().values().stream()
+                                        .flatMap(n -> n.survey().flatMap(Survey::installed).stream()),
+                                state.get().inOrder().stream()
+                                        .filter(r -> r.plan().cluster().equals(cluster.name())
+                                                && r.plan().product().equals(cluster.recipe()))
+                                        .reduce((a, b) -> b)
+                                        .map(r -> r.status() instanceof RolloutStatus.Succeeded
+                                                ? r.plan().to()
+                                                : Collections.min(r.plan().path()))
+                                        .stream())
+                        .min(Comparator.naturalOrder()));
     }
 
     private final class Fetch {
@@ -78,17 +114,14 @@ public final class ReleaseFetcher {
         private final SortedMap<Version, Offer> offers = new TreeMap<>();
         private final List<String> details = new ArrayList<>();
 
-        Fetch(Inventory.Cluster cluster, ReleaseFinder.Found found, String by) throws Refusal {
+        Fetch(Inventory.Cluster cluster, ReleaseFinder.Found found, Version from, String by) throws Refusal {
             Listing listing = found.listing();
             this.doubt = found.doubt();
             this.cluster = cluster;
             this.recipe = finder.recipe(cluster);
             this.source = listing.source();
             this.by = by;
-            this.from = conditions
-                    .oldest(cluster)
-                    .orElseThrow(
-                            () -> ReleaseFinder.unavailable("no node of " + cluster.name() + " reports its version"));
+            this.from = from;
             listing.offers().forEach(offer -> offers.putIfAbsent(offer.version(), offer));
         }
 
@@ -98,7 +131,8 @@ public final class ReleaseFetcher {
                     offers.values().stream()
                             .filter(o -> !o.prerelease())
                             .map(Offer::version)
-                            .toList());
+                            .toList(),
+                    from);
             if (wanted.isEmpty() && doubt.isPresent()) {
                 throw ReleaseFinder.unavailable("the latest release is unknown: " + doubt.get() + "; name a version");
             }
@@ -113,10 +147,25 @@ public final class ReleaseFetcher {
                     .orElseThrow(() -> ReleaseFinder.unavailable("there is no release " + asked + " in " + source
                             + (offers.isEmpty() ? "" : " (newest: " + offers.lastKey() + ")")))
                     .version();
-            List<Version> path = path(newer, to);
+            Optional<Release> withdrawn =
+                    Withdrawals.unfetched(state.get(), recipe.name(), to).filter(r -> to.compareTo(from) > 0);
+            if (withdrawn.isPresent()) {
+                PlanPreconditions.notWithdrawn(withdrawn.get());
+            }
+            List<Version> path = to.compareTo(from) <= 0
+                    ? List.of(to)
+                    : conditions.path(cluster, newer, from, to).stream()
+                            .filter(offers::containsKey)
+                            .toList();
+            if (by.equals(ReleasePolicy.AUTHOR) && !newer.contains(to)) {
+                throw PolicyConditions.waits(to + " is no longer available");
+            }
             CompletableFuture<?> done = notes(newer, to);
             if (offers.containsKey(from)
                     && !from.equals(to)
+                    && state.get().release(recipe.name(), from).isEmpty()
+                    && state.get().registry().releases().vetoes(recipe.name(), "").stream()
+                            .noneMatch(v -> v.version().equals(from) && v.cause() == ReleaseVeto.Cause.REMOVED)
                     && seen.nodes().values().stream()
                             .flatMap(n -> n.survey().stream())
                             .anyMatch(s -> !s.rollbackVersions().contains(from))) {
@@ -129,24 +178,6 @@ public final class ReleaseFetcher {
                 done = done.thenCompose(ok -> add(release));
             }
             return done.thenApply(ok -> new Fetched(to, source, List.copyOf(details)));
-        }
-
-        /** The releases to install, if every offer were in the catalogue. */
-        private List<Version> path(List<Version> newer, Version to) throws Refusal {
-            if (to.compareTo(from) <= 0) {
-                return List.of(to);
-            }
-            List<Version> installable = new ArrayList<>(newer);
-            List<Version> withdrawn = new ArrayList<>();
-            catalogue
-                    .releases(recipe.name())
-                    .forEach(r -> (r.withdrawn().isPresent() ? withdrawn : installable).add(r.version()));
-            PathResult path = PathFinder.find(recipe, from, to, installable, withdrawn, false);
-            if (path instanceof PathResult.Refused no) {
-                throw new Refusal(Refusal.Kind.REFUSED, no.code(), no.sentence());
-            }
-            return ((PathResult.Found) path)
-                    .hops().stream().map(Hop::to).filter(offers::containsKey).toList();
         }
 
         private CompletableFuture<?> notes(List<Version> newer, Version to) {
@@ -169,17 +200,7 @@ public final class ReleaseFetcher {
             Offer offer = Objects.requireNonNull(offers.get(version));
             Optional<Release> existing = state.get().release(recipe.name(), version);
             if (existing.isPresent()) {
-                return finder.run(s -> {
-                    if (!offer.artifact().isMetBy(existing.get().artifact())) {
-                        throw new Refusal(
-                                Refusal.Kind.REFUSED,
-                                RefusalCode.RELEASE_EXISTS,
-                                "the catalogue's " + recipe.name() + " " + version + " is not from " + source
-                                        + "; remove it with 'rota releases remove " + recipe.name() + " " + version
-                                        + "'");
-                    }
-                    return details.add(version + ": already in the catalogue");
-                });
+                return keep(offer, existing.get());
             }
             return finder.run(s -> offer.artifact().store())
                     .thenCompose(stored -> catalogue
@@ -196,7 +217,32 @@ public final class ReleaseFetcher {
                                                     by)
                                             .released(offer.published()
                                                     .map(at -> LocalDate.ofInstant(at, ZoneOffset.UTC))))
+                            .thenCompose(added -> watches.compared(cluster, added, true))
                             .thenApply(added -> details.add(version + ": " + stored.verification())));
+        }
+
+        /** An operator may upgrade to a build of their own. A policy installs only what its source has. */
+        private CompletableFuture<Boolean> keep(Offer offer, Release release) {
+            String kept = release.version() + ": already in the catalogue";
+            return watches.compare(cluster, offer, release)
+                    .handle((same, failure) -> Futures.unchecked(() -> {
+                        if (failure != null) {
+                            if (Futures.cause(failure) instanceof Refusal no
+                                    && no.getCause() instanceof IOException e
+                                    && !watches.fromSource(cluster, release)) {
+                                return details.add(kept + "; not compared with the source: " + e.getMessage());
+                            }
+                            throw new CompletionException(Futures.cause(failure));
+                        }
+                        PlanPreconditions.notReplaced(state.get(), recipe.name(), release.version(), cluster.name());
+                        String differs =
+                                kept + ", but " + source + " has another file; to use that, run 'rota releases remove "
+                                        + recipe.name() + " " + release.version() + "'";
+                        if (!same && by.equals(ReleasePolicy.AUTHOR)) {
+                            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.RELEASE_EXISTS, differs);
+                        }
+                        return details.add(same ? kept : differs);
+                    }));
         }
     }
 }

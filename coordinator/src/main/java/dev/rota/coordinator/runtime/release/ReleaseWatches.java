@@ -2,9 +2,16 @@ package dev.rota.coordinator.runtime.release;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.catalogue.ObservedReleases;
+import dev.rota.coordinator.domain.catalogue.ObservedReleases.SourceFile;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch.PolicyState;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -13,7 +20,9 @@ import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
+import dev.rota.coordinator.port.release.ReleaseSources.Offer;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -23,16 +32,22 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Records checks of release sources and the states of policies, each in one transaction with its notification. Thread-safe. */
 public final class ReleaseWatches {
+    private static final Logger LOG = LoggerFactory.getLogger(ReleaseWatches.class);
     private static final int MAX_TEXT = 1000;
 
     private final StateReader state;
     private final ClusterConfig config;
+    private final CoordinatorMembers members;
     private final Proposer proposer;
     private final ReleaseFinder finder;
     private final PolicyConditions conditions;
@@ -41,12 +56,14 @@ public final class ReleaseWatches {
     public ReleaseWatches(
             StateReader state,
             ClusterConfig config,
+            CoordinatorMembers members,
             Proposer proposer,
             ReleaseFinder finder,
             PolicyConditions conditions,
             Clock clock) {
         this.state = state;
         this.config = config;
+        this.members = members;
         this.proposer = proposer;
         this.finder = finder;
         this.conditions = conditions;
@@ -56,9 +73,85 @@ public final class ReleaseWatches {
     /** Checks the cluster's source. Fails only if the result cannot be committed. */
     public CompletableFuture<ReleaseWatch> check(Inventory.Cluster cluster) {
         return finder.list(cluster)
+                .thenCompose(found -> compareAll(cluster, found.listing()).thenApply(done -> found))
                 .<Futures.Refusable<ReleaseWatch>>handle((found, failure) ->
                         () -> failure == null ? found(cluster, found) : failed(cluster, Futures.reason(failure)))
                 .thenCompose(proposer::submit);
+    }
+
+    /** A file that cannot be compared keeps its last result. A policy compares it again before it applies a plan. */
+    private CompletableFuture<?> compareAll(Inventory.Cluster cluster, Listing listing) {
+        Map<Version, Offer> offers = new TreeMap<>();
+        listing.offers().forEach(offer -> offers.putIfAbsent(offer.version(), offer));
+        List<Version> newer = conditions.available(cluster, offers.keySet());
+        CompletableFuture<?> done = CompletableFuture.completedFuture(true);
+        for (Release release : state.get().releasesOf(cluster.recipe())) {
+            Offer offer = offers.get(release.version());
+            if (offer != null
+                    && (newer.contains(release.version())
+                            || state.get().registry().releases().replaced(release))) {
+                done = done.thenCompose(ok -> compare(cluster, offer, release).exceptionally(failure -> {
+                    LOG.info("cannot compare {} with its source: {}", release.key(), Futures.reason(failure));
+                    return false;
+                }));
+            }
+        }
+        return done;
+    }
+
+    /** Finds out and records whether the source has the catalogue's file. */
+    CompletableFuture<Boolean> compare(Inventory.Cluster cluster, Offer offer, Release release) {
+        return finder.run(s -> {
+                    if (!offer.artifact().isMetBy(release.artifact())) {
+                        throw new Refusal(
+                                Refusal.Kind.REFUSED,
+                                RefusalCode.RELEASE_EXISTS,
+                                "the catalogue's " + release.product() + " " + release.version()
+                                        + " is not from the source of " + cluster.name()
+                                        + "; remove it with 'rota releases remove " + release.product() + " "
+                                        + release.version() + "'");
+                    }
+                    return offer.artifact().matches(release.artifact());
+                })
+                .thenCompose(same -> compared(cluster, release, same).thenApply(done -> same));
+    }
+
+    /** Whether the file is known to be from a source. Otherwise it may be an operator's own build. */
+    boolean fromSource(Inventory.Cluster cluster, Release release) {
+        return state.get().registry().releases().of(cluster).file(release).isPresent()
+                || (release.addedBy().equals(ReleasePolicy.AUTHOR)
+                        && state.get().registry().releases().clusters().values().stream()
+                                .allMatch(c -> c.file(release).isEmpty()));
+    }
+
+    CompletableFuture<?> compared(Inventory.Cluster cluster, Release release, boolean same) {
+        return update(cluster, records -> {
+            ObservedReleases old = records.of(cluster);
+            if ((!same && !fromSource(cluster, release))
+                    || old.file(release).filter(f -> f.replaced() != same).isPresent()) {
+                return records;
+            }
+            Map<Version, SourceFile> files = new TreeMap<>(old.files());
+            conditions.oldest(cluster).ifPresent(running -> files.keySet().removeIf(v -> v.compareTo(running) < 0));
+            files.merge(
+                    release.version(),
+                    new SourceFile(release.addedAt(), !same, same ? Instant.EPOCH : now()),
+                    (before, file) -> same ? new SourceFile(file.addedAt(), false, before.changedAt()) : file);
+            return records.with(cluster.name(), new ObservedReleases(old.product(), old.nodes(), old.trials(), files));
+        });
+    }
+
+    /** Changes the release records, if the feature level stores them. */
+    CompletableFuture<?> update(Inventory.Cluster cluster, UnaryOperator<ReleaseRecords> change) {
+        return proposer.submit(() -> {
+            Registry registry = state.get().registry();
+            ReleaseRecords changed = change.apply(registry.releases())
+                    .only(name -> config.inventory().cluster(name).isPresent());
+            if (members.featureLevel() >= FeatureLevel.RELEASE_RECORDS && !changed.equals(registry.releases())) {
+                proposer.propose(new Entry.RegistryChanged("", cluster.name(), registry.with(changed)));
+            }
+            return changed;
+        });
     }
 
     private ReleaseWatch found(Inventory.Cluster cluster, ReleaseFinder.Found found) throws Refusal {
@@ -73,7 +166,9 @@ public final class ReleaseWatches {
                         o.published()
                                 .orElse(before.offers().getOrDefault(o.version(), clock.now()))
                                 .truncatedTo(ChronoUnit.SECONDS)));
-        while (offers.size() > ReleaseWatch.MAX_OFFERS) {
+        Optional<Version> running = conditions.oldest(cluster);
+        while (offers.size() > ReleaseWatch.MAX_OFFERS
+                && running.filter(v -> v.compareTo(offers.firstKey()) > 0).isPresent()) {
             offers.remove(offers.firstKey());
         }
         if (offers.isEmpty()) {

@@ -11,6 +11,7 @@ import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
+import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.NotesVerdict;
 import dev.rota.coordinator.plan.mode.ProductNotes;
@@ -64,7 +65,7 @@ public final class ReviewCommands {
         CoordinatorState now = state.get();
         Recipe recipe = recipe(product, version);
         Version to = Catalogue.release(now, product, version).version();
-        Collection<Release> releases = now.releasesOf(product);
+        Collection<Release> releases = Withdrawals.withCatalogue(now, product);
         Version start = from.or(() -> oldestRunning(product, to))
                 .or(() -> previous(recipe, releases, to))
                 .map(v -> KnownReleases.spelling(v, releases, recipe))

@@ -1,12 +1,14 @@
 package dev.rota.coordinator.service.view;
 
 import com.google.common.collect.Lists;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -89,9 +91,31 @@ public final class AvailableReleaseViews {
                 .orElse("");
     }
 
-    /** The policies that need an operator, and the scheduled checks that have failed; of all clusters if the name is empty. */
+    /** One sentence for each withdrawn release that a node of the cluster runs. */
+    List<String> withdrawn(Inventory.Cluster cluster) {
+        return Withdrawals.of(state.get(), cluster.recipe()).stream()
+                .filter(r -> conditions.versions(cluster).containsValue(r.version()))
+                .flatMap(r -> r
+                        .withdrawn()
+                        .map(w -> cluster.name() + " runs " + r.version() + ", which was withdrawn by " + w.by() + ": "
+                                + w.reason())
+                        .stream())
+                .toList();
+    }
+
+    /** The withdrawn releases that run, the policies that need an operator, and the scheduled checks that have failed; of all clusters if the name is empty. */
     public List<Problem> problems(String name) {
         List<Problem> problems = new ArrayList<>();
+        config.inventory().clusters().stream()
+                .filter(c -> name.isEmpty() || name.equals(c.name()))
+                .forEach(c -> withdrawn(c)
+                        .forEach(sentence -> problems.add(Problem.newBuilder()
+                                .setCluster(c.name())
+                                .setCode(RefusalCode.RELEASE_WITHDRAWN.name())
+                                .setSentence(sentence)
+                                .setAdvice("upgrade to another release, or roll back; 'rota releases list " + c.recipe()
+                                        + "' shows the catalogue")
+                                .build())));
         for (ClusterReleases r : all()) {
             Optional<Inventory.Cluster> cluster = config.inventory().cluster(r.getCluster());
             Problem.Builder b = Problem.newBuilder().setCluster(r.getCluster());
@@ -118,6 +142,7 @@ public final class AvailableReleaseViews {
     }
 
     void explain(Inventory.Cluster cluster, boolean serving, Explanation.Builder b) {
+        withdrawn(cluster).forEach(b::addEvidence);
         if (!watched(cluster)) {
             return;
         }

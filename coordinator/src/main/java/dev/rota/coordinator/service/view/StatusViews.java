@@ -188,6 +188,7 @@ public final class StatusViews {
             Finalization.pending(state.get(), c.name()).ifPresent(r -> b.setFinalizePending(r.id()));
         }
         modules.alarms().forEach(alarm -> alarm.addTo(b));
+        releases().withdrawn(c).forEach(sentence -> new Alarm(RefusalCode.RELEASE_WITHDRAWN.name(), sentence).addTo(b));
         mixed(c, versions.size()).ifPresent(m -> {
             b.setMixedSince(TimeCodec.timestamp(m.since()))
                     .setMixedLimitMs((int) m.limit().toMillis());

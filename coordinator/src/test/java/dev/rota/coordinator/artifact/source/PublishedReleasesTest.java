@@ -14,6 +14,7 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.fixture.Recordings;
 import dev.rota.coordinator.port.release.ReleaseSettings;
+import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
 import dev.rota.coordinator.port.release.ReleaseSources.Offer;
 import dev.rota.coordinator.port.release.ReleaseSources.Stored;
@@ -135,18 +136,53 @@ class PublishedReleasesTest {
     }
 
     private Stored mirrored(String settings, String entry) throws IOException {
+        return offered(settings, entry).store();
+    }
+
+    private ReleaseSources.Artifact offered(String settings, String entry) throws IOException {
         write("mirror/shop/index.yaml", "releases: [{version: 1.10, " + entry + "}]");
         return sources.mirrored(settings(settings), recipe)
                 .orElseThrow()
                 .offers()
                 .get(0)
-                .artifact()
-                .store();
+                .artifact();
     }
 
     private Listing github(String... architectures) throws IOException {
         return sources.list(
                 settings(""), recipe, ReleaseOrigin.newBuilder().setSource(0).build(), Set.of(architectures));
+    }
+
+    @Test
+    void aReplacedFileIsNoticedByItsChecksumOrElseItsSignature() throws IOException {
+        String signed = "file: shop.bin, signature: vendor.sig";
+        var genuine = mirrored("mirror: mirror, " + KEYS, signed).artifact();
+        write("mirror/shop/other/shop.bin", "other");
+        write("mirror/shop/sums", SUM + "  shop.bin\n" + Digest.sha256("other") + "  other/shop.bin");
+        var other = mirrored("mirror: mirror", "file: other/shop.bin, checksum: sums")
+                .artifact();
+
+        for (String entry : List.of(signed, "file: shop.bin, checksum: sums", "file: shop.bin, sha256: " + SUM)) {
+            assertThat(offered("mirror: mirror, " + KEYS, entry).matches(genuine))
+                    .isTrue();
+            assertThat(offered("mirror: mirror, " + KEYS, entry).matches(other)).isFalse();
+        }
+        assertThatThrownBy(() -> offered("mirror: mirror", signed).matches(genuine))
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aReplacedFileOfABundleIsNoticed() throws IOException {
+        for (String name : List.of("shop-amd64", "shop-arm64")) {
+            write("mirror/shop/" + name, name);
+            write("mirror/shop/" + name + ".sum", Digest.sha256(name));
+        }
+        var offer = offered("mirror: mirror", "file: [shop-amd64, shop-arm64], checksum: '{file}.sum'");
+        var bundle = offer.store().artifact();
+        assertThat(offer.matches(bundle)).isTrue();
+
+        write("mirror/shop/shop-arm64.sum", SUM);
+        assertThat(offer.matches(bundle)).isFalse();
     }
 
     @Test
@@ -369,6 +405,7 @@ class PublishedReleasesTest {
         route("/v2/shop/manifests/1.1.2-fpm", 200, "{'schemaVersion': 2}");
         Stored stored = tags(":fpm").get(0).artifact().store();
         assertThat(tags(":fpm").get(0).artifact().isMetBy(stored.artifact())).isTrue();
+        assertThat(tags(":fpm").get(0).artifact().matches(stored.artifact())).isTrue();
         assertThat(tags("").get(0).artifact().isMetBy(stored.artifact())).isFalse();
     }
 

@@ -24,7 +24,7 @@ record Arguments(List<String> words) {
     }
 
     int number(String option) {
-        return value(option).matches("\\d+") ? Integer.parseInt(value(option)) : 0;
+        return value(option).matches("-?\\d+") ? Integer.parseInt(value(option)) : 0;
     }
 
     List<String> list(String option) {

@@ -322,7 +322,9 @@ final class Commands {
     /** The operator looks at the data, and says only what is true. */
     private void declare(String subject, String data, boolean finalized) throws Refusal {
         Shop shop = world.shop();
-        List<Server> named = shop.server(subject).map(List::of).orElseGet(shop::servers);
+        List<Server> named = List.of(Staging.NAME, Staging.NODE).contains(subject)
+                ? List.of()
+                : shop.server(subject).map(List::of).orElseGet(shop::servers);
         if (!named.stream()
                 .map(s -> s.store)
                 .allMatch(store -> data.equals("unchanged")

@@ -35,6 +35,8 @@ final class Events {
             case "config" -> world.reconfigure(a.at(1), !a.has("off"));
             case "policy" -> world.reconfigure(Requirements.NO_POLICY, a.has("off"));
             case "source" -> world.source().change(a.at(1));
+            case "staging" -> world.source().staging().run(a.has("down") ? 0 : ShopSteps.release(a.at(1)));
+            case "replace" -> world.source().replace(ShopSteps.release(a.at(1)));
             case "heal" -> heal();
             case "crash-neighbour" -> world.depot().member(a.at(1)).ifPresent(world.depot()::crash);
             case "stop-neighbour-agent" ->

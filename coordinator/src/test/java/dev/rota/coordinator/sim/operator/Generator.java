@@ -131,9 +131,20 @@ final class Generator {
         maybe(25, () -> line("config " + pick(Requirements.APPROVAL, Requirements.REVIEW)));
         line("rota windows add night");
         line("policy on");
-        for (String version : List.of("2.0", pick("2.0", "3.0", "3.0"))) {
+        line("snapshot");
+        for (String version : List.of(pick("2.0", "2.0", "3.0"), pick("2.0", "3.0", "3.0"))) {
             line("source " + pick("ok", "ok", "ok", "ok", "down", "forged"));
             line("source " + version);
+            if (shop.has(Trait.STAGING)) {
+                trial(version);
+            }
+            maybe(
+                    25,
+                    () -> List.of(
+                                    "sleep 20",
+                                    "source " + (version.equals("2.0") ? "3.0" : "2.0"),
+                                    "rota releases check")
+                            .forEach(this::line));
             maybe(40, () -> line("rota releases " + pick("check", "check", "fetch shop latest")));
             maybe(40, this::stepFault);
             for (int waits = 0; waits < 20 && world.active().isEmpty(); waits++) {
@@ -150,6 +161,7 @@ final class Generator {
                                 "rota releases review shop " + version + " --from " + pick("1.0", "2.0"),
                                 "heal")));
                 maybe(2, () -> line("rota apply NEWEST"));
+                maybe(10, () -> releaseEvent(version));
             }
             maybe(20, () -> line("policy off"));
             maybe(50, this::interrupt);
@@ -158,8 +170,10 @@ final class Generator {
                 operation("");
                 finish();
             });
+            maybe(shop.running().isEmpty() ? 100 : 20, () -> line("rota releases fetch shop " + version));
             line("heal");
             line("policy on");
+            maybe(35, this::stepBack);
         }
     }
 
@@ -183,6 +197,41 @@ final class Generator {
                 maybe(10, () -> List.of("leader killed", "sleep 30").forEach(this::line));
             }
         }
+    }
+
+    private void trial(String version) {
+        line("staging " + version);
+        line("sleep 6");
+        maybe(70, () -> line("rota nodes accept staging"));
+        if (chance(50)) {
+            line("staging " + pick("down", "1.0"));
+            line("sleep 60");
+            line("staging " + version);
+        }
+    }
+
+    private void releaseEvent(String version) {
+        switch (random.nextInt(6)) {
+            case 0, 1 -> line("source " + pick("2.0", "3.0"));
+            case 2, 3 -> line("replace " + version);
+            case 4 -> line("rota releases withdraw shop " + version);
+            default -> line("rota plan reject NEWEST");
+        }
+        maybe(30, () -> line("rota releases remove shop " + version));
+    }
+
+    /** Returns the hosts to their snapshots, and gives the policy time to undo that. */
+    private void stepBack() {
+        maybe(25, () -> line("install all 2.0 migrate"));
+        line("sleep 12");
+        int step = pick(-3600, 3600);
+        maybe(15, () -> List.of("clock " + step, "sleep 20", "clock " + -step).forEach(this::line));
+        line("revert all with-store");
+        maybe(20, this::coordinatorFault);
+        line("sleep " + pick(2, 25));
+        maybe(80, () -> line("rota nodes accept shop" + option(80, "--data 1.0")));
+        line("sleep 30");
+        finish();
     }
 
     /** Starts an operation that has to wait, and changes its requirements meanwhile. */

@@ -37,6 +37,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The commands that set or meet a {@link Requirements requirement}: the catalogue, reviews, rehearsals, approvals and the calendar. */
@@ -65,27 +66,24 @@ final class GuardCommands {
                                         "CheckReleases",
                                         (s, id) -> s.sources().check(ADMIN, CheckReleasesRequest.getDefaultInstance()))
                                 .getClusters(0));
-            case "releases fetch" ->
-                client.call(
-                        "FetchRelease",
-                        (s, id) -> s.sources()
-                                .fetch(
-                                        ADMIN,
-                                        FetchReleaseRequest.newBuilder()
-                                                .setCluster(a.at(3))
-                                                .setVersion(a.at(4))
-                                                .build()));
+            case "releases fetch" -> fetch(a.at(3), a.at(4));
             case "releases import" -> importNotes(a.has("silent"));
             case "releases withdraw" -> {
                 var q = WithdrawReleaseRequest.newBuilder()
                         .setProduct(world.product())
                         .setVersion(a.at(4))
                         .setReason("broken");
-                client.call(
-                        "WithdrawRelease",
-                        (s, id) -> s.api()
-                                .releases()
-                                .withdraw(ADMIN, q.setRequestId(id).build()));
+                try {
+                    client.call(
+                            "WithdrawRelease",
+                            (s, id) -> s.api()
+                                    .releases()
+                                    .withdraw(ADMIN, q.setRequestId(id).build()));
+                } catch (Refusal no) {
+                    world.source().notWithdrawn(a.at(4), no);
+                    throw no;
+                }
+                world.source().withdrawn(a.at(4), true);
                 requirements.impose(Requirements.withdrawn(a.at(4)));
             }
             case "releases remove" -> {
@@ -215,6 +213,18 @@ final class GuardCommands {
                                 new Identity.Operator("bob" + approver, Role.OPERATOR),
                                 q.setRequestId(id).build()));
         requirements.impose(Requirements.rejected(plan.getId()));
+        Optional.ofNullable(world.committed().plans().get(plan.getId())).ifPresent(world.source()::rejected);
+    }
+
+    private void fetch(String cluster, String version) throws Refusal {
+        var q = FetchReleaseRequest.newBuilder().setCluster(cluster).setVersion(version);
+        try {
+            client.call("FetchRelease", (s, id) -> s.sources().fetch(ADMIN, q.build()));
+        } catch (Refusal no) {
+            world.source().notFetched(version, no);
+            throw no;
+        }
+        world.source().withdrawn(version, false);
     }
 
     private void addRelease(String version) throws Refusal {
@@ -234,6 +244,7 @@ final class GuardCommands {
                     .setData(ByteString.copyFrom(bytes))
                     .build());
             requirements.lift(Requirements.withdrawn(version));
+            world.source().withdrawn(version, false);
             return upload.finish();
         });
     }

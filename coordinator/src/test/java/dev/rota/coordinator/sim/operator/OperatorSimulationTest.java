@@ -59,7 +59,7 @@ class OperatorSimulationTest {
     @Test
     @Tag("soak")
     void noSequenceWithAReleasePolicyBreaksARule() {
-        check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generatePolicy);
+        check(seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generatePolicy);
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import dev.rota.coordinator.sim.Agent;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.coordinator.sim.Site;
 import dev.rota.wire.agent.v1.StepId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +73,7 @@ final class OperatorWorld extends Site {
                 .subList(0, traits.contains(Trait.COMPOSE) ? 1 : grouped ? 6 : size);
         this.depot = new Depot(this, traits.contains(Trait.SHARED_HOSTS));
         this.traits = traits;
-        this.inventory = new Inventory(List.of(
+        List<Inventory.Cluster> clusters = new ArrayList<>(List.of(
                 new Inventory.Cluster(
                         ShopRecipe.NAME,
                         product(),
@@ -83,6 +84,10 @@ final class OperatorWorld extends Site {
                         depot.members().stream()
                                 .map(m -> new Inventory.Node(m.name, "", "", m.host()))
                                 .toList())));
+        if (traits.contains(Trait.STAGING)) {
+            clusters.add(new Inventory.Cluster(Staging.NAME, product(), List.of(new Inventory.Node(Staging.NODE, ""))));
+        }
+        this.inventory = new Inventory(clusters);
         this.shop = new Shop(traits, nodes);
         this.steps = new ShopSteps(
                 shop,
@@ -101,12 +106,18 @@ final class OperatorWorld extends Site {
         createCoordinators();
         shop.servers().forEach(s -> addAgent(s.name, new ShopNode(this, s)));
         depot.members().forEach(m -> addAgent(m.name, m));
+        if (traits.contains(Trait.STAGING)) {
+            addAgent(Staging.NODE, source.staging());
+        }
         boot();
         observeForever();
     }
 
     private void observeForever() {
         shop.write();
+        if (policy) {
+            source.watch();
+        }
         agents().forEach(Agent::report);
         List<Coordinator> up = coordinators();
         up.forEach(c -> up.forEach(other -> c.members().supports(other.members().own(), FeatureLevel.SUPPORTED)));
@@ -128,12 +139,12 @@ final class OperatorWorld extends Site {
                 inventory,
                 ShopRecipe.of(traits, revision),
                 new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of(ShopRecipe.NAME, checks)),
-                ShopSource.settings(policy));
+                source.settings(policy));
     }
 
     @Override
     protected void onBoot(Coordinator coordinator) {
-        coordinator.config().use(coordinator.config().settings().with(ShopSource.settings(policy)));
+        coordinator.config().use(coordinator.config().settings().with(source.settings(policy)));
         services.put(coordinator, Services.of(coordinator, artifacts, source));
     }
 

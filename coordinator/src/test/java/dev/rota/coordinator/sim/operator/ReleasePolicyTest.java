@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a policy does and says on the simulated cluster.  */
 class ReleasePolicyTest {
-    /** A step {@code ? TEXT} expects the text in {@code rota why}, {@code ! TEXT} in {@code rota doctor}, and {@code = STATES} these states of all rollouts. */
+    private static final ReleasePolicy FOLLOWS_SHOP = new ReleasePolicy(
+            "night", false, Duration.ZERO, Optional.of(new ReleasePolicy.Trial("shop", Duration.ofMinutes(1))));
+
+    /** A step {@code ? TEXT} expects the text in {@code rota why}, {@code ! TEXT} in {@code rota doctor}, and {@code = STATES} these states of all rollouts.
+     * {@code - CODE COMMAND} expects a refusal. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -56,9 +61,48 @@ class ReleasePolicyTest {
                 "fail start FAILS_BEFORE_EFFECT; sleep 90; rota rollouts rollback shop --all; outage 2; sleep 120; = rolled-back; source 3.0; sleep 120; = rolled-back succeeded"
             })
     void story(String steps) {
+        run(steps, Trait.THREE_COORDINATORS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "snapshot; sleep 120; = succeeded; revert all with-store; sleep 30; ? 2.0 was reverted; rota nodes accept shop --data 1.0; outage 2; sleep 90; = succeeded; source 3.0; sleep 90; = succeeded succeeded",
+                "sleep 6; policy off; install all 2.0; sleep 10; install all 1.0; policy on; sleep 120; ? 2.0 was reverted; =",
+                "source 3.0; sleep 120; rota plan shop --rollback-of UPGRADE --apply; sleep 60; rota releases withdraw shop 3.0; sleep 90; ? POLICY_BLOCKED; = succeeded succeeded",
+                "sleep 30; rota plan reject NEWEST; rota hold --all; source 3.0; sleep 60; ? (to 3.0; rota releases withdraw shop 3.0; rota hold --release; sleep 90; ? PLAN_REJECTED; =",
+                "sleep 6; rota releases withdraw shop 2.0; sleep 90; - RELEASE_WITHDRAWN rota releases fetch shop 2.0; rota releases add shop 2.0; - RELEASE_WITHDRAWN rota plan shop --to 2.0; =",
+                "sleep 6; rota releases withdraw shop 2.0; rota releases remove shop 2.0; sleep 90; =; rota releases fetch shop 2.0; sleep 60; = succeeded",
+                "sleep 30; rota releases withdraw shop 2.0; rota releases remove shop 2.0; sleep 90; =",
+                "sleep 30; replace 2.0; sleep 90; ? RELEASE_REPLACED; - RELEASE_REPLACED rota apply NEWEST; - RELEASE_REPLACED rota plan shop --to 2.0; =; rota releases remove shop 2.0; rota releases fetch shop 2.0; sleep 60; = succeeded",
+                "policy off; replace 2.0; rota releases remove shop 3.0; rota releases add shop 2.0; policy on; sleep 120; ? RELEASE_EXISTS; =; rota upgrade shop --to 2.0; settle; = succeeded",
+                "rota releases withdraw shop 1.0; ! runs 1.0, which was withdrawn; sleep 120; rota plan shop --rollback-of UPGRADE --apply; settle; = succeeded succeeded",
+                "sleep 120; clock 3600; sleep 20; clock -3600; source 3.0; sleep 90; = succeeded succeeded",
+                "fail install FAILS_BEFORE_EFFECT; rota releases fetch shop 2.0; rota upgrade shop --to 2.0 --mode full-stop; settle; rota rollouts abort shop; settle; source 3.0; rota releases fetch shop latest; = aborted"
+            })
+    void aDecisionAgainstAReleaseLasts(String steps) {
+        run(steps);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "staging 2.0; sleep 120; = succeeded",
+                "staging 2.0; sleep 12; staging down; sleep 120; staging 2.0; sleep 10; =; sleep 60; = succeeded",
+                "sleep 60; staging 2.0; sleep 10; clock 3600; sleep 5; ? has not run; clock -3600; sleep 60; = succeeded",
+                "sleep 60; staging 2.0; sleep 6; outage 50; sleep 55; =; sleep 90; = succeeded",
+                "rota hold --all; staging 2.0; sleep 60; staging 1.0; sleep 10; staging 3.0; rota hold --release; sleep 90; ? 2.0 was reverted on staging; =",
+                "source 3.0; staging 3.0; sleep 120; ? 2.0, on the way to 3.0, has not run; =",
+                "sleep 6; rota releases withdraw shop 2.0; source 3.0; staging 3.0; sleep 120; = succeeded"
+            })
+    void aTrialCountsOnlyWhatWasSeen(String steps) {
+        run(steps, Trait.STAGING, Trait.HOPS);
+    }
+
+    private static void run(String steps, Trait... traits) {
         Session.Result result = Session.run(
                 1,
-                EnumSet.of(Trait.THREE_COORDINATORS, Trait.DOWNGRADE),
+                EnumSet.of(Trait.DOWNGRADE, traits),
                 session -> {
                     for (String step : ("rota releases remove shop 2.0; rota windows add night; source 2.0; policy on; "
                                     + steps)
@@ -69,6 +113,12 @@ class ReleasePolicyTest {
                                 assertThat(session.run("rota why shop").text()).contains(expected);
                             case '!' ->
                                 assertThat(session.run("rota doctor").text()).contains(expected);
+                            case '-' ->
+                                assertThat(session.run(expected.split(" ", 2)[1]))
+                                        .matches(Commands.Output::refused)
+                                        .extracting(Commands.Output::text)
+                                        .asString()
+                                        .contains(expected.split(" ", 2)[0]);
                             case '=' ->
                                 assertThat(session.world().committed().inOrder().stream()
                                                 .map(r -> r.status().label())
@@ -78,6 +128,43 @@ class ReleasePolicyTest {
                             default -> assertThat(session.run(step)).matches(output -> !output.refused());
                         }
                     }
+                },
+                false);
+        assertThat(result.detail()).isEmpty();
+    }
+
+    @Test
+    void aSteppingStoneMustBeOldEnoughToo() {
+        Session.Result result = Session.replay(new Sequence(
+                1,
+                EnumSet.of(Trait.HOPS),
+                List.of(
+                        "rota releases remove shop 2.0",
+                        "rota windows add night",
+                        "rota hold --all",
+                        "source 3.0",
+                        "policy on",
+                        "sleep 90",
+                        "source 2.0",
+                        "rota releases check",
+                        "rota hold --release",
+                        "sleep 90")));
+        assertThat(result.detail()).isEmpty();
+        assertThat(result.trace()).anyMatch(line -> line.contains("shop-1 ends as succeeded"));
+    }
+
+    @Test
+    void aLongIndexKeepsTheNextRelease() {
+        Session.Result result = Session.run(
+                1,
+                EnumSet.noneOf(Trait.class),
+                session -> {
+                    IntStream.rangeClosed(2, ReleaseWatch.MAX_OFFERS + 2)
+                            .forEach(release -> session.run("source " + ShopNode.version(release)));
+                    session.run("rota releases check");
+                    assertThat(session.world().committed().registry().watches())
+                            .hasEntrySatisfying(
+                                    "shop", watch -> assertThat(watch.offers()).hasSize(ReleaseWatch.MAX_OFFERS + 2));
                 },
                 false);
         assertThat(result.detail()).isEmpty();
@@ -112,13 +199,15 @@ class ReleasePolicyTest {
                 1,
                 EnumSet.of(Trait.DOWNGRADE),
                 session -> {
+                    Coordinator coordinator = session.world().coordinators().get(0);
+                    coordinator
+                            .config()
+                            .use(coordinator.config().settings().with(ShopSource.settings("live", FOLLOWS_SHOP)));
                     for (String step :
                             ("rota windows add night; rota upgrade shop --to 2.0 " + steps).split(" ?; ", -1)) {
                         assertThat(session.run(step)).matches(output -> !output.refused());
                     }
-                    assertThat(verdictForAnotherCluster(
-                                    session.world().coordinators().get(0)))
-                            .contains(expected);
+                    assertThat(verdictForAnotherCluster(coordinator)).contains(expected);
                 },
                 false);
         assertThat(result.detail()).isEmpty();
@@ -170,8 +259,7 @@ class ReleasePolicyTest {
                 new TreeMap<>(Map.of(Version.parse("2.0"), Instant.EPOCH)),
                 ReleaseWatch.PolicyState.NEW);
         CoordinatorState state = c.state().with(c.state().registry().withWatches(new TreeMap<>(Map.of("live", watch))));
-        ReleasePolicy policy = new ReleasePolicy(
-                "night", false, Duration.ZERO, Optional.of(new ReleasePolicy.Trial("shop", Duration.ofMinutes(1))));
+
         try {
             return "permitted "
                     + new PolicyConditions(
@@ -181,7 +269,7 @@ class ReleasePolicyTest {
                                             ? node
                                             : c.agents().node(name),
                                     c.clock())
-                            .choose(live, policy, watch);
+                            .choose(live, FOLLOWS_SHOP, watch);
         } catch (Refusal no) {
             return String.valueOf(no.getMessage());
         }

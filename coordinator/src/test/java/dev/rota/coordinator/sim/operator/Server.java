@@ -2,8 +2,10 @@ package dev.rota.coordinator.sim.operator;
 
 import dev.rota.coordinator.domain.inventory.GroupId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -67,6 +69,9 @@ final class Server {
     String mendedIn = "";
 
     boolean moduleLoaded;
+
+    /** The digest of the file that Rota has installed for each release. */
+    final Map<Integer, String> artifacts = new HashMap<>();
 
     Server(String name, int release, Store store) {
         this.name = name;

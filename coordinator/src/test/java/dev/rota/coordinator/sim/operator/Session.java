@@ -74,7 +74,8 @@ final class Session {
     /** A sequence on a cluster with a release policy. */
     static Result generatePolicy(long seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-        return run(seed, Trait.random(random), session -> new Generator(session, random).runPolicy(), false);
+        Set<Trait> traits = seed % 3 == 0 ? Trait.STAGING.withRandom(random) : Trait.random(random);
+        return run(seed, traits, session -> new Generator(session, random).runPolicy(), false);
     }
 
     /** A sequence in which the installation also changes without Rota. */

@@ -71,7 +71,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
                 .setMember(server.name)
                 .setRole(server.place.role())
                 .setShard(server.place.shard())
-                .setArtifactSha256(Digest.sha256(artifact(server.installed)))
+                .setArtifactSha256(
+                        server.artifacts.getOrDefault(server.installed, Digest.sha256(artifact(server.installed))))
                 .setHealthy(healthy)
                 .setUnhealthyReason(healthy ? "" : "/bin/ready failed")
                 .setDiskFreeBytes(1L << 30)

@@ -1,17 +1,23 @@
 package dev.rota.coordinator.sim.operator;
 
 import dev.rota.contract.Digest;
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.MemoryArtifacts;
+import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import dev.rota.wire.operator.v1.ClusterReleases;
@@ -27,44 +33,89 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The vendor's mirror, and the oracle for the release policy. */
 final class ShopSource implements ReleaseSources {
     private static final Duration MIN_AGE = Duration.ofSeconds(20);
 
+    private static final Duration TRIAL = Duration.ofSeconds(30);
+
+    /** How long the trial cluster can be down before its reports show it. */
+    private static final Duration UNNOTICED = Duration.ofSeconds(10);
+
     private final OperatorWorld world;
+    private final Staging staging;
     private final MemoryArtifacts artifacts;
     private final SortedMap<Integer, Instant> published = new TreeMap<>();
     private final Set<Version> failed = new HashSet<>();
+    private final Set<Version> rejected = new HashSet<>();
+    private final Set<String> withdrawn = new HashSet<>();
+    private final Set<Integer> replaced = new HashSet<>();
+    private int newestSeen;
+    private int lastSeen;
     private String fault = "ok";
 
     ShopSource(OperatorWorld world, MemoryArtifacts artifacts) {
         this.world = world;
+        this.staging = new Staging(world);
         this.artifacts = artifacts;
         published.put(1, Instant.EPOCH);
     }
 
-    static ReleaseSettings settings(boolean policy) {
-        ReleaseSettings none = ReleaseSettings.NONE;
+    Staging staging() {
+        return staging;
+    }
+
+    ReleaseSettings settings(boolean policy) {
+        Optional<ReleasePolicy.Trial> trial = Optional.of(new ReleasePolicy.Trial(Staging.NAME, TRIAL))
+                .filter(t -> world.shop().has(Trait.STAGING));
         return policy
-                ? new ReleaseSettings(
-                        Optional.of(Duration.ofSeconds(15)),
-                        none.mirror(),
-                        none.keys(),
-                        none.githubApi(),
-                        "",
-                        List.of(),
-                        Map.of(ShopRecipe.NAME, new ReleasePolicy("night", false, MIN_AGE, Optional.empty())))
-                : none;
+                ? settings(ShopRecipe.NAME, new ReleasePolicy("night", false, MIN_AGE, trial))
+                : ReleaseSettings.NONE;
+    }
+
+    static ReleaseSettings settings(String cluster, ReleasePolicy policy) {
+        ReleaseSettings none = ReleaseSettings.NONE;
+        return new ReleaseSettings(
+                Optional.of(Duration.ofSeconds(15)),
+                none.mirror(),
+                none.keys(),
+                none.githubApi(),
+                "",
+                List.of(),
+                Map.of(cluster, policy));
     }
 
     /** {@code down}, {@code forged}, {@code ban}, {@code packages}, {@code ok}, or a version to publish. */
     void change(String what) {
         if (Version.tryParse(what).isPresent()) {
-            published.putIfAbsent(ShopSteps.release(what), world.schedule().now());
+            published.putIfAbsent(
+                    Integer.valueOf(what.substring(0, what.indexOf('.'))),
+                    world.schedule().now());
         } else {
             fault = what;
         }
+    }
+
+    /** Publishes another file for a release, unless a rollout to it has begun or is about to. */
+    void replace(int release) {
+        world.settle();
+        if (published.containsKey(release)
+                && world.committed().inOrder().stream()
+                        .noneMatch(r -> number(r.plan().to()) >= release)) {
+            replaced.add(release);
+        }
+    }
+
+    private byte[] file(int release) {
+        return replaced.contains(release)
+                ? ("rebuilt " + release).getBytes(StandardCharsets.UTF_8)
+                : ShopNode.artifact(release);
+    }
+
+    private static int number(Version version) {
+        return ShopSteps.release(version.text());
     }
 
     @Override
@@ -80,18 +131,29 @@ final class ShopSource implements ReleaseSources {
                 "the mirror",
                 published.keySet().stream()
                         .map(release -> new Offer(
-                                Version.parse(ShopNode.version(release)),
-                                false,
-                                Optional.empty(),
-                                () -> store(release)))
+                                Version.parse(ShopNode.version(release)), false, Optional.empty(), artifact(release)))
                         .toList());
     }
 
-    private Stored store(int release) throws IOException {
+    private Artifact artifact(int release) {
+        return new Artifact() {
+            @Override
+            public Stored store() throws IOException {
+                return download(release);
+            }
+
+            @Override
+            public boolean matches(Release.ArtifactRef existing) {
+                return existing.sha256().equals(Digest.sha256(file(release)));
+            }
+        };
+    }
+
+    private Stored download(int release) throws IOException {
         if (fault.equals("forged")) {
             throw new VerificationException("wrong signature");
         }
-        byte[] bytes = ShopNode.artifact(release);
+        byte[] bytes = file(release);
         artifacts.with(Digest.sha256(bytes), bytes);
         world.requirements().lift(Requirements.withdrawn(ShopNode.version(release)));
         return new Stored(new Release.ArtifactRef(Digest.sha256(bytes), bytes.length, "shop.bin"), "signed");
@@ -121,6 +183,7 @@ final class ShopSource implements ReleaseSources {
                 && (fault.equals("down")
                         || ShopSteps.release(shown.getRunning())
                                 < published.keySet().stream()
+                                        .filter(r -> !withdrawn.contains(ShopNode.version(r)))
                                         .filter(r -> world.committed()
                                                 .release(world.product(), Version.parse(ShopNode.version(r)))
                                                 .flatMap(Release::withdrawn)
@@ -128,6 +191,54 @@ final class ShopSource implements ReleaseSources {
                                         .reduce(0, Math::max))) {
             throw new Breach("a cluster is wrongly called up to date", shown.toString());
         }
+    }
+
+    void withdrawn(String version, boolean is) {
+        if (is) {
+            withdrawn.add(version);
+        } else {
+            withdrawn.remove(version);
+        }
+    }
+
+    void notWithdrawn(String version, Refusal no) {
+        if (RefusalCode.NO_RELEASE.matches(no.code())
+                && world.committed().registry().watches().values().stream()
+                        .map(w -> w.offers().get(Version.parse(version)))
+                        .anyMatch(since -> since != null
+                                && since.plus(UNNOTICED)
+                                        .isBefore(world.schedule().now()))) {
+            throw new Breach("an offered release cannot be withdrawn", version);
+        }
+    }
+
+    void notFetched(String version, Refusal no) {
+        if (RefusalCode.NO_RELEASE.matches(no.code())
+                && fault.equals("ok")
+                && published.containsKey(ShopSteps.release(version))) {
+            throw new Breach("an offered release cannot be fetched", String.valueOf(no.getMessage()));
+        }
+    }
+
+    void rejected(Plan plan) {
+        if (plan.operation().kind() == OperationKind.UPGRADE && plan.to().compareTo(plan.from()) > 0) {
+            rejected.add(plan.to());
+        }
+    }
+
+    /** Notes the newest release that a leader was shown in two successive reports between rollouts. */
+    void watch() {
+        int seen = world.coordinators().stream()
+                .filter(c -> c.members().leads() && world.active().isEmpty())
+                .flatMap(
+                        c -> world.shop().servers().stream().map(s -> c.agents().node(s.name)))
+                .filter(LiveNode::connected)
+                .flatMap(n -> n.observation().flatMap(NodeObservation::version).stream())
+                .mapToInt(ShopSource::number)
+                .max()
+                .orElse(0);
+        newestSeen = Math.max(newestSeen, Math.min(seen, lastSeen));
+        lastSeen = seen;
     }
 
     void ended(RolloutState r) {
@@ -142,15 +253,41 @@ final class ShopSource implements ReleaseSources {
 
     /** The first change of a rollout of the policy is being committed. */
     void starts(Plan plan) {
-        Instant since = published.get(ShopSteps.release(plan.to().text()));
-        // Rota counts whole seconds.
-        if (since == null || world.schedule().now().plusSeconds(1).isBefore(since.plus(MIN_AGE))) {
-            throw new Breach(
-                    "a policy installs a release before its time", plan.to().text());
+        for (PlannedHop hop : plan.hops()) {
+            int release = number(hop.to());
+            Instant since = published.get(release);
+            // Rota counts whole seconds, by its own clock.
+            forbid(
+                    since != null
+                            && !world.clockWasSet()
+                            && world.schedule().now().plusSeconds(1).isBefore(since.plus(MIN_AGE)),
+                    "installs a release before its time",
+                    plan);
+            forbid(failed.contains(hop.to()), "repeats a release that has failed", plan);
+            forbid(rejected.contains(hop.to()), "installs a rejected release", plan);
+            forbid(withdrawn.contains(hop.to().text()), "installs a withdrawn release", plan);
+            forbid(
+                    world.active().orElseThrow().startedBy().equals(ReleasePolicy.AUTHOR)
+                            && !hop.artifact().sha256().equals(Digest.sha256(file(release))),
+                    "installs a replaced file",
+                    plan);
+            forbid(
+                    world.shop().has(Trait.STAGING)
+                            && staging.served(release).plus(UNNOTICED).compareTo(TRIAL) < 0,
+                    "installs a release before the end of its trial",
+                    plan);
         }
-        if (plan.hops().stream().anyMatch(hop -> failed.contains(hop.to()))) {
-            throw new Breach(
-                    "a policy repeats a release that has failed", plan.to().text());
+        forbid(!published.containsKey(number(plan.to())), "installs a release that is not offered", plan);
+        forbid(
+                Stream.concat(failed.stream(), rejected.stream()).anyMatch(v -> v.compareTo(plan.to()) > 0),
+                "falls back to an older release",
+                plan);
+        forbid(number(plan.to()) <= newestSeen, "undoes a step back", plan);
+    }
+
+    private static void forbid(boolean broken, String rule, Plan plan) {
+        if (broken) {
+            throw new Breach("a policy " + rule, plan.path().toString());
         }
     }
 }

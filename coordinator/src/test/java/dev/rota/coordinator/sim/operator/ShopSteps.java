@@ -282,6 +282,9 @@ final class ShopSteps {
             }
             lastUpgrade = upgrades() ? rollout : order.getBack() && to != from ? "" : lastUpgrade;
             server.installed = to;
+            if (upgrades() && order.hasArtifact()) {
+                server.artifacts.put(to, order.getArtifact().getSha256());
+            }
             if (shop.servers().stream().noneMatch(s -> s.installed == unfinalized)) {
                 unfinalized = 0;
             }

@@ -46,6 +46,8 @@ enum Trait {
     SHARDS,
     /** The hosts also run the {@link Depot}. */
     SHARED_HOSTS,
+    /** The release policy follows the cluster {@link Staging}. */
+    STAGING,
     /** The recipe restores with a command of its own, which keeps nothing, and its backup needs the running product. */
     OVERWRITES,
     /** Whatever the recipe says, a node fails its users on newer data or beside a newer node. */
@@ -112,7 +114,7 @@ enum Trait {
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
             case BREAKS_OLD_NODES, REJECTS_NEWER_DATA -> 0;
-            case COMPOSE, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS, DATA_VERSION -> 0;
+            case COMPOSE, STAGING, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS, DATA_VERSION -> 0;
         };
     }
 }
