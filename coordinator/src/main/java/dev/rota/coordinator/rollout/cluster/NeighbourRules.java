@@ -97,6 +97,18 @@ public final class NeighbourRules {
         });
     }
 
+    /** Whether the neighbours' new smoke failures are all tests that ran out of time. */
+    public static boolean untested(RolloutState s, Event.GateObserved e) {
+        return s.plan().neighboursOf(e.node()).stream()
+                .allMatch(
+                        n -> Optional.ofNullable(e.checkResults().neighbours().get(n.node()))
+                                .flatMap(NodeObservation::smoke)
+                                .stream()
+                                .flatMap(report -> report.failures().keySet().stream())
+                                .allMatch(test -> SmokeReport.timedOut(test)
+                                        || n.failingTests().contains(test)));
+    }
+
     /** The neighbour's observation, if it serves. It must run the release that it was planned with. */
     private Optional<NodeObservation> serving(Neighbour n) {
         Optional<NodeObservation> seen = Optional.ofNullable(view.get(n.node())).filter(NodeObservation::healthy);

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
+import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
@@ -193,6 +194,9 @@ enum StepGate implements GateStrategy {
         /** The node's own turn has failed, so the failure policy applies. */
         @Override
         RolloutState failed(RolloutState s, Gating g, Held held, Event.GateObserved e) {
+            if (held.is(HoldCode.SMOKE_FAILED) && NeighbourRules.untested(s, e)) {
+                return super.failed(s, g, held, e);
+            }
             Held quoted = held;
             for (String line : Optional.ofNullable(e.view().get(e.node()))
                     .map(NodeObservation::log)

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Safety rule 33: finds nodes that differ from what their rollout has made of them, and decides which steps that blocks. */
+/** Safety rule 34: finds nodes that differ from what their rollout has made of them, and decides which steps that blocks. */
 public final class OutsideChanges {
     /** The evidence that marks a hold of this rule. */
     private static final String MARK = "the cluster has changed outside this rollout, so the step was not started";

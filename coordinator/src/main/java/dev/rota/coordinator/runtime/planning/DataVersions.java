@@ -31,18 +31,27 @@ record DataVersions(RolloutState rollout, DataFit fit, ClusterData expected) {
                 .map(DataState::version)
                 .flatMap(version -> o.survey()
                         .flatMap(Survey::dataVersion)
-                        .filter(found -> !version.beginsWith(found) && !explained(found, version))
+                        .filter(found -> !version.beginsWith(found) && !explained(node, found, version))
                         .map(found -> new GateProblem(
                                 HoldCode.DATA_CHANGED,
                                 "the data of " + node + " reports version " + found + ", but should have " + version,
                                 node)));
     }
 
-    /** A product without a migration converts its data at a time of its own, once its new release has started somewhere. */
-    private boolean explained(Version found, Version version) {
+    private boolean explained(String node, Version found, Version version) {
         if (fit.recipe().phases().containsKey(Phase.MIGRATE)) {
-            return false;
+            // Where every node migrates, the query may read its own data. The migration of a downgrade may keep the
+            // format.
+            return (!fit.migratesOnce()
+                            && expected.node(node)
+                                    .filter(own -> own.version().beginsWith(found))
+                                    .isPresent())
+                    || (rollout.hop().downgrade()
+                            && rollout.hop().rollbackOf().isEmpty()
+                            && found.compareTo(version) > 0);
         }
+        // Other products convert their data at a time of their own, once the new release is installed somewhere.
+
         return found.compareTo(version) < 0
                 || (rollout.hop().to().beginsWith(found)
                         && rollout.nodes().keySet().stream().anyMatch(n -> rollout.begun(n, Phase.INSTALL)));

@@ -53,7 +53,7 @@ public final class NodeRechecks implements StepAdmission {
     private static final Set<GatePurpose> GATES =
             EnumSet.of(GatePurpose.TAKE_OUT, GatePurpose.SMOKE, GatePurpose.FINALIZE);
 
-    /** How long a step waits for the agent of a stopped node. It is shorter than the grace in the step's deadline. */
+    /** How long a step waits for an agent whose answer it needs. It is shorter than the grace in the step's deadline. */
     private static final Duration RECONNECT = Duration.ofSeconds(20);
 
     /** By rollout. */
@@ -223,8 +223,10 @@ public final class NodeRechecks implements StepAdmission {
         boolean covered = round.covers(r, node);
         boolean unseen = r.node(node) instanceof NodeState.Working w
                 && w.executor().equals(node)
+                && agents.node(node).connected()
                 && !round.view.containsKey(node);
-        boolean doubtful = unseen || !round.suspicions.containsAll(suspicions) || (!covered && !round.found.isEmpty());
+        boolean doubtful =
+                !round.suspicions.containsAll(suspicions) || (!covered && (unseen || !round.found.isEmpty()));
         if (doubtful || (allStopped && !covered)) {
             survey(r, doubtful, suspicions, underWay);
             return false;
@@ -234,8 +236,8 @@ public final class NodeRechecks implements StepAdmission {
                                 p -> round.blocks(r, node, phase, p, Objects.requireNonNull(round.view.get(p.node()))))
                 ? round.found
                 : List.of();
-        if (problems.isEmpty() && allStopped) {
-            problems = silent(r, round.view);
+        if (problems.isEmpty() && (allStopped || unseen)) {
+            problems = silent(unseen ? Set.of(node) : r.facts().down(), round.view);
             if (!problems.isEmpty() && clock.passed().minus(round.began).compareTo(RECONNECT) < 0) {
                 return false;
             }
@@ -261,12 +263,12 @@ public final class NodeRechecks implements StepAdmission {
                 .toList();
     }
 
-    private static List<GateProblem> silent(RolloutState r, Map<String, NodeObservation> view) {
-        return r.facts().down().stream()
+    private static List<GateProblem> silent(Set<String> nodes, Map<String, NodeObservation> view) {
+        return nodes.stream()
                 .filter(n -> !view.containsKey(n))
                 .map(n -> new GateProblem(
                         HoldCode.AGENT_SILENT,
-                        "the agent of " + n + " is not responding, so nothing proves that " + n + " is still stopped",
+                        "the agent of " + n + " is not responding, so " + n + " cannot be checked before the next step",
                         n))
                 .toList();
     }

@@ -4,15 +4,22 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.engine.Engine;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.FirstChange;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.Transition;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
@@ -25,6 +32,7 @@ import dev.rota.coordinator.runtime.monitoring.Prober;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -180,29 +188,55 @@ public final class RolloutCommands {
         // Without this survey the rollout would first wait for one, and the reply would not show what the command leads
         // to.
         return resumed(rolloutRef, event.apply(clock.now()))
-                .map(r -> surveys.renew(r).thenCompose(survey -> submit(requestId, rolloutRef, event)))
-                .orElseGet(() -> submit(requestId, rolloutRef, event));
+                .map(r -> surveys.renew(r)
+                        .thenCompose(survey -> submit(
+                                requestId, rolloutRef, event, survey.report().nodes())))
+                .orElseGet(() -> submit(requestId, rolloutRef, event, Map.of()));
     }
 
-    /** The rollout, if the event may end a wait before its first change. */
+    /** The rollout, if the event may end a wait before its first change, or makes it succeed. */
     private Optional<RolloutState> resumed(String rolloutRef, Event event) {
         boolean resumes = event instanceof Event.Confirmed
                 || (event instanceof Event.Controlled c && RESUMING.contains(c.control()));
         try {
             return Optional.of(state.rollout(rolloutRef))
-                    .filter(r -> resumes && r.status().waitsSince().isPresent() && FirstChange.ahead(r));
+                    .filter(r -> resumes
+                            && r.status().waitsSince().isPresent()
+                            && (FirstChange.ahead(r) || succeeds(r, event)));
         } catch (Refusal unknown) {
             // The transaction reports it, on the leader's state.
             return Optional.empty();
         }
     }
 
+    private static boolean succeeds(RolloutState rollout, Event event) {
+        return Engine.next(rollout, event) instanceof Transition.Accepted next
+                && next.state().status() instanceof RolloutStatus.Succeeded;
+    }
+
+    /** No step or gate follows such an answer that would check the nodes again. */
+    private static void requireUnchanged(RolloutState rollout, Event event, Map<String, NodeObservation> view)
+            throws Refusal {
+        Optional<GateProblem> change = view.values().stream()
+                .flatMap(o -> OutsideChanges.of(rollout, o).stream())
+                .filter(p -> p.code() == HoldCode.VERSION_WRONG)
+                .findFirst();
+        if (change.isPresent() && succeeds(rollout, event)) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NOT_NOW,
+                    change.get().sentence() + "; run 'rota rollouts abort " + rollout.id() + "', then 'rota doctor "
+                            + rollout.plan().cluster() + "'");
+        }
+    }
+
     private CompletableFuture<RolloutState> submit(
-            String requestId, String rolloutRef, Function<Instant, Event> event) {
+            String requestId, String rolloutRef, Function<Instant, Event> event, Map<String, NodeObservation> view) {
         return proposer.submit(() -> repeated(requestId), () -> {
             String id = state.rollout(rolloutRef).id();
             requireRecipe(state.rollout(id), event.apply(clock.now()));
             requireUnconvertedData(state.rollout(id), event.apply(clock.now()));
+            requireUnchanged(state.rollout(id), event.apply(clock.now()), view);
             prober.flush(id);
             proposer.propose(
                     new Entry.RolloutChanged(requestId, id, state.rollout(id).revision(), event.apply(clock.now())));

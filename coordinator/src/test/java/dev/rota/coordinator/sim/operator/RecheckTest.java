@@ -22,7 +22,9 @@ class RecheckTest {
         return s.world().committed().rollout("shop-1").orElseThrow();
     }
 
+    /** The node, for a change that no event makes. */
     private static Server server(Scripted s, String node) {
+        s.world().changedOutside();
         return s.world().shop().server(node).orElseThrow();
     }
 
@@ -102,6 +104,18 @@ class RecheckTest {
             s.run(RETRY);
             assertEnds(s, "aborted");
             assertThat(rollout(s).attempts()).isEqualTo(attempts);
+        });
+    }
+
+    @Test
+    void skippingTheLastGateDoesNotHideAChangedNode() {
+        Scripted.run(EnumSet.of(Trait.DOWNGRADE), s -> {
+            s.run("fail cleanup FAILS_BEFORE_EFFECT", UPGRADE, "settle", "slow n1", RETRY);
+            assertHeld(s, HoldCode.SMOKE_FAILED);
+            s.run("install n2 1.0");
+            assertThat(s.session().run("rota rollouts skip shop").refused()).isTrue();
+            s.run(ABORT);
+            assertEnds(s, "aborted");
         });
     }
 

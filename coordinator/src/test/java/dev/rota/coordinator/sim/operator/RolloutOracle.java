@@ -11,8 +11,10 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.sim.Breach;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -57,6 +59,12 @@ final class RolloutOracle {
             world.shop().servers().forEach(s -> s.disturbed = false);
         }
         requireCauseOfRollback(r);
+        if (r.status() instanceof RolloutStatus.Held held
+                && (OutsideChanges.outdatedPlan(r) || held.is(HoldCode.NODE_RESTARTED))
+                && !world.wasChangedOutside()
+                && world.shop().servers().stream().noneMatch(s -> s.disturbed)) {
+            throw new Breach("a rollout is held for a change that nobody made", held.sentence());
+        }
         if (!r.status().ended()) {
             for (Effect effect : PendingEffects.of(r)) {
                 if (effect instanceof Effect.RunStep step && !step.back() && !step.undo()) {
