@@ -4,6 +4,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Recipe.SmokeTest;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,12 @@ public record SmokeRun(List<String> tests, SortedMap<String, String> failures) {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     /** A test that checks several things names each one that fails, so that an old failure does not hide a new one. */
     private static final Pattern ITEM = Pattern.compile("^failed: (.{1,150}?): (.+)$", Pattern.MULTILINE);
+
+    /** The item by which coordinators know that a test has no result. */
+    private static final String TIME_LIMIT = "/time limit";
+
+    /** A command's or request's own timer can fire just before the deadline. */
+    private static final Duration TIMER_SLACK = Duration.ofMillis(20);
 
     private static final int MAX_FAILURES = 200;
     private static final int MAX_NAME = 255;
@@ -53,7 +60,9 @@ public record SmokeRun(List<String> tests, SortedMap<String, String> failures) {
             try {
                 failures.putAll(results.get(i).get());
             } catch (ExecutionException e) {
-                failures.put(names.get(i) + "/error", "it could not run: " + e.getMessage());
+                failures.put(
+                        names.get(i) + (e.getCause() instanceof InterruptedIOException ? TIME_LIMIT : "/error"),
+                        "it could not run: " + e.getMessage());
             }
         }
         return new SmokeRun(List.copyOf(names), bounded(failures));
@@ -66,8 +75,8 @@ public record SmokeRun(List<String> tests, SortedMap<String, String> failures) {
         Map<String, String> found = new TreeMap<>();
         failure.ifPresent(answer -> {
             ITEM.matcher(answer.output()).results().forEach(m -> found.put(test.name() + "/" + m.group(1), m.group(2)));
-            if (deadline.passed()) {
-                found.put(test.name() + "/time limit", answer.found());
+            if (deadline.remaining().compareTo(TIMER_SLACK) <= 0) {
+                found.put(test.name() + TIME_LIMIT, answer.found());
             } else if (found.isEmpty()) {
                 found.put(test.name(), answer.found());
             }

@@ -6,6 +6,7 @@ import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,11 +80,11 @@ public final class SystemdUnits {
                 systemctl, "list-units", "--type=service", "--plain", "--full", "--no-legend", "--state=" + states);
         CommandRunner.Result result = CommandRunner.run(
                 new CommandLine(command, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()), LIMIT);
-        if (result.timedOut() || result.truncated() || result.exit() != 0) {
-            throw new IOException("systemctl list-units "
-                    + (result.timedOut()
-                            ? "timed out"
-                            : "failed: " + result.output().strip()));
+        if (result.timedOut()) {
+            throw new InterruptedIOException("systemctl list-units timed out");
+        } else if (result.truncated() || result.exit() != 0) {
+            throw new IOException(
+                    "systemctl list-units failed: " + result.output().strip());
         }
         return SERVICE.matcher(result.output()).results().map(m -> m.group(1)).toList();
     }
