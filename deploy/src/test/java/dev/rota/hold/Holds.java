@@ -254,6 +254,7 @@ final class Holds {
                 List.of(),
                 false,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

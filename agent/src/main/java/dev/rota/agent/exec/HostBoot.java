@@ -38,12 +38,18 @@ public final class HostBoot {
         }
     }
 
+    /** The time since the boot. */
+    public Duration uptime() throws IOException {
+        return Duration.ofMillis(
+                Math.round(1000 * Double.parseDouble(Files.readString(uptime).split(" ", 2)[0])));
+    }
+
     /** Whether systemd may be about to start services. */
     public boolean underWay() throws IOException, InterruptedException {
-        double seconds = Double.parseDouble(Files.readString(uptime).split(" ", 2)[0]);
+
         CommandLine question = new CommandLine(
                 List.of(systemctl, "is-system-running"), Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
-        return seconds <= RECENT.toSeconds()
+        return uptime().compareTo(RECENT) <= 0
                 && UNDER_WAY.contains(
                         CommandRunner.run(question, ANSWER).output().strip());
     }

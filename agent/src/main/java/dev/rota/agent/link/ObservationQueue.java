@@ -11,6 +11,7 @@ import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
+import dev.rota.agent.exec.HostBoot;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
@@ -156,6 +157,11 @@ final class ObservationQueue {
         b.setExited(b.hasNotStopped() && b.getNotStopped().isEmpty() && StopChecks.provesExit(context));
         if (also.getStopped() && (b.getHealthy() || !b.getRunningVersion().isEmpty())) {
             StopChecks.notStopped(context).ifPresent(b::setNotStopped);
+            try {
+                b.setUptimeMs(new HostBoot().uptime().toMillis());
+            } catch (IOException e) {
+                LOG.debug("cannot read the uptime", e);
+            }
         }
         if (rollback.isEmpty() && b.getArtifactSha256().isEmpty() && !context.isComposeService()) {
             installed(context).ifPresent(b::setInstalledVersion);

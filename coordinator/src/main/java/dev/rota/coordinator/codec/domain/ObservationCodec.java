@@ -13,6 +13,7 @@ import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.journal.v1.ObservationRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,7 +73,8 @@ public final class ObservationCodec {
                 List.copyOf(o.getStopCausesList()),
                 o.getExited(),
                 List.copyOf(o.getLogList()),
-                Version.tryParse(o.getInstalledVersion()));
+                Version.tryParse(o.getInstalledVersion()),
+                Optional.of(Duration.ofMillis(o.getUptimeMs())).filter(any -> o.hasUptimeMs()));
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.domain.inventory;
 
 import dev.rota.contract.Version;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import org.immutables.value.Value;
  * @param exited the product's process is proven to be gone; not stored in the journal
  * @param log the product's last log lines, if the agent sent any; not stored in the journal
  * @param installed the release on the node's disk, if the agent reported it; not stored in the journal
+ * @param uptime since the host's boot, if it was requested; not stored in the journal
  */
 @Value.Builder
 public record NodeObservation(
@@ -53,7 +55,8 @@ public record NodeObservation(
         List<String> stopCauses,
         boolean exited,
         List<String> log,
-        Optional<Version> installed)
+        Optional<Version> installed,
+        Optional<Duration> uptime)
         implements WithNodeObservation {
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -98,6 +101,7 @@ public record NodeObservation(
                 List.of(),
                 false,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -30,6 +30,9 @@ public final class ExpectedNode {
     private boolean unverified;
     private Instant since = Instant.MIN;
 
+    /** When the drain ended, until the node is stopped or verified. */
+    private Optional<Instant> drained = Optional.empty();
+
     /** Replays the node's ended steps. {@code node} must be a member of the plan. */
     public ExpectedNode(RolloutState state, String node) {
         this.state = state;
@@ -48,7 +51,9 @@ public final class ExpectedNode {
         boolean done = step.outcome() == StepReport.Outcome.DONE;
         PlannedHop hop = state.plan().hopOf(step.batch());
         switch (step.phase()) {
+            case DRAIN -> drained = Optional.of(step.finishedAt()).filter(at -> done);
             case STOP -> {
+                drained = drained.filter(at -> !done);
                 stopped = done;
                 workedOnData = false;
             }
@@ -63,6 +68,7 @@ public final class ExpectedNode {
                 unverified = true;
             }
             case VERIFY -> {
+                drained = Optional.empty();
                 stopped = false;
                 unverified &= !done || step.gate().isEmpty();
                 return;
@@ -88,10 +94,6 @@ public final class ExpectedNode {
     /** Whether the observation is newer than the last step that changed the node. */
     public boolean describedBy(NodeObservation o) {
         return o.at().isAfter(since);
-    }
-
-    public boolean stopped() {
-        return stopped;
     }
 
     /** Reports a release, running or installed, that the rollout has not left on the node. */
@@ -146,8 +148,14 @@ public final class ExpectedNode {
                 node);
     }
 
-    /** Reports a product that runs although it was stopped. A migration or restore may itself end a condition of {@code stop}. */
+    /** Reports a product that runs although it was stopped, or whose host has booted since its drain. A migration or restore may itself end a condition of {@code stop}. */
     public Optional<GateProblem> restarted(NodeObservation o) {
+        if (o.answers()
+                && o.uptime()
+                        .flatMap(up -> drained.filter(at -> o.at().minus(up).isAfter(at)))
+                        .isPresent()) {
+            return Optional.of(new GateProblem(HoldCode.NODE_RESTARTED, node + " was rebooted after its drain", node));
+        }
         boolean runs = o.notStopped()
                 .map(why -> !why.isEmpty() && (o.answers() || !workedOnData))
                 .orElse(o.healthy());

@@ -101,6 +101,7 @@ public final class OutsideChanges {
                 return false;
             } else if (own) {
                 return STOPS.contains(phase)
+                        && (phase != Phase.BACKUP || s.facts().down().contains(node))
                         && (mayServe(s, node, fit.recipe())
                                 || (phase != Phase.STOP && !agentStopsIt(fit.recipe(), back)));
             }

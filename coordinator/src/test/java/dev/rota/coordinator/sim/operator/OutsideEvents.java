@@ -177,6 +177,7 @@ final class OutsideEvents {
     }
 
     private void boot(Server s) {
+        s.bootedMs = world.schedule().nowMs();
         if (shop.startObstacle(s).isEmpty()) {
             shop.start(s);
         }

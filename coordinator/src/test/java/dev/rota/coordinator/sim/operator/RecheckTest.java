@@ -96,6 +96,16 @@ class RecheckTest {
     }
 
     @Test
+    void aRebootEndsADrain() {
+        Scripted.run(EnumSet.of(Trait.FULL_STOP, Trait.NO_UNDRAIN), s -> {
+            s.run("fail stop FAILS_BEFORE_EFFECT", UPGRADE, "settle", "reboot n1", "sleep 5", RETRY);
+            assertHeld(s, HoldCode.NODE_RESTARTED, "n1");
+            s.run("crash n1", RETRY);
+            assertEnds(s, "succeeded");
+        });
+    }
+
+    @Test
     void aPendingAbortMigratesNothingOnAChangedCluster() {
         Scripted.run(EnumSet.of(Trait.MIGRATE, Trait.SHARED, Trait.ONCE, Trait.FULL_STOP), s -> {
             s.run("fail migrate FAILS_BEFORE_EFFECT", UPGRADE, "until stop", ABORT, "settle");

@@ -238,6 +238,7 @@ class ReleasePolicyTest {
                 List.of(),
                 false,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         LiveNode node = new LiveNode(
                 true,

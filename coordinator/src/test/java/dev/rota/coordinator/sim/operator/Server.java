@@ -59,6 +59,9 @@ final class Server {
     /** Its backups are on the disk, but cannot be read. */
     final Set<String> damaged = new HashSet<>();
 
+    /** When its host was last rebooted, in elapsed time; negative if never. */
+    long bootedMs = -1;
+
     /** Its smoke test runs out of time. */
     boolean slow;
 

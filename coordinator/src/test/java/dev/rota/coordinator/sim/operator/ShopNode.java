@@ -89,6 +89,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (ask.getSurvey() && shop.has(Trait.DATA_VERSION) && server.store.usable()) {
             b.setDataVersion(version(server.store.version));
         }
+        if (ask.getStopped() && server.bootedMs >= 0) {
+            b.setUptimeMs(world.schedule().nowMs() - server.bootedMs);
+        }
         if (server.locked && (ask.getInstalls() || ask.getPatches())) {
             b.setStopObjection("apt-get holds the package lock");
         }
