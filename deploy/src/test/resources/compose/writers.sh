@@ -46,7 +46,7 @@ start_writers() {
 # Prints each written file that is neither in its mount nor, if that was restored, in a directory that Rota lists.
 lost() {
     local written kept
-    written=$(sed 's,.*/,,' /srv/written/{host,container} | sort)
+    written=$(sed 's,.*/,,' /srv/written/{host,container} | sort -u)
     mapfile -t kept < <(rota nodes backups -o json | grep -o '/[^"]*\.rota-replaced-[^"]*')
     comm -23 <(echo "$written") <({
         find $disk/{downloads,data/media,consume} /var/lib/docker/volumes/project_cache -size +0 -printf '%f\n'

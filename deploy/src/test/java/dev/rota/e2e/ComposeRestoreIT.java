@@ -6,6 +6,7 @@ import static dev.rota.e2e.StandinScene.ENDED_BADLY;
 import static dev.rota.e2e.StandinScene.HELD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.demo.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,8 @@ class ComposeRestoreIT {
             prepare(site);
             assertThat(site.rota(UPGRADE + "3.0", ENDED_BADLY))
                     .contains("web:/data (31 MB)", "does not restore web:/downloads", "restore_shared")
-                    .contains("web:/downloads was not restored", "/srv/disk/.rota-replaced-");
+                    .contains("web:/downloads was not restored", "/srv/disk/.rota-replaced-", "still uses")
+                    .doesNotContain("is lost", "skip names");
             assertRestored(site);
             assertThat(site.sh("cat $disk/.rota-replaced-*/1$disk/{settings,data/schema}"))
                     .isEqualTo("3\n3");
@@ -31,8 +33,11 @@ class ComposeRestoreIT {
             site.sh("touch /srv/pause");
             site.sh("begin_failing_upgrade");
             site.awaitOn(FIRST, "[ -e /srv/paused ]");
+            site.sh("docker rm -f downloader; docker run -d --name late -v $disk/tv:/s $registry/tv:1.0");
             site.sh("systemctl kill --signal KILL --kill-whom all rota-agent; rm /srv/pause");
-            site.rota("rollouts watch tv", ENDED_BADLY);
+            assertThat(site.rota("rollouts watch tv", HELD)).contains("late can now write to web:/tv");
+            site.sh("docker rm -f late");
+            site.retry("tv", ENDED_BADLY);
             assertRestored(site);
         }
     }
@@ -73,19 +78,40 @@ class ComposeRestoreIT {
             site.add("compose", "2.0", "tv:2.0");
             site.rota(UPGRADE + "2.0", DONE);
             site.sh("""
-                    echo new | tee $disk/{data/notes,consume,tv}/a
-                    sed -i 's,/media,/media /consume /data/notes,' /etc/rota/agent.yaml
+                    echo new | tee $disk/{data/notes,consume,downloads}/a
+                    sed -i 's,/media,/media /consume /data/notes /inbx,' /etc/rota/agent.yaml
+                    sed -i 's,cache:/cache,&\\, /srv/extra:/extra,' compose.yaml
+                    docker compose --progress quiet up -d
                     systemctl restart rota-agent
                     leave_free 220
                     """);
             site.awaitOn(FIRST, "rota plan tv --rollback-of tv --accept-loss");
-            assertThat(site.apply("tv --rollback-of tv --accept-loss", HELD)).contains("for the restored files");
+            String rollback = "plan tv --rollback-of tv --accept-loss --no-backup --stable 0s";
+            String plan = site.sh("rota " + rollback + " -o json");
+            assertThat(plan)
+                    .contains("skip names /inbx", "does not restore web:/extra")
+                    .doesNotContain("skip names /data")
+                    .doesNotContainPattern("replaces the content.*/extra");
+            String apply = "apply --wait " + Json.text(Json.parse(plan), "id");
+
+            site.sh("docker stop -t 0 downloader");
+            assertThat(site.refused(FIRST, "rota " + apply)).contains("STALE", "mounts");
+            assertThat(site.rota(rollback + " --dry-run", DONE)).contains("stopped container downloader");
+            site.sh("docker start downloader; docker run -d --name late -v $disk/tv/new:/data $registry/tv:1.0");
+            assertThat(site.refused(FIRST, "rota " + apply)).contains("STALE", "mounts");
+            site.sh("docker stop late");
+            assertThat(site.rota(apply, HELD)).contains("for the restored files");
+            site.sh("rm $disk/filler; docker start late");
+            assertThat(site.retry("tv", HELD)).contains("late can now write to web:/tv");
             assertThat(site.sh("state")).startsWith("2.0 2");
 
-            site.sh("rm $disk/filler; docker run -d --name late -v $disk/tv/new:/data $registry/tv:1.0");
-            assertThat(site.retry("tv", DONE)).contains("web:/tv was not restored");
+            site.sh("docker rm -f late");
+            site.retry("tv", DONE);
+            // --no-backup has given up the downloader's files in /cache.
+            site.sh("docker rm -f downloader; sed -i /cache/d /srv/written/container");
             assertRestored(site);
-            assertThat(site.sh("cat $disk/{data/notes,consume,tv}/a | xargs")).isEqualTo("new new new");
+            assertThat(site.sh("cat $disk/{data/notes,consume,downloads}/a | xargs"))
+                    .isEqualTo("new new new");
         }
     }
 

@@ -89,7 +89,7 @@ public final class PlanSummary {
                 && OperationKind.of(plan.getOperation()).equals(Optional.of(OperationKind.UPGRADE))
                 && plan.getRollbackOf().isEmpty();
         String ofFullStop = composeService
-                ? "restore the backup and the old image; what the new release has written is lost"
+                ? "restore the backup and the old image"
                 : "hold for an operator: a full stop is never rolled back automatically";
         String then = onlyFullStop && policy.getThen().startsWith("rollback")
                 ? ofFullStop

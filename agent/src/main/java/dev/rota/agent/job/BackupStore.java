@@ -4,7 +4,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
+import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.BackupVerifier;
+import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
@@ -16,6 +18,7 @@ import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupInventory;
 import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.Mount;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -29,6 +32,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,6 +50,7 @@ public final class BackupStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupStore.class);
     private static final String RECORD = ".made-";
+    private static final String MOUNTS = "mounts.txt";
     private static final int MAX_LISTED = 200;
     private static final int MAX_INVENTORY = 2000;
     private static final int MAX_PROBLEMS = 20;
@@ -81,23 +86,44 @@ public final class BackupStore {
     }
 
     /** The node's archives, found as a restore finds them. One that an operator has copied back needs no record. */
-    public static BackupInventory inventory(DataLayout places, String node) {
+    public static BackupInventory inventory(DataLayout places, String node, List<Mount> current) {
+        List<Mount.Builder> mounts = current.stream().map(Mount::toBuilder).toList();
         List<String> archives = new ArrayList<>();
         try (DirectoryStream<Path> hops = Files.newDirectoryStream(places.backups(), Files::isDirectory)) {
             for (Path hop : hops) {
-                BackupVerifier.archives(hop.resolve(node)).keySet().stream()
+                List<String> digests = BackupVerifier.archives(hop.resolve(node)).keySet().stream()
                         .filter(sha256 -> sha256.matches("[0-9a-f]{64}"))
-                        .forEach(sha256 -> archives.add(hop.getFileName() + "/" + sha256));
+                        .toList();
+                digests.forEach(sha256 -> archives.add(hop.getFileName() + "/" + sha256));
+                DurableFiles.readText(hop.resolve(node).resolve(MOUNTS))
+                        .ifPresent(saved -> mounts.stream()
+                                .filter(mount -> saved.lines()
+                                        .noneMatch(line ->
+                                                line.startsWith(mount.getName().replaceFirst(":", "|") + "|")))
+                                .forEach(mount -> mount.addAllMissingFrom(digests)));
             }
         } catch (IOException | DirectoryIteratorException e) {
             return BackupInventory.newBuilder()
+                    .addAllMounts(current)
                     .setComplete(Files.notExists(places.backups()))
                     .build();
         }
         return BackupInventory.newBuilder()
                 .addAllArchives(archives.stream().limit(MAX_INVENTORY).toList())
+                .addAllMounts(mounts.stream().map(Mount.Builder::build).toList())
                 .setComplete(archives.size() <= MAX_INVENTORY)
                 .build();
+    }
+
+    /** Copies the list of a Compose backup's mounts beside its archive, which a survey has no time to read. */
+    static void recordMounts(StepContext context, Path backup) throws IOException {
+        if (new RestoreLayout(context).movesMounts() && Files.isDirectory(backup)) {
+            Optional<byte[]> list =
+                    DurableFiles.read(Path.of(context.values().text("${state.dir}"), "compose", "volumes", MOUNTS));
+            if (list.isPresent()) {
+                DurableFiles.write(backup.resolve(MOUNTS), list.get());
+            }
+        }
     }
 
     /** Lists the recorded backups, newest first. Checks the files without reading their content. */

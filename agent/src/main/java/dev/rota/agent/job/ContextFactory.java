@@ -209,6 +209,9 @@ public record ContextFactory(
             values.putIfAbsent(Values.ARTIFACT_SHA256, "");
         }
         values.put(Values.BACKUP_DIR, backup(order).toString());
+        if (order.hasSparedMounts()) {
+            values.put(StepContext.SPARED_MOUNTS, "|" + order.getSparedMounts() + "|");
+        }
         if (keepsReplaced(order)) {
             values.put(
                     Values.REPLACED_DIR,

@@ -372,6 +372,9 @@ public final class JobManager implements AutoCloseable {
                 return new JobState.Finished(unwritten.get(), end.ledger());
             }
         }
+        if (id.phase() == Phase.BACKUP) {
+            BackupStore.recordMounts(context, contexts.backup(order));
+        }
         moduleSteps.done(order, id.phase(), end.ledger().facts());
         Map<String, String> kept = backups.done(
                 order, id.phase(), end.ledger().facts(), contexts.clock().instant());

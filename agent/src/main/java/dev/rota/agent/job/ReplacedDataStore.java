@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,7 @@ final class ReplacedDataStore {
             notes.addAll(notes(directory(origin)));
             kept.addAll(measured(origin, List.of()));
             write(origin, kept);
+            notes.addAll(users(kept));
         } catch (IOException e) {
             notes.add("cannot record what is kept in " + directory(origin) + ": " + e.getMessage());
         }
@@ -101,19 +103,27 @@ final class ReplacedDataStore {
         return all;
     }
 
-    /** Deletes what has expired. Data without a readable record stays. */
+    /** Deletes what has expired and is no longer written to. Data without a readable record stays. */
     void prune(Instant now) {
         for (BackupList record : records(new ArrayList<>())) {
             Backup origin = record.getBackups(0);
             if (origin.getKeepUntil().getSeconds() < now.getEpochSecond()) {
-                remove(origin);
+                remove(origin, now);
             }
         }
     }
 
-    private void remove(Backup origin) {
+    private void remove(Backup origin, Instant now) {
         Path directory = directory(origin);
         try {
+            for (Path location : locations(directory)) {
+                if (writtenRecently(location, now)) {
+                    LOG.warn(
+                            "{} has expired, but stays because a program has written to it since the restore",
+                            location);
+                    return;
+                }
+            }
             for (Path location : locations(directory)) {
                 FileTrees.delete(location);
             }
@@ -126,6 +136,48 @@ final class ReplacedDataStore {
         } catch (IOException e) {
             LOG.warn("{} cannot be removed: {}", directory, e.toString());
         }
+    }
+
+    /** A program can set any modification time, so the change time counts too, and a modification in the future does not. */
+    private static boolean writtenRecently(Path location, Instant now) throws IOException {
+        Instant since = now.minus(ReplacedFacts.RETENTION);
+        boolean[] found = {false};
+        FileTrees.visit(location, (path, attributes) -> {
+            Instant modified = attributes.lastModifiedTime().toInstant();
+            Instant changed = ((FileTime) Files.getAttribute(path, "unix:ctime", NOFOLLOW_LINKS)).toInstant();
+            found[0] = changed.isAfter(since) || (modified.isAfter(since) && modified.isBefore(now));
+            return !found[0];
+        });
+        return found[0];
+    }
+
+    /** A note for each process that has its working directory or an open file in the replaced data. */
+    private static List<String> users(List<Backup> kept) {
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> openPaths(process.pid()).stream()
+                        .filter(path -> kept.stream().anyMatch(data -> path.startsWith(data.getPath())))
+                        .limit(1)
+                        .map(path -> "process " + process.pid()
+                                + process.info()
+                                        .command()
+                                        .map(name -> " (" + name + ")")
+                                        .orElse("") + " still uses " + path
+                                + "; restart it, and copy back what it has written there"))
+                .toList();
+    }
+
+    private static List<Path> openPaths(long pid) {
+        Path process = Path.of("/proc", Long.toString(pid));
+        List<Path> paths = new ArrayList<>();
+        try {
+            paths.add(Files.readSymbolicLink(process.resolve("cwd")));
+            for (Path descriptor : entries(process.resolve("fd"))) {
+                paths.add(Files.readSymbolicLink(descriptor));
+            }
+        } catch (IOException gone) {
+            // The process belongs to another user, or has just ended or closed a file.
+        }
+        return paths;
     }
 
     private List<Backup> measured(Backup origin, List<Backup> known) throws IOException, InterruptedException {

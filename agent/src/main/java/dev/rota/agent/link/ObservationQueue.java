@@ -200,14 +200,14 @@ final class ObservationQueue {
             b.setSurveyKnown(survey.error().isEmpty())
                     .setSurveyError(survey.error())
                     .putAllFacts(survey.facts())
-                    .addAllWarnings(survey.warnings());
+                    .addAllWarnings(survey.warnings())
+                    .setBackups(BackupStore.inventory(contexts.places(), contexts.node(), survey.mounts()));
         }
         if (rollback.isPresent()) {
             RollbackSurvey found = rollback.get().get();
             b.setRollbackObstacle(found.obstacle())
                     .addAllRollbackVersions(found.versions())
-                    .setInstalledVersion(found.installed())
-                    .setBackups(BackupStore.inventory(contexts.places(), contexts.node()));
+                    .setInstalledVersion(found.installed());
         }
         // Without any discovery the queries ran with defaults, and their failure is only a consequence.
         if (undiscovered.isPresent() && contexts.parameters().discovered().isEmpty()) {

@@ -87,6 +87,34 @@ class ReplacedDataTest {
     }
 
     @Test
+    void aLaterWritePostponesTheExpiry() throws IOException {
+        run(restore(KEEPS_ELSEWHERE + "touch -d '10 days' $aside/orders; touch -d '5 years' $aside/misdated"));
+        cleanUpAfter(23);
+        assertThat(dir.resolve(".rota-replaced-r1-n1/orders")).hasContent("paid");
+        cleanUpAfter(25);
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void processesThatStillUseTheDataAreNamed() throws IOException {
+        Process inside = new ProcessBuilder("cat")
+                .directory(Files.createDirectory(dir.resolve("inbox")).toFile())
+                .start();
+        Process writer = new ProcessBuilder("cat")
+                .redirectOutput(dir.resolve("orders").toFile())
+                .start();
+        try {
+            StepResult result = run(restore(KEEPS_ELSEWHERE + "mv inbox $aside"));
+            assertThat(ReplacedFacts.of(result.getFactsMap()).notes())
+                    .map(note -> Long.parseLong(note.split(" ", 3)[1]))
+                    .containsExactlyInAnyOrder(inside.pid(), writer.pid());
+        } finally {
+            inside.destroy();
+            writer.destroy();
+        }
+    }
+
+    @Test
     void expiryFollowsNoOtherLinkAndSparesWhatWasMovedAway() throws IOException {
         run(restore(KEEPS_ELSEWHERE + "mv \"$aside\" rescued; ln -s \"$PWD/rescued\" \"$1/other\""));
 
@@ -132,14 +160,16 @@ class ReplacedDataTest {
         StepResult made = run(step("backup"));
         String sha256 = made.getFactsOrThrow("backup.sha256");
         DataLayout places = new DataLayout(dir.resolve("data"));
-        assertThat(BackupStore.inventory(places, "n1").getArchivesList()).containsExactly("r1/" + sha256);
+        assertThat(BackupStore.inventory(places, "n1", List.of()).getArchivesList())
+                .containsExactly("r1/" + sha256);
         assertThat(run(step("check").setVerifyOnly(true).putLaterBackups("r1", sha256))
                         .getOutcome())
                 .isEqualTo(StepOutcome.STEP_OUTCOME_DONE);
 
         Files.delete(Path.of(made.getFactsOrThrow("backup.path")));
 
-        assertThat(BackupStore.inventory(places, "n1").getArchivesList()).isEmpty();
+        assertThat(BackupStore.inventory(places, "n1", List.of()).getArchivesList())
+                .isEmpty();
         assertThat(run(step("check").setVerifyOnly(true).putLaterBackups("r1", sha256))
                         .getCode())
                 .isEqualTo("BACKUP_MISSING");

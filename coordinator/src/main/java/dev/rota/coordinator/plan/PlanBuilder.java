@@ -4,6 +4,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -14,6 +15,7 @@ import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.domain.plan.Turns;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,6 +36,7 @@ public final class PlanBuilder {
     private Optional<MetricPolicy> metrics = Optional.empty();
     private Optional<Topology> topology = Optional.empty();
     private List<Neighbour> neighbours = List.of();
+    private Map<String, NodeObservation> view = Map.of();
     private Evidence evidence = Evidence.none();
     private final SortedMap<String, String> basis = new TreeMap<>();
 
@@ -61,6 +64,7 @@ public final class PlanBuilder {
         RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
         PlanBuilder builder = new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
         builder.absent = in.absent();
+        builder.view = in.observations();
         builder.topology(in.topology());
         builder.basis.putAll(PlanBasis.unanswering(in.unanswering()));
         builder.metrics = in.monitoring().metrics();
@@ -109,7 +113,7 @@ public final class PlanBuilder {
 
     /** Builds the plan with an empty id. */
     public Plan build(Operation operation, List<PlannedHop> hops, List<Plan.Batch> batches) {
-        return new Plan(
+        Plan plan = new Plan(
                 "",
                 operation,
                 cluster,
@@ -129,5 +133,6 @@ public final class PlanBuilder {
                 basis,
                 now,
                 by);
+        return new PlannedMounts(plan, view).recorded(recipe);
     }
 }

@@ -33,6 +33,8 @@ public record StepContext(
         long keepBytes,
         long diskFloorBytes,
         Clock clock) {
+    /** The value that lists the Compose mounts which the plan does not restore. */
+    public static final String SPARED_MOUNTS = "mounts.spared";
 
     /** The command line of an expanded run action: the recipe's environment, then the action's own. */
     public CommandLine commandLine(Work.Run run) {
@@ -47,6 +49,7 @@ public record StepContext(
         recipe.environment().forEach((name, value) -> environment.put(name, values.text(value)));
         replaced().ifPresent(directory -> environment.put("ROTA_REPLACED_DIR", directory.toString()));
         if (isComposeService()) {
+            environment.put("ROTA_SPARED_MOUNTS", values.asMap().getOrDefault(SPARED_MOUNTS, ""));
             environment.put("ROTA_IMAGE_NAMED", values.asMap().getOrDefault(ImageNames.NAMED, ""));
             environment.put("ROTA_IMAGE_RETURNS", values.asMap().getOrDefault(ImageNames.RETURNS, ""));
         }

@@ -7,6 +7,7 @@ import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
+import dev.rota.wire.agent.v1.Mount;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.concurrent.FutureTask;
  *
  * @param error why the recipe's query failed; empty when it succeeded
  */
-public record Survey(SortedMap<String, String> facts, List<String> warnings, String error) {
+public record Survey(SortedMap<String, String> facts, List<String> warnings, List<Mount> mounts, String error) {
     /** The fact whose value says why the recipe cannot manage this installation. */
     public static final String UNSUPPORTED = "unsupported_installation";
 
@@ -30,6 +31,7 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
     private static final Duration LIMIT = Duration.ofSeconds(18);
 
     private static final String WARNING = "warning";
+    private static final String MOUNT = "rota_mount";
     private static final int MAX_FACTS = 64;
     private static final int MAX_FACT = 255;
     private static final int MAX_WARNINGS = 20;
@@ -38,10 +40,18 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
     public static Survey of(StepContext context) throws InterruptedException {
         SortedMap<String, String> facts = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
+        List<Mount> mounts = new ArrayList<>();
         String error = "";
         try {
             for (Map.Entry<String, String> pair : query(context)) {
-                if (!pair.getKey().equals(WARNING) && facts.size() < MAX_FACTS) {
+                String[] fields = pair.getValue().split("\\|", -1);
+                if (pair.getKey().equals(MOUNT) && fields.length == 3) {
+                    mounts.add(Mount.newBuilder()
+                            .setName(fields[0])
+                            .setSize(fields[1])
+                            .setShared(!fields[2].isEmpty())
+                            .build());
+                } else if (!pair.getKey().equals(WARNING) && facts.size() < MAX_FACTS) {
                     facts.put(
                             ProductObserver.cut(pair.getKey(), MAX_FACT),
                             ProductObserver.cut(pair.getValue(), MAX_FACT));
@@ -58,7 +68,7 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
             omitted.clear();
             warnings.add(summary);
         }
-        return new Survey(facts, warnings, error);
+        return new Survey(facts, warnings, mounts, error);
     }
 
     private static List<Map.Entry<String, String>> query(StepContext context)

@@ -92,7 +92,16 @@ public final class ObservationCodec {
                 Version.tryParse(o.getInstalledVersion()),
                 Optional.of(o.getBackups())
                         .filter(b -> o.hasBackups())
-                        .map(b -> new BackupInventory(Set.copyOf(b.getArchivesList()), b.getComplete())),
+                        .map(b -> new BackupInventory(
+                                Set.copyOf(b.getArchivesList()),
+                                b.getComplete(),
+                                b.getMountsList().stream()
+                                        .map(m -> new BackupInventory.Mount(
+                                                m.getName(),
+                                                m.getSize(),
+                                                m.getShared(),
+                                                Set.copyOf(m.getMissingFromList())))
+                                        .toList())),
                 Version.tryParse(o.getDataVersion())));
     }
 

@@ -541,7 +541,10 @@ public final class RollbackPlanner {
         boolean few = serving < 2 || in.cluster().nodes().size() < 2;
         looked.add(new Reason(
                 Code.NOT_CLUSTERED,
-                serving + " of " + in.cluster().nodes().size() + " nodes serve; a soft rollback needs at least 2",
+                (in.cluster().nodes().size() < 2
+                                ? "there is only one node"
+                                : serving + " of " + in.cluster().nodes().size() + " nodes serve")
+                        + "; a soft rollback needs at least 2",
                 few));
         if (few) {
             return new Decided(Mode.FULL_STOP, looked);

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
@@ -37,6 +38,7 @@ final class RollbackStepRequests {
         rollout.hop().rollbackOf().ifPresent(source -> complete(order, rollout, source, step, data));
         String node = step.key().node();
         order.setDiscardReplaced(rollout.restores(node) == RestorePolicy.DISCARD);
+        PlannedMounts.spared(rollout.plan(), node).ifPresent(order::setSparedMounts);
         if (phase == Phase.CHECK && !step.undo()) {
             order.setVerifyOnly(rollout.lane(node).stream().anyMatch(PlannedStep::isBackupCheck));
             rollout.backupOf(node)

@@ -19,6 +19,7 @@ import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
@@ -251,6 +252,7 @@ final class PlanStaleness {
         return nodes(plan, awaited, survey.report().nodes(), applied)
                 .or(() -> changed(plan, modules))
                 .or(() -> deletedBackup(plan, survey.report().nodes()))
+                .or(() -> changed(plan, new PlannedMounts(plan, survey.report().nodes()).basis()))
                 .or(() -> new ClusterSurvey(awaited, survey.report().nodes()).changeSince(plan));
     }
 

@@ -17,6 +17,8 @@ import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.inventory.BackupInventory;
+import dev.rota.coordinator.domain.inventory.BackupInventory.Mount;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
@@ -26,6 +28,7 @@ import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
@@ -96,6 +99,38 @@ class LocalRollbackTest {
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
         assertThat(lanes(plan)).contains("n1 install restore start verify undrain");
         assertThat(plan.sharedBackupNode(plan.hops().get(0))).contains("n1");
+    }
+
+    @Test
+    void thePlanRecordsWhichMountsItSpares() {
+        Drive d = upgraded(ADD, TIGHTEN);
+        String archive = Objects.requireNonNull(rollback(d)
+                        .hops()
+                        .get(0)
+                        .rollbackOf()
+                        .orElseThrow()
+                        .restored()
+                        .get("n1"))
+                .sha256();
+        List<Mount> mounts = List.of(
+                new Mount("web:/data", "1 MB", false, Set.of("older")),
+                new Mount("web:/downloads", "", true, Set.of()),
+                new Mount("web:/extra", "", false, Set.of(archive)));
+        Survey survey = new Survey(
+                FACTS,
+                List.of(),
+                "",
+                "",
+                KEPT.rollbackVersions(),
+                Optional.empty(),
+                Optional.of(new BackupInventory(Set.of(), false, mounts)),
+                Optional.empty());
+        Plan plan = ((PlanResult.Planned) rollback(d, observed(d).surveyed(survey))).plan();
+
+        assertThat(PlannedMounts.spared(plan, "n1")).contains("web:/downloads|web:/extra");
+        assertThat(PlannedMounts.spared(plan, "n2")).isEmpty();
+        assertThat(PlannedMounts.spared(withSql(ADD).surveyed(survey).plan(), "n2"))
+                .contains("web:/downloads");
     }
 
     @Test

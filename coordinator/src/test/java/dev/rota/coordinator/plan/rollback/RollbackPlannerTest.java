@@ -118,6 +118,18 @@ class RollbackPlannerTest {
         return Story.of(RollbackPlannerTest::restores, s -> s.mode(Mode.FULL_STOP));
     }
 
+    @Test
+    void aSingleNodeIsNotSaidToServe() {
+        Story story = new Story(
+                Situation.of("shop", "23.01", "23.04", "n1"),
+                Situation.of("shop", "23.04", "23.01", "n1").catalogue("23.04"));
+        Plan plan = story.plan(story.past(Set.of(Phase.INSTALL, Phase.START), List.of("n1")));
+        assertThat(plan.hops().get(0).reasons())
+                .last()
+                .satisfies(reason ->
+                        assertThat(reason.sentence()).contains("one node").doesNotContain("serve"));
+    }
+
     private static List<String> lines(Plan plan) {
         List<String> lines = new ArrayList<>();
         for (Plan.Batch batch : plan.batches()) {

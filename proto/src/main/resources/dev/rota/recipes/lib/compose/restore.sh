@@ -1,7 +1,8 @@
 # shellcheck shell=sh disable=SC2154,SC2034 # project.sh comes first, and replace.sh reads the variables
 # Which mounts a rollback restores, and how.
 #   ROTA_COMPOSE_RESTORE_SHARED   paths in containers whose mounts are restored although other containers can write to them
-# $state/shared lists the mounts that were found to be shared since the rollout's check, so one stays spared while its writer restarts.
+#   ROTA_SPARED_MOUNTS            |SERVICE:PATH|...| for the mounts that the plan does not restore; it restores all others
+# Without the latter, $state/shared lists the mounts that were found to be shared since the rollout's check.
 
 # inspect_existing KIND FORMAT: for the names on standard input. Other projects remove theirs at any time.
 inspect_existing() (
@@ -9,9 +10,9 @@ inspect_existing() (
   if [ -z "$problems" ] || printf '%s\n' "$problems" | grep . | grep -qiv 'no such'; then fail "cannot inspect the host's ${1}s: $problems"; fi
 )
 
-# foreign_mounts SERVICES: CONTAINER|SOURCE|WRITABLE for all running containers of the host but those of these services.
+# foreign_mounts SERVICES [--all]: CONTAINER|SOURCE|WRITABLE for all running containers of the host but those of these services.
 foreign_mounts() (
-  ids=$(docker ps --quiet) || fail "the container engine does not answer"
+  ids=$(docker ps --quiet ${2:+"$2"}) || fail "the container engine does not answer"
   found=$(echo "$ids" | inspect_existing container "{{range .Mounts}}{{index . \"Name\"}}|{{.Type}}|{{index \$.Config.Labels \"$label.project\"}}/{{index \$.Config.Labels \"$label.service\"}}/{{index \$.Config.Labels \"$label.oneoff\"}}|{{\$.Name}}|{{.Source}}|{{.RW}}
 {{end}}") || exit
   for each in $1; do found=$(printf '%s\n' "$found" | grep -vF "|$project/$each/False|" || true); done
@@ -47,10 +48,27 @@ shared_remedy() {
   if [ -n "${ROTA_COMPOSE_RESTORE_SHARED+set}" ]; then echo "add $1 to the parameter restore_shared"; else echo "stop that container"; fi
 }
 
-# rollback_warnings CONFIGURATION MOUNTS SAVED
-rollback_warnings() (
-  skipped=$(skipped_paths "$2") && foreign=$(foreign_mounts "$(companions "$1")") || exit
-  shared=$(shared_mounts "$3" "$skipped" "$foreign") list='' spared=''
+# is_spared SERVICE PATH
+is_spared() {
+  case ${ROTA_SPARED_MOUNTS:-} in
+    *"|$1:$2|"*) ! among "$2" "${ROTA_COMPOSE_RESTORE_SHARED:-}" ;;
+    *) [ -n "$(outside_writer "$1" "$2")" ] ;;
+  esac
+}
+
+# Restoring only some of the planned mounts would start the old release on a mixture of old and new data.
+require_planned_mounts() {
+  printf '%s\n' "$shared" | while IFS='|' read -r owner path writer; do
+    case $ROTA_SPARED_MOUNTS in *"|$owner:$path|"*) continue ;; esac
+    [ -z "$owner" ] || ! is_spared "$owner" "$path" ||
+      fail "the container $writer can now write to $owner:$path, which the plan restores in a rollback. Stop that container to have its files there replaced too, or plan again"
+  done
+}
+
+# survey_mounts CONFIGURATION MOUNTS SAVED: prints warnings, and rota_mount=SERVICE:PATH|SIZE|WRITER for each saved mount.
+survey_mounts() (
+  skipped=$(skipped_paths "$2") && own=$(companions "$1") && foreign=$(foreign_mounts "$own") && existing=$(foreign_mounts "$own" --all) || exit
+  shared=$(shared_mounts "$3" "$skipped" "$foreign") possible=$(shared_mounts "$3" "$skipped" "$existing")
   # A size that takes longer is left out.
   # shellcheck disable=SC2016 # for the inner shell
   sizes=$(printf '%s\n' "$3" | cut -d '|' -f 3 | xargs -r -d '\n' -n 1 -P 16 timeout 2 sh -c \
@@ -59,19 +77,18 @@ $0
 END' "$skipped" 2>/dev/null || true)
   while IFS='|' read -r owner path source _; do
     [ -n "$owner" ] || continue
-    mount=$owner:$path$(printf '%s\n' "$sizes" | awk -F '\t' -v source="$source" '$2 == source { sub(/[A-Z]?$/, " &B", $1); print " (" $1 ")" }')
+    size=$(printf '%s\n' "$sizes" | awk -F '\t' -v source="$source" '$2 == source { sub(/[A-Z]?$/, " &B", $1); print $1 }')
     writer=$(outside_writer "$owner" "$path")
-    if [ -z "$writer" ]; then list=${list:+$list, }$mount && continue; fi
-    spared=yes
-    echo "warning=a rollback does not restore $mount, because the container $writer can write to it. If it holds the service's own data, the old release may fail on what the new one leaves there: $(shared_remedy "$path"). Otherwise add it to skip"
+    printf '%s\n' "rota_mount=$owner:$path|$size|$writer"
+    if [ -z "$writer" ]; then
+      stopped=$(shared=$possible outside_writer "$owner" "$path")
+      [ -z "$stopped" ] || echo "warning=a rollback also replaces what the stopped container $stopped has written to $owner:$path; to prevent that, add $path to skip"
+      continue
+    fi
+    echo "warning=a rollback does not restore $owner:$path${size:+ ($size)}, because the container $writer can write to it. If it holds the service's own data, the old release may fail on what the new one leaves there: $(shared_remedy "$path"). Otherwise add it to skip"
   done <<END
 $3
 END
-  if [ -z "$list" ] && [ -n "$spared" ]; then
-    echo "warning=a rollback restores none of the service's mounts"
-  elif [ -n "$list" ] && [ -n "${ROTA_COMPOSE_WITH:-}" ]; then
-    echo "warning=a rollback replaces the content of $list"
-  fi
 )
 
 # look_at_mounts: updates $state/volumes and $state/shared, and sets $current, $shared and the lists for replace.sh.
@@ -82,8 +99,13 @@ look_at_mounts() {
   current=$(cat "$state/volumes/mounts.txt")
   replace_skipped=$(cat "$state/volumes/.rota-skip" 2>/dev/null || true)
   foreign=$(foreign_mounts "$(companions "$all")")
-  shared=$({ cat "$state/shared" 2>/dev/null || true; shared_mounts "$current" "$replace_skipped" "$foreign"; } | sort -u)
-  printf '%s\n' "$shared" | store "$state/shared"
+  shared=$(shared_mounts "$current" "$replace_skipped" "$foreign")
+  if [ -n "${ROTA_SPARED_MOUNTS:-}" ]; then
+    require_planned_mounts
+  else
+    shared=$({ cat "$state/shared" 2>/dev/null || true; printf '%s\n' "$shared"; } | sort -u)
+    printf '%s\n' "$shared" | store "$state/shared"
+  fi
   replace_pinned=$(printf '%s\n' "$foreign" | cut -d '|' -f 2)
   replace_exposed=$replace_skipped$newline$(printf '%s\n' "$current" | cut -d '|' -f 3)
 }
@@ -98,7 +120,7 @@ restore_targets() {
   printf '%s\n' "$current" | while IFS='|' read -r owner path source _; do
     [ -n "$owner" ] || continue
     name=$(entry_name "$owner" "$path")
-    if [ -n "$(outside_writer "$owner" "$path")" ]; then printf 'omit=%s\n' "$name" && continue; fi
+    if is_spared "$owner" "$path"; then printf 'omit=%s\n' "$name" && continue; fi
     printf '%s\n' "$replace_skipped" | while IFS= read -r inner; do
       case $inner in "$source"/*) printf 'omit=%s\n' "$name${inner#"$source"}" ;; esac
     done
@@ -143,10 +165,12 @@ replace_mounts() {
     saved=$1/$(entry_name "$owner" "$path") writer=$(outside_writer "$owner" "$path")
     if [ -n "$writer" ]; then
       restore_note "$owner:$path was not restored, because the container $writer can write to it; it still has what the new release wrote"
-    elif cut -d '|' -f 1,2 "$1/mounts.txt" | grep -qxF -- "$owner|$path"; then
-      replace_path "$saved" "$source"
-    else
+    elif ! cut -d '|' -f 1,2 "$1/mounts.txt" | grep -qxF -- "$owner|$path"; then
       restore_note "$owner:$path was not restored, because it is not in the backup"
+    elif is_spared "$owner" "$path"; then
+      restore_note "$owner:$path was not restored, as planned; it still has what the new release wrote"
+    else
+      replace_path "$saved" "$source"
     fi
   done
 }

@@ -89,7 +89,8 @@ warnings() {
   [ -n "${ROTA_COMPOSE_WITH:-}$1" ] || return 0
   mounted=$(data_mounts "$all")
   saved=$(saved_mounts "$mounted")
-  [ -z "$1" ] || rollback_warnings "$all" "$mounted" "$saved"
+  skip_warnings "$mounted"
+  [ -z "$1" ] || survey_mounts "$all" "$mounted" "$saved"
   [ -n "${ROTA_COMPOSE_WITH:-}" ] || return 0
   [ -n "$saved" ] || echo "warning=the service has no volume, so nothing is backed up"
   # shellcheck disable=SC2046 # ids are words
@@ -97,6 +98,15 @@ warnings() {
     if [ "$writable" = true ] && [ "$kind" != bind ] && ! printf '%s\n' "$saved" | grep -qF "|$source|"; then echo "warning=$owner:$path is not backed up"; fi
   done
 }
+
+# skip_warnings MOUNTS
+skip_warnings() (
+  set -f
+  for path in ${ROTA_COMPOSE_SKIP:-}; do
+    [ -n "$(ROTA_COMPOSE_SKIP=$path skipped_paths "$1" | existing_within '')" ] ||
+      echo "warning=skip names $path, which is not a mount of the service and does not exist in one; check its spelling"
+  done
+)
 
 # survey [restores]: reports a refusal as a fact. The argument says that the recipe's rollback restores the mounts.
 survey() {
@@ -111,7 +121,7 @@ survey() {
   code=$?
   set -e
   [ "$code" = 0 ] || printf '%s\n' "$problem" | grep -q '^error: ' || fail "$problem"
-  printf '%s\n' "$problem" | sed -n '/^warning=/p; s/^error: /unsupported_installation=/p'
+  printf '%s\n' "$problem" | sed -n '/^warning=/p; /^rota_mount=/p; s/^error: /unsupported_installation=/p'
 }
 
 # check VERSION PREVIOUS: all that an install needs, without changing a file.

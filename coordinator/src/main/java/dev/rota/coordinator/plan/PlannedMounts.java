@@ -1,0 +1,93 @@
+package dev.rota.coordinator.plan;
+
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.inventory.BackupInventory.Mount;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which Compose mounts a plan's restores replace. The plan's basis records that, and the agents keep to it. */
+public final class PlannedMounts {
+    private final Plan plan;
+    private final SortedMap<String, List<Mount>> mounts = new TreeMap<>();
+
+    public PlannedMounts(Plan plan, Map<String, NodeObservation> view) {
+        this.plan = plan;
+        view.forEach((node, seen) -> seen.survey()
+                .flatMap(Survey::backups)
+                .filter(found -> !found.mounts().isEmpty() && mayRestore(node))
+                .ifPresent(found -> mounts.put(node, found.mounts())));
+    }
+
+    /** The mounts that the plan leaves alone, separated by {@code |}; empty if it does not know the node's mounts. */
+    public static Optional<String> spared(Plan plan, String node) {
+        return Optional.ofNullable(plan.basis().get(key("spares", node)));
+    }
+
+    /** The entries that the plan's basis would get from these observations. */
+    public SortedMap<String, String> basis() {
+        SortedMap<String, String> basis = new TreeMap<>();
+        mounts.forEach((node, all) -> all.stream()
+                .collect(Collectors.partitioningBy(
+                        m -> replaces(node, m), Collectors.mapping(Mount::name, Collectors.joining("|"))))
+                .forEach((replaced, names) -> basis.put(key(replaced ? "replaces" : "spares", node), names)));
+        return basis;
+    }
+
+    /** The plan with these entries and their warnings. The agents warn of shared mounts. */
+    Plan recorded(Recipe recipe) {
+        boolean allAreData =
+                !recipe.environment().getOrDefault("ROTA_COMPOSE_WITH", "").isEmpty();
+        List<String> warnings = new ArrayList<>();
+        mounts.forEach((node, all) -> {
+            all.stream()
+                    .filter(m -> !m.shared() && !replaces(node, m))
+                    .forEach(m -> warnings.add(
+                            node + ": a rollback does not restore " + m.name() + ", because it is not in the backup"));
+            String replaced = all.stream()
+                    .filter(m -> replaces(node, m))
+                    .map(m -> m.name() + (m.size().isEmpty() ? "" : " (" + m.size() + ")"))
+                    .collect(Collectors.joining(", "));
+            if (replaced.isEmpty()) {
+                warnings.add(node + ": a rollback restores none of the service's mounts");
+            } else if (allAreData) {
+                warnings.add(node + ": a rollback replaces the content of " + replaced);
+            }
+        });
+        SortedMap<String, String> basis = basis();
+        basis.putAll(plan.basis());
+        return plan.withBasis(basis).withWarnings(warnings);
+    }
+
+    private boolean mayRestore(String node) {
+        return plan.operation() instanceof Operation.Upgrade
+                ? plan.options().selection().includes(node)
+                : archives(node).findAny().isPresent();
+    }
+
+    private boolean replaces(String node, Mount mount) {
+        return !mount.shared()
+                && (plan.operation() instanceof Operation.Upgrade
+                        || !archives(node).allMatch(mount.missingFrom()::contains));
+    }
+
+    private Stream<String> archives(String node) {
+        return plan.hops().stream()
+                .flatMap(hop -> hop.rollbackOf().stream())
+                .flatMap(source -> Stream.ofNullable(source.restored().get(node)))
+                .map(backup -> backup.sha256());
+    }
+
+    private static String key(String verb, String node) {
+        return "the mounts that a rollback " + verb + " on " + node;
+    }
+}
