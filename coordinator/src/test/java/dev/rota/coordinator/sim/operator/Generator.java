@@ -132,6 +132,7 @@ final class Generator {
         line("rota windows add night");
         line("policy on");
         line("snapshot");
+        List<Server> snapshotted = List.copyOf(shop.servers());
         for (String version : List.of(pick("2.0", "2.0", "3.0"), pick("2.0", "3.0", "3.0"))) {
             line("source " + pick("ok", "ok", "ok", "ok", "down", "forged"));
             line("source " + version);
@@ -173,7 +174,7 @@ final class Generator {
             maybe(shop.running().isEmpty() ? 100 : 20, () -> line("rota releases fetch shop " + version));
             line("heal");
             line("policy on");
-            maybe(35, this::stepBack);
+            maybe(snapshotted.containsAll(shop.servers()) ? 35 : 0, this::stepBack);
         }
     }
 
