@@ -108,9 +108,8 @@ public final class DataReconciler {
         if (fit.migrates()) {
             return !s.version().equals(release);
         }
-        boolean unreadable = !fit.sharesData()
-                && s.version().compareTo(release) > 0
-                && !fit.recipe().downgradeAllowed(release, s.version());
+        // The newer release may have started unseen.
+boolean unreadable = !fit.recipe().downgradeAllowed(release, left) && !(fit.sharesData() && fit.mixes(release, left));
         return release.compareTo(left) < 0
                 && (unreadable
                         || s.floor()

@@ -251,7 +251,8 @@ public final class Dispatcher {
         for (Effect.RunStep step : steps) {
             recent.done(rollout.id(), step.key().phase());
             if (conflict.isPresent()) {
-                endUnsent(step, RestoreCheck.refusal(rollout, conflict.get()));
+                // A step that a machine has forgotten may have changed shared data, so it must not count as refused.
+endUnsent(step, jobs.lost(rollout, step) ? lost(step) : RestoreCheck.refusal(rollout, conflict.get()));
             } else if (links.connected(step.executor())
                     && !awaitsHistory(rollout, step, unheard)
                     && !jobs.awaitsLateResult(rollout, step.key().node(), links::connected)) {
