@@ -443,6 +443,15 @@ public final class RolloutHistory {
                     fromHere(state, missed),
                     "not possible now: rollout " + past.later().get() + " ran after it");
         }
+        String cluster = state.plan().cluster();
+        if (all.inventory()
+                .cluster(cluster)
+                .filter(c -> DataRecords.of(all, cluster).contradicted(c.nodeNames()))
+                .isPresent()) {
+            return new Outlook(
+                    fromHere(state, missed).and(Reversibility.WITH_RESTORE),
+                    "unknown, because the data may have changed without Rota; see 'rota doctor " + cluster + "'");
+        }
         if (past.halfChangedBy().isPresent()) {
             return Outlook.impossible("not possible: it started with data that "
                     + past.halfChangedBy().get() + " had left partly changed");

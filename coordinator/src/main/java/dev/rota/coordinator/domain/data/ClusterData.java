@@ -75,6 +75,12 @@ public record ClusterData(
                 .orElse(source.hopId());
     }
 
+    /** Whether an observation has made the data of one of these nodes unknown. */
+    public boolean contradicted(List<String> members) {
+        return Stream.concat(shared.stream(), members.stream().flatMap(n -> node(n).stream()))
+                .anyMatch(s -> s.contradiction().isPresent());
+    }
+
     /** The finalize phase that has not completed yet. */
     public Optional<Finalize> pendingFinalize() {
         return finalization.filter(f -> !f.done());

@@ -10,7 +10,7 @@ public record Contradiction(Kind kind, String evidence) {
     public enum Kind {
         /** A node has another release than Rota left there. */
         RELEASE,
-        /** A machine has gone back in time. */
+        /** A machine was reverted to a snapshot. */
         MACHINE,
         /** The journal lacks steps that an agent has run. */
         JOURNAL

@@ -109,7 +109,8 @@ public final class DataReconciler {
             return !s.version().equals(release);
         }
         // The newer release may have started unseen.
-boolean unreadable = !fit.recipe().downgradeAllowed(release, left) && !(fit.sharesData() && fit.mixes(release, left));
+        boolean unreadable =
+                !fit.recipe().downgradeAllowed(release, left) && !(fit.sharesData() && fit.mixes(release, left));
         return release.compareTo(left) < 0
                 && (unreadable
                         || s.floor()

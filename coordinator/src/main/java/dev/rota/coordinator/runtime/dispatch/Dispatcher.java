@@ -252,7 +252,7 @@ public final class Dispatcher {
             recent.done(rollout.id(), step.key().phase());
             if (conflict.isPresent()) {
                 // A step that a machine has forgotten may have changed shared data, so it must not count as refused.
-endUnsent(step, jobs.lost(rollout, step) ? lost(step) : RestoreCheck.refusal(rollout, conflict.get()));
+                endUnsent(step, jobs.lost(rollout, step) ? lost(step) : RestoreCheck.refusal(rollout, conflict.get()));
             } else if (links.connected(step.executor())
                     && !awaitsHistory(rollout, step, unheard)
                     && !jobs.awaitsLateResult(rollout, step.key().node(), links::connected)) {

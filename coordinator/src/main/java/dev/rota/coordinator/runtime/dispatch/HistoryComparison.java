@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the steps that an agent remembers with the journal. Either may have gone back in time. */
+/** Compares the steps that an agent remembers with the journal. Either may have been reverted to an earlier copy. */
 public final class HistoryComparison {
     private static final Set<Phase> CHANGES =
             EnumSet.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.CONTRACT, Phase.FINALIZE);
@@ -53,7 +53,7 @@ public final class HistoryComparison {
                 .ifPresent(step -> record.contradict(
                         node,
                         position + " lacks " + step,
-                        new Contradiction(Contradiction.Kind.MACHINE, wentBack(node, step)),
+                        new Contradiction(Contradiction.Kind.MACHINE, revertedBefore(node, step)),
                         List.of(node)));
 
         List<StepKey> lost = history.getStepsList().stream()
@@ -87,8 +87,8 @@ public final class HistoryComparison {
         }
     }
 
-    static String wentBack(String node, StepKey forgotten) {
-        return "the machine of " + node + " has gone back to a time before its step " + forgotten;
+    static String revertedBefore(String node, StepKey forgotten) {
+        return "the machine of " + node + " was reverted to a time before its step " + forgotten;
     }
 
     /** The agent's last step since that time, if its disk is from before that step. An emptied job directory is no such proof. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Detects that the agents have run steps which an active rollout does not know, as happens when the journal is restored from a backup,
- * or that a machine has gone back to a time before its steps. Such a rollout describes a cluster that has changed since. It may start no more steps, and can only be aborted.
+ * or that a machine was reverted to a time before its steps. Such a rollout describes a cluster that has changed since. It may start no more steps, and can only be aborted.
  */
 public final class RestoreCheck {
     static final String CODE = StepCode.STEP_CONFLICT.name();
@@ -87,7 +87,7 @@ public final class RestoreCheck {
             Optional<StepKey> forgotten =
                     new HistoryComparison(node, nodes.apply(node), List.of(rollout)).forgotten(Instant.MIN);
             if (forgotten.isPresent()) {
-                return Optional.of(HistoryComparison.wentBack(node, forgotten.get()));
+                return Optional.of(HistoryComparison.revertedBefore(node, forgotten.get()));
             }
         }
         return Optional.empty();
@@ -133,10 +133,8 @@ public final class RestoreCheck {
     private static String message(RolloutState rollout, String evidence) {
         boolean machine = evidence.startsWith("the machine");
         return evidence
-                + (machine
-                        ? ". It was probably returned to a snapshot"
-                        : ". The coordinator was probably restored from a backup")
-                + ", so this rollout starts no more steps. To " + (machine ? "go on" : "finish the restore")
+                + (machine ? "" : ". The coordinator was probably restored from a backup")
+                + ", so this rollout starts no more steps. To " + (machine ? "continue" : "finish the restore")
                 + ", run 'rota rollouts abort " + rollout.id() + "', check the nodes with 'rota doctor "
                 + rollout.plan().cluster() + "' and make a new plan";
     }

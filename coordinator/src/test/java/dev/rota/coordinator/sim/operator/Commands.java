@@ -101,7 +101,7 @@ final class Commands {
         if (!text.isEmpty()) {
             world.trace(() -> "> " + text);
         }
-        if (!world.wasChangedOutside() && (text.contains(QUESTION) || text.contains("has gone back"))) {
+        if (!world.wasChangedOutside() && (text.contains(QUESTION) || text.contains("was reverted to a time"))) {
             throw new Breach("Rota asks about data that nothing has disturbed", text);
         }
         return output;

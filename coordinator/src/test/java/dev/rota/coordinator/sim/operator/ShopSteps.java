@@ -135,7 +135,7 @@ final class ShopSteps {
         doubtMigrations(key.rolloutId());
         order.map(Step::new).ifPresent(step -> {
             shop.stop(step.server);
-step.server.store.migratedIn = "";
+            step.server.store.migratedIn = "";
             step.migrate();
         });
         return order.isPresent();
