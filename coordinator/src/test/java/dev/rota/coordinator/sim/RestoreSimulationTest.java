@@ -120,7 +120,8 @@ class RestoreSimulationTest {
     @Test
     void aRollbackOnAnOutdatedJournalIsNoticed() {
         World world = calm(SOFT.with(0, FailurePolicy.Then.ROLLBACK_NODE), Plant.HISTORY_NOT_REPORTED);
-        assertThatThrownBy(() -> simulate(world, w -> restoreInMidTurn(w)))
+        // From an earlier copy, the releases of the nodes would already hold the rollout.
+        assertThatThrownBy(() -> simulate(world, w -> restoreInMidTurn(w, "n3", Phase.START)))
                 .hasMessageStartingWith(ExecutionAudit.OUTDATED);
     }
 
@@ -177,12 +178,21 @@ class RestoreSimulationTest {
     }
 
     private static RolloutState restoreInMidTurn(World world) {
-        until(world, () -> installs(world, "n2"));
+        return restoreInMidTurn(world, "n2", Phase.INSTALL);
+    }
+
+    private static RolloutState restoreInMidTurn(World world, String node, Phase phase) {
+        until(
+                world,
+                () -> world.committed()
+                        .rollout(World.ROLLOUT)
+                        .filter(r -> r.node(node) instanceof NodeState.Working w && w.phase() == phase)
+                        .isPresent());
         World.Backup backup = world.backup();
         assertSucceeded(finish(world));
         world.restore(backup, PAST_ALL_DEADLINES_MS);
         // The step in the copy times out, and the operator asks for a rollback, before its result can arrive.
-        world.agent("n2").crash(2 * PAST_ALL_DEADLINES_MS);
+        world.agent(node).crash(2 * PAST_ALL_DEADLINES_MS);
         until(world, () -> world.rollout().status() instanceof RolloutStatus.Held);
         world.hosts().stream().filter(h -> h.member().leads).forEach(h -> {
             var unused = h.operations().control("back", world.rolloutId(), Control.ROLLBACK, "ann");

@@ -270,6 +270,15 @@ public final class Dispatcher {
         }
     }
 
+    /** A conflict with an agent's history explains any change of the nodes, and refuses the next step itself. */
+    private boolean admitsGate(RolloutState rollout, String node) {
+        return state.get()
+                        .rollout(rollout.id())
+                        .flatMap(committed -> histories.conflict(committed, liveNodes::of))
+                        .isPresent()
+                || admits(rollout, node);
+    }
+
     private boolean admits(RolloutState rollout, String node) {
         RolloutState committed = state.get().rollout(rollout.id()).orElse(rollout);
         return admission.admits(rollout.id(), node, other -> underWay(committed, other));
@@ -580,7 +589,7 @@ public final class Dispatcher {
                             new TreeMap<>(),
                             new ExternalCheckResults(Optional.empty(), List.of(), results)));
         } else if ((!connected && (settledTerm < term || premature(rollout, look, clock.now())))
-                || !admits(rollout, look.node())) {
+                || !admitsGate(rollout, look.node())) {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
         } else if (!rollout.plan().operation().operatesProduct()) {
             rotaGates.observe(rollout, look.node(), view -> looked(rollout, look, view, List.of()));
@@ -720,7 +729,7 @@ public final class Dispatcher {
             return;
         }
         Instant now = clock.now();
-        if (admits(rollout, look.node())) {
+        if (admitsGate(rollout, look.node())) {
             propose.accept(
                     look.rolloutId(),
                     new Event.GateObserved(look.node(), look.purpose(), look.attempt(), view, sight, now));
