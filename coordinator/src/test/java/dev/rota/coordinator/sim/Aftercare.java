@@ -7,6 +7,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Product.Node;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -65,7 +66,11 @@ final class Aftercare {
         host.run(host.life(), () -> {
             var unused = host.coordinator()
                     .newAcceptance()
-                    .accept(world.plan().cluster(), "migrated manually", DriftAcceptance.Statement.NONE, "ann");
+                    .accept(
+                            world.plan().cluster(),
+                            "migrated manually",
+                            new DriftAcceptance.Statement(true, false, Optional.empty(), false),
+                            "ann");
         });
         pass(PAUSE_MS);
     }
@@ -101,7 +106,9 @@ final class Aftercare {
     private boolean unavailable(CompletableFuture<Repairs.Outcome> answer) {
         try {
             Repairs.Outcome done = answer.join();
-            acceptanceAdvised = done.kept().stream().anyMatch(kept -> kept.why().contains("rota nodes accept"));
+            acceptanceAdvised = done.kept().stream()
+                    .anyMatch(kept -> kept.why().contains("rota nodes accept")
+                            || kept.why().contains("DATA_UNKNOWN"));
             world.trace(() -> "repair: " + done.rollout().map(r -> r.id()).orElse("nothing") + ", kept " + done.kept());
             return false;
         } catch (CompletionException e) {

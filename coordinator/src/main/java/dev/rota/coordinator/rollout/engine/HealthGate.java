@@ -285,8 +285,9 @@ final class HealthGate {
                 .forEach(this::silent);
         SortedSet<String> optional = new TreeSet<>(elsewhere);
         if (plan.operation().onlyCompensates()) {
-            // A leave that awaits a later repair may have failed, or been undone manually.
+            // A leave or stop that awaits a later repair may have failed, or been undone manually.
             optional.addAll(state.facts().left());
+            optional.addAll(state.facts().down());
             optional.remove(node);
         }
         membersAgree(false, elsewhere, optional);

@@ -275,7 +275,7 @@ public record RolloutState(
         return withAttempts(ImmutableSorted.with(attempts, node + "/" + phase.label(), attempts(node, phase) + 1));
     }
 
-    /** Takes back an attempt that no agent has received. */
+    /** Withdraws an attempt that no agent has received. */
     public RolloutState withoutAttempt(String node, Phase phase) {
         SortedMap<String, Integer> fewer = new TreeMap<>(attempts);
         fewer.computeIfPresent(node + "/" + phase.label(), (key, count) -> count > 1 ? count - 1 : null);

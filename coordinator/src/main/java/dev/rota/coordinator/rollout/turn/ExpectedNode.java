@@ -132,7 +132,7 @@ public final class ExpectedNode {
                         && !state.hasAhead(node, Phase.MIGRATE));
     }
 
-    /** Whoever completes a failed installation and starts it may have run its migration too. */
+    /** An operator who completes a failed installation and starts it may have run its migration too. */
     private boolean installedManually(Version running) {
         return releases.size() > 1
                 && !state.rollbacks().containsKey(node)

@@ -136,7 +136,7 @@ public final class OutsideChanges {
                 .anyMatch(c -> !(c instanceof Condition.MemberListed || c instanceof Condition.VersionRuns));
     }
 
-    /** Takes back the step that the event blocks. No agent has received it, so it counts as never started. */
+    /** Withdraws the step that the event blocks. No agent has received it, so it counts as never started. */
     public static RolloutState withdrawn(RolloutState state, Event.Rechecked e) {
         String node = e.node();
         if (e.problems().isEmpty()) {

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks a rollout's nodes again before it goes on. They are surveyed after a wait, a failover and an agent's reconnection, and when a
+ * Checks a rollout's nodes again before it continues. They are surveyed after a wait, a failover and an agent's reconnection, and when a
  * report looks wrong. Only a survey holds the rollout, because a report can be stale. Confined to the event loop.
  */
 public final class NodeRechecks implements StepAdmission {

@@ -259,6 +259,10 @@ final class AdviceFollower {
             }
         }
         for (Server s : shop.running()) {
+            if (world.wasChangedOutside() && s.store.empty && advice.contains("rejoin it manually")) {
+                shop.donor(s.name).ifPresent(peer -> s.installed = peer.running);
+                s.running = s.installed;
+            }
             shop.donor(s.name)
                     .filter(peer -> advice.contains("join")
                             && (s.store.empty
