@@ -13,7 +13,7 @@ public record SmokeReport(List<String> tests, SortedMap<String, String> failures
     /** The item under which agents report that a test ran out of time. */
     private static final String TIME_LIMIT = "/time limit";
 
-    /** Whether an entry of {@code failures} only says that the test has no result. */
+    /** Whether a failure only says that the test has no result. */
     public static boolean timedOut(String failure) {
         return failure.endsWith(TIME_LIMIT);
     }
