@@ -20,7 +20,9 @@ public final class Installation {
     static final Map<String, String> SHORT_RUN = Map.of("ROTA_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     private static final List<String> NO_GATE_DELAYS = List.of("--stable", "0s", "--gate-every", "200ms");
-    private static final List<String> FOLLOWING = List.of("--wait", "watch");
+    /** Following a rollout may never end, and an image's registry must be contacted from the site's network. */
+    private static final List<String> NEED_PROCESS = List.of("--wait", "watch", "--image");
+
     private static final Duration SETUP_WITHIN = Duration.ofSeconds(60);
     private static final Duration CONNECTED_WITHIN = Duration.ofMinutes(3);
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(20);
@@ -170,6 +172,18 @@ public final class Installation {
         site.processes().stop(agent(node));
     }
 
+    /** Runs {@code rota-agent observe} for a node on this machine. */
+    public Processes.Outcome observe(String node) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(product.enter(node));
+        command.addAll(List.of(
+                program("rota-agent"),
+                "observe",
+                "--config",
+                directory.resolve(node + ".yaml").toString()));
+        return site.processes()
+                .run(command, product.agentEnvironment(node), site.directory(), SETUP_WITHIN, line -> {});
+    }
+
     public Path agentLog(String node) {
         return site.directory().resolve("log").resolve(agent(node) + ".log");
     }
@@ -273,9 +287,9 @@ public final class Installation {
                 Stream.concat(Stream.of(words), Stream.of("--output", "json")).toArray(String[]::new));
     }
 
-    /** Runs {@code rota}: in this JVM, unless it follows a rollout, which may never end, or belongs to another release. */
+    /** Runs {@code rota}: in this JVM, unless it follows a rollout, names an image or belongs to another release. */
     public Processes.Outcome rota(String... words) throws IOException, InterruptedException {
-        if (Stream.of(words).anyMatch(FOLLOWING::contains) || !EmbeddedPrograms.areThoseOf(site.repository())) {
+        if (Stream.of(words).anyMatch(NEED_PROCESS::contains) || !EmbeddedPrograms.areThoseOf(site.repository())) {
             return rota(line -> {}, words);
         }
         List<String> addresses = new ArrayList<>();

@@ -41,9 +41,14 @@ class ComposeProductsIT {
             site.apply("talk --to 11.4.2", DONE);
             assertThat(site.sh(state)).isEqualTo("always\nMATTERMOST_IMAGE_TAG=11.4.2\n1||before|");
 
+            assertThat(site.sh("rota-agent observe --config /etc/rota/agent.yaml"))
+                    .contains("data version: 11.4");
+
             site.sh("sql 'DELETE FROM posts'");
             site.apply("talk --rollback-of talk --accept-loss", DONE);
             assertThat(site.sh(state)).isEqualTo("always\nMATTERMOST_IMAGE_TAG=11.3.2\n1||before");
+            assertThat(site.sh("docker compose stop mattermost; rota-agent observe --config /etc/rota/agent.yaml || :"))
+                    .contains("data version: 11.3");
         }
     }
 
@@ -114,6 +119,7 @@ class ComposeProductsIT {
                 assertThat(site.on(node, "stays; policies; etcdctl version; etcdctl get before"))
                         .contains("always", "3.4.23", "upgrade");
             }
+            site.awaitOn(FIRST, "rota-agent observe --config /etc/rota/agent.yaml | grep -x 'data version: 3.4'");
         }
     }
 

@@ -2,9 +2,7 @@ package dev.rota.e2e;
 
 import static dev.rota.e2e.Scene.DONE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.rota.demo.Unavailable;
 import dev.rota.demo.ejabberd.PackagedEjabberd;
 import dev.rota.demo.ejabberd.PackagedSetup;
 import java.io.IOException;
@@ -38,7 +36,8 @@ class EjabberdComposeIT {
         PackagedSetup setup = new PackagedSetup("23.01", false, false, true);
         try (Scene<PackagedEjabberd> scene =
                 new Scene<>(directory, site -> new PackagedEjabberd(site, setup, false), 2, Optional.empty(), 1)) {
-            start(scene);
+            scene.startWithReleases();
+            scene.rota().importNotes();
             PackagedEjabberd chat = scene.product();
             assertThat(erlang(chat, "n1", FILL)).isEqualTo("{atomic,ok}");
 
@@ -59,21 +58,6 @@ class EjabberdComposeIT {
             assertThat(sh(chat, "n1", COUNT_KEPT, COUNT)).contains("{300000,1}");
             assertThat(sh(chat, "n2", COUNT_KEPT, COUNT)).contains("{300000,2}");
         }
-    }
-
-    private static void start(Scene<PackagedEjabberd> scene) throws IOException, InterruptedException {
-        try {
-            scene.bringUp();
-        } catch (Unavailable e) {
-            abort(String.valueOf(e.getMessage()));
-        }
-        // This JVM is outside the hosts' network. With the digest, it contacts no registry.
-        String image = sh(
-                scene.product(),
-                "services",
-                "docker image ls --digests --format '{{.Repository}}:{{.Tag}}@{{.Digest}}' | grep -F :24.12@sha256:");
-        scene.rota("releases", "add", "ejabberd", "24.12", "--image", image).orThrow("adding the release");
-        scene.rota().importNotes();
     }
 
     private static String erlang(PackagedEjabberd chat, String node, String expressions)

@@ -170,6 +170,7 @@ class EtcdIT {
 
         assertMajorityServed();
         assertThat(etcd.verify(Map.of("n1", OLD, "n2", OLD, "n3", NEW))).isEmpty();
+        assertThat(stage.dataVersions()).containsExactly("3.3", "3.3", "");
     }
 
     @Test
@@ -206,6 +207,7 @@ class EtcdIT {
     @Order(8)
     void aFullStopRestartComesBack() throws IOException, InterruptedException {
         assertFullStopComesBack(plan("restart", CLUSTER, "--mode", "full-stop"));
+        assertThat(stage.dataVersions()).containsOnly("3.4");
     }
 
     private void assertFullStopComesBack(JsonObject plan) throws IOException, InterruptedException {

@@ -100,6 +100,7 @@ class MattermostIT {
         scene.failInTurn(
                 plan, "n1", "11.5.1", List.of("check", "announce", "drain", "stop", "backup", "install", "start"));
         assertThat(scene.why()).contains("Failed to apply database migrations");
+        assertThat(scene.dataVersions()).containsOnly("11.4");
         scene.rota("rollouts", "abort", "talk").orThrow("rota rollouts abort");
         scene.product().heal();
 

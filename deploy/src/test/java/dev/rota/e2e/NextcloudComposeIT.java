@@ -66,6 +66,8 @@ class NextcloudComposeIT {
         assertThat(site.sh("stays; " + STATUS))
                 .contains("\"versionstring\":\"" + version + "\"", "\"maintenance\":false,\"needsDbUpgrade\":false")
                 .endsWith("before\nalways");
+        assertThat(Scene.dataVersion(site.sh("rota-agent observe --config /etc/rota/agent.yaml")))
+                .isEqualTo(version);
         assertThat(site.sh("docker compose exec cron cat /usr/src/nextcloud/version.php"))
                 .contains(version);
     }

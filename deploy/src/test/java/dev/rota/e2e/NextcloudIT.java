@@ -147,6 +147,7 @@ class NextcloudIT {
         assertThat(settings("'maintenance' => true"))
                 .as("nobody works on half a database")
                 .hasSize(2);
+        assertThat(scene.dataVersions()).containsOnly(INSTALLED);
         scene.rota("rollouts", "abort", "cloud").orThrow("rota rollouts abort");
         scene.takeBack();
         scene.assertRuns(INSTALLED);
@@ -167,6 +168,7 @@ class NextcloudIT {
                         "undrain", "cleanup");
         scene.stopLoad();
         scene.assertRuns(LAST);
+        assertThat(scene.dataVersions()).containsOnly(LAST);
         assertThat(Json.list(scene.rollout(), "path"))
                 .hasToString("[\"" + INSTALLED + "\",\"" + NEXT + "\",\"" + LAST + "\"]");
         assertThat(cloud().get("kept")).contains("1");

@@ -151,6 +151,8 @@ class NextcloudRealIT {
         assertThat(sh("curl -fsSk --connect-to ::127.0.0.1: $(cat /srv/site)/status.php"))
                 .contains("\"versionstring\":\"" + version + "\"", "\"maintenance\":false");
         assertThat(sh(FILE)).isEqualTo("before");
+        assertThat(Scene.dataVersion(sh("rota-agent observe --config /etc/rota/agent.yaml")))
+                .isEqualTo(version);
     }
 
     private String plan(String options) throws IOException, InterruptedException {

@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A {@link Stage} with the commands and assertions that the tests of every product use. */
 class Scene<P extends Product> extends Stage {
@@ -171,6 +173,22 @@ class Scene<P extends Product> extends Stage {
         assertThat(stopLoad().failedRequests())
                 .as("%s", product().reportExtras())
                 .isZero();
+    }
+
+    /** Each node's answer to {@code version.data}, empty for none. The agents must run on this machine. */
+    final List<String> dataVersions() throws IOException, InterruptedException {
+        List<String> answers = new ArrayList<>();
+        for (String node : product().nodes()) {
+            answers.add(dataVersion(rota().observe(node).output()));
+        }
+        return answers;
+    }
+
+    /** The answer in the output of {@code rota-agent observe}. */
+    static String dataVersion(String observed) {
+        Matcher line = Pattern.compile("(?m)^data version: ([\\d.]*)").matcher(observed);
+        assertThat(line.find()).as(observed).isTrue();
+        return line.group(1);
     }
 
     final void assertRuns(String version) throws InterruptedException {

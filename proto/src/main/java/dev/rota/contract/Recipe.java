@@ -165,6 +165,7 @@ public record Recipe(
      * @param sql runs the SQL statements of a plan
      * @param secrets where the product keeps secrets that the agent must redact
      * @param rehearsal tries an upgrade on a copy of the installation
+     * @param dataVersion finds the release whose format the data has, or its leading numbers; group {@code version}
      */
     public record Installation(
             Optional<Query> discover,
@@ -172,7 +173,19 @@ public record Recipe(
             Optional<PhaseSpec> sql,
             List<SecretFile> secrets,
             Optional<Rehearsal> rehearsal,
-            Publication releases) {
+            Publication releases,
+            Optional<Query> dataVersion) {
+        /** Without {@code version.data}. */
+        public Installation(
+                Optional<Query> discover,
+                Optional<Query> survey,
+                Optional<PhaseSpec> sql,
+                List<SecretFile> secrets,
+                Optional<Rehearsal> rehearsal,
+                Publication releases) {
+            this(discover, survey, sql, secrets, rehearsal, releases, Optional.empty());
+        }
+
         /** Without the section {@code releases}. */
         public Installation(
                 Optional<Query> discover,

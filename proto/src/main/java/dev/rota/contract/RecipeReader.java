@@ -111,7 +111,7 @@ final class RecipeReader {
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
-        version.allowOnly("scheme", "series", "detect");
+        version.allowOnly("scheme", "series", "detect", "data");
         int seriesParts =
                 version.get("series").map(n -> n.integer(1, MAX_SERIES)).orElse(DEFAULT_SERIES);
         boolean membersKnown = root.get("members").filter(node -> !isNone(node)).isPresent();
@@ -179,7 +179,8 @@ final class RecipeReader {
                         root.get("rehearsal").map(new PhaseReader(templates, membersKnown, false)::readRehearsal),
                         root.get("releases")
                                 .map(n -> Publication.read(n.map(), templates))
-                                .orElse(Publication.NONE)),
+                                .orElse(Publication.NONE),
+                        version.get("data").map(n -> queries.capture(n, "version"))),
                 availability);
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {

@@ -41,6 +41,11 @@ final class RecipeWarnings {
         recipe.rehearsal()
                 .ifPresent(
                         section -> rehearsal(section, root.require("rehearsal").map()));
+        if (recipe.installation().dataVersion().filter(recipe.detect()::equals).isPresent()) {
+            warnings.add(
+                    root.require("version").map().at("data"),
+                    "'data' repeats 'detect', so data that was not migrated would count as migrated; query the data itself, or remove 'data'");
+        }
         if (drainsProxy() && !has(Phase.UNDRAIN)) {
             warn(phases, Phase.DRAIN, "the proxy never sends clients to the node again; add the phase 'undrain'");
         }

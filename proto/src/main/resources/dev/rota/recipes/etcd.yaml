@@ -4,6 +4,7 @@ recipe: etcd
 about: Key-value store on Raft; a majority of its members must run.
 version:
   detect: {run: [sh, "${script.member}", version], capture: '^[0-9a-f]+ (?<version>\d\S*) \d+ (true|false)$'}
+  data: {run: [sh, "${script.member}", data-version], capture: '^data (?<version>[\d.]+)$'}
 newest: "3.7"
 path:
   rule: direct

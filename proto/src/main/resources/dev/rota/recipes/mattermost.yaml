@@ -11,6 +11,9 @@ version:
     http: {get: "${url}/api/v4/config/client?format=old"}
     # 5.9.8 reports Version 5.9.0, so a BuildNumber of the same series decides. Newer releases have the id of a build job there.
     capture: '(?s)\A(?=.*"Version": ?"(\d+\.\d+))(?:.*"BuildNumber": ?"(?=\1\.\d+(?:-rc\d+)?")|.*"Version": ?")(?<version>\d[^"]*)"'
+  data:
+    run: [sh, "${script.data-version}", "${database}", "${database_name}", "${database_password}", "${state.dir}/migrations"]
+    capture: '^data (?<version>[\d.]+)$'
 newest: "11.10"
 path:
   # Two versions may run side by side while they are at most one minor version apart; 11.4.1 and 11.4.2, or 11.3.2 and 11.4.2.
@@ -566,6 +569,7 @@ scripts:
   edition: {file: mattermost/edition.sh}
   plugins: {file: mattermost/plugins.sh}
   rehearsal: {file: mattermost/rehearsal.sh}
+  data-version: {file: mattermost/data-version.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}

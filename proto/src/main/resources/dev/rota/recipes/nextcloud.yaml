@@ -11,6 +11,9 @@ version:
     # The running version: occ also answers for a stopped server, and PHP may have cached older code.
     run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", status.php]
     capture: '"versionstring": ?"(?<version>\d+(?:\.\d+)+)"'
+  data:
+    run: [sh, "${script.data-version}", "${database}", "${database_name}", "${database_password}"]
+    capture: '^data (?<version>[\d.]+)$'
 newest: "34"
 path:
   # The newest release of the installed major first, then that of each major in turn; a downgrade is never possible.
@@ -624,6 +627,7 @@ scripts:
   installation: {file: lib/installation.sh}
   rehearsal: {file: nextcloud/rehearsal.sh}
   config: {file: nextcloud/config.php}
+  data-version: {file: nextcloud/data-version.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}

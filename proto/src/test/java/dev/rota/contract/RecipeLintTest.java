@@ -56,6 +56,16 @@ class RecipeLintTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"v, version, false", "stored, schema, true"})
+    void theDataNeedsAQueryOfItsOwnWithTheGroupVersion(String program, String group, boolean error) throws IOException {
+        String data = "{data: {run: [%s], capture: '(?<%s>.+)'}, detect".formatted(program, group);
+
+        assertThat(lint(TOP.replace("{detect", data) + "  check: {do: [{run: [x]}]}\n"))
+                .extracting(Finding::line, Finding::error)
+                .containsExactly(tuple(3, error));
+    }
+
     @Test
     void everyProblemOfAFileIsFoundAtOnce() throws IOException {
         assertThat(lint(TOP + "  stopp: {do: [{run: x}]}\n  start: {do: [{run: [x], within: 1}]}\n"))

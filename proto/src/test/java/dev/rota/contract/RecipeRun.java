@@ -130,9 +130,17 @@ final class RecipeRun {
 
     /** Asks for the version; what the recipe finds in the answer is the output. */
     String version() throws IOException, InterruptedException {
-        Ended ended = run((Work.Run) recipe.detect().source());
-        var found =
-                Pattern.compile(recipe.detect().pattern(), Pattern.MULTILINE).matcher(ended.output());
+        return answer(recipe.detect());
+    }
+
+    /** The same for the data's version. */
+    String dataVersion() throws IOException, InterruptedException {
+        return answer(recipe.installation().dataVersion().orElseThrow());
+    }
+
+    private String answer(Recipe.Query query) throws IOException, InterruptedException {
+        Ended ended = run((Work.Run) query.source());
+        var found = Pattern.compile(query.pattern(), Pattern.MULTILINE).matcher(ended.output());
         return found.find() ? String.valueOf(found.group("version")) : "none in: " + ended.output();
     }
 

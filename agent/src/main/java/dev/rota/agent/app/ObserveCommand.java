@@ -1,6 +1,8 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.action.observe.ProductQueries;
 import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
@@ -68,6 +70,13 @@ final class ObserveCommand implements Callable<Integer> {
             contexts.parameters()
                     .discovered()
                     .forEach((name, value) -> out.println("discovered " + name + ": " + value));
+            try {
+                new ProductQueries(contexts.observation())
+                        .dataVersion()
+                        .ifPresent(version -> out.println("data version: " + version));
+            } catch (ActionFailure e) {
+                out.println("data version: no answer (" + e.message() + ")");
+            }
             Survey survey = Survey.of(contexts.observation());
             survey.facts().forEach((name, value) -> out.println("fact " + name + ": " + value));
             survey.warnings().forEach(warning -> out.println("warning: " + warning));

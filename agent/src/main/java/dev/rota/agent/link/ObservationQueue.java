@@ -1,12 +1,14 @@
 package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.EarlyChecks;
 import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.action.observe.ProductLog;
 import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.action.observe.ProductQueries;
 import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
@@ -148,6 +150,8 @@ final class ObservationQueue {
                 also.getSurvey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
         Optional<Future<RollbackSurvey>> rollback =
                 also.getSurvey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
+        Optional<Future<String>> data =
+                also.getSurvey() ? Optional.of(pool.submit(() -> dataVersion(context))) : Optional.empty();
         Optional<Future<StopChecks.Voters>> voters =
                 also.getVoters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
         Optional<Future<StopChecks.Objection>> objection =
@@ -203,6 +207,9 @@ final class ObservationQueue {
                     .addAllWarnings(survey.warnings())
                     .setBackups(BackupStore.inventory(contexts.places(), contexts.node(), survey.mounts()));
         }
+        if (data.isPresent()) {
+            b.setDataVersion(data.get().get());
+        }
         if (rollback.isPresent()) {
             RollbackSurvey found = rollback.get().get();
             b.setRollbackObstacle(found.obstacle())
@@ -227,6 +234,15 @@ final class ObservationQueue {
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("cannot tell the installed release", e);
             return Optional.empty();
+        }
+    }
+
+    private static String dataVersion(StepContext context) throws InterruptedException {
+        try {
+            return new ProductQueries(context).dataVersion().orElse("");
+        } catch (ActionFailure e) {
+            LOG.debug("no data version: {}", e.message());
+            return "";
         }
     }
 

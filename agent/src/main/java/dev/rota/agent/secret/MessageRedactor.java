@@ -110,6 +110,7 @@ public final class MessageRedactor {
                 .addAllStopCauses(names(o.getStopCausesList()))
                 .setRunningVersion(secrets.name(o.getRunningVersion()))
                 .setInstalledVersion(secrets.name(o.getInstalledVersion()))
+                .setDataVersion(secrets.name(o.getDataVersion()))
                 .setArtifactSha256(secrets.name(o.getArtifactSha256()))
                 .setUnhealthyReason(secrets.text(o.getUnhealthyReason()))
                 .setSurveyError(secrets.text(o.getSurveyError()))

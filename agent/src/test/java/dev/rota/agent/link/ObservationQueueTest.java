@@ -27,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ObservationQueueTest {
     @Test
@@ -44,6 +46,42 @@ class ObservationQueueTest {
                 installed: /nonexistent
                 phases: {check: {do: [{run: ["true"]}]}}
                 """, "shop.yaml");
+
+        assertThat(survey(recipe, data).getSurveyError()).contains("cannot query the installation", "timed out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "echo 3.5, 3.5",
+        "echo 3.5; echo 3.5, 3.5",
+        "echo 3.5; exit 1, ''",
+        "echo 3.5; echo 3.6, ''",
+        "echo unknown, ''",
+        "true, ''"
+    })
+    void theDataOfAStoppedProductAnswersWithOneVersionOrNotAtAll(String script, String answer, @TempDir Path data)
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
+        Recipe recipe = RecipeLoader.load("""
+                format: 1
+                recipe: shop
+                clustered: false
+                version:
+                  detect: {run: ["false"], capture: '(?<version>.+)'}
+                  data: {run: [sh, -c, "%s"], capture: '(?<version>.+)'}
+                path: {rule: direct}
+                health: [{run: ["false"]}]
+                installed: /nonexistent
+                phases: {check: {do: [{run: ["true"]}]}}
+                """.formatted(script), "shop.yaml");
+
+        Observation seen = survey(recipe, data);
+
+        assertThat(seen.getDataVersion()).isEqualTo(answer);
+        assertThat(seen.getSurveyKnown()).isTrue();
+    }
+
+    private static Observation survey(Recipe recipe, Path data)
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         ArtifactSource none = (sha256, offset, limit, sink) -> {
             throw new ArtifactSource.UnavailableException("there is none");
         };
@@ -64,8 +102,7 @@ class ObservationQueueTest {
                     .request(
                             Observe.newBuilder().setRequestId(1).setSurvey(true).build());
 
-            assertThat(sent.get(1, TimeUnit.MINUTES).getSurveyError())
-                    .contains("cannot query the installation", "timed out");
+            return sent.get(1, TimeUnit.MINUTES);
         } finally {
             pool.shutdownNow();
         }

@@ -1,5 +1,6 @@
 package dev.rota.demo.mattermost;
 
+import dev.rota.contract.Version;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.standin.ReleasePackage;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Small archives with the layout of Mattermost's, whose program is the stand-in. */
 public final class MattermostReleases {
@@ -19,6 +21,8 @@ public final class MattermostReleases {
     static final List<String> VERSIONS = List.of("11.3.2", "11.4.2", "11.5.1");
 
     private static final String NOTES = "important-upgrade-notes.rst";
+
+    private static final Pattern MIGRATION = Pattern.compile("(?s)'migrations/\\S+' => \\['([\\d.]+)',.*?],\n");
 
     private MattermostReleases() {}
 
@@ -34,7 +38,9 @@ public final class MattermostReleases {
 
     /** The archive of one release and edition, under that name. */
     static Path build(Site site, String name, String version, boolean enterprise) throws IOException {
-        String server = Files.readString(site.repository().resolve("deploy/standin/mattermost/mattermost"))
+        String server = MIGRATION
+                .matcher(Files.readString(site.repository().resolve("deploy/standin/mattermost/mattermost")))
+                .replaceAll(entry -> Version.parse(entry.group(1)).compareTo(Version.parse(version)) > 0 ? "" : "$0")
                 .replace("@VERSION@", version)
                 .replace("@ENTERPRISE@", String.valueOf(enterprise));
         Map<String, String> files = new TreeMap<>(Map.of(

@@ -131,6 +131,11 @@ public final class NextcloudProduct implements Product {
                 "create database nextcloud; use nextcloud;"
                         + " create table oc_appconfig (appid varchar(64), configkey varchar(64), configvalue text, primary key (appid, configkey));"
                         + " insert into oc_appconfig values ('calendar', 'colour', 'green'), ('calendar', 'enabled', 'yes'), ('files', 'enabled', 'yes');"
+                        + " insert into oc_appconfig values ('files', 'installed_version', '" + installedVersion()
+                        + "');"
+                        + " create table oc_migrations (app varchar(64), version varchar(64), primary key (app, version));"
+                        + " insert into oc_migrations values ('core', '" + Releases.migration(Releases.FIRST_MAJOR)
+                        + "');"
                         + " create table oc_files (name varchar(190) primary key, content varchar(64))");
         for (Node node : nodes.values()) {
             node.make(tools, database, releases.get(0).artifact(), installedVersion(), store());

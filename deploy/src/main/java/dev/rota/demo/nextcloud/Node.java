@@ -102,8 +102,10 @@ final class Node {
         Files.copy(database.options(), root().resolve("config/rota-dump.secret"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(root().resolve("config/config.php"), """
                 <?php
-                $CONFIG = ['version' => '%s.1', 'installed' => true, 'maintenance' => false, 'dbhost' => '127.0.0.1', 'dbport' => %d,
-                    'dbtype' => 'mysql', 'dbname' => 'nextcloud', 'dbuser' => '%s', 'dbpassword' => '%s', 'appstore' => '%s'];
+                $CONFIG = [
+                  'version' => '%s.1',
+                  'installed' => true, 'maintenance' => false, 'dbhost' => '127.0.0.1', 'dbport' => %d,
+                  'dbtype' => 'mysql', 'dbname' => 'nextcloud', 'dbuser' => '%s', 'dbpassword' => '%s', 'appstore' => '%s'];
                 """.formatted(
                         version, database.port(), MariaDb.USER, MariaDb.PASSWORD, store));
         units().define(

@@ -25,6 +25,7 @@ final class Releases {
             "27",
                     "ALTER TABLE oc_files CHANGE content body VARCHAR(64);\nCREATE TABLE oc_file_locks (id INT PRIMARY KEY);\n");
 
+    static final int FIRST_MAJOR = 25;
     private static final int LEAST_PHP = 80000;
 
     private Releases() {}
@@ -68,6 +69,9 @@ final class Releases {
                     """.formatted(
                             version.replace(".", ", "), version, before, before, major, major));
             archive.text("nextcloud/core/Migrations/" + major + ".sql", STATEMENTS.getOrDefault(major, ""));
+            for (int since = FIRST_MAJOR; since <= Integer.parseInt(major); since++) {
+                archive.text("nextcloud/core/Migrations/Version" + migration(since) + ".php", "<?php\n");
+            }
             archive.text(
                     "nextcloud/apps/files/appinfo/info.xml",
                     app("files", version, Integer.parseInt(major), Integer.parseInt(major)));
@@ -77,6 +81,11 @@ final class Releases {
             archive.text("nextcloud/config/config.sample.php", "<?php\n");
         }
         return file;
+    }
+
+    /** The name under which the database lists a major's migration. */
+    static String migration(int major) {
+        return major + "000Date20" + major + "0101000000";
     }
 
     /** Files and an app that differ between majors, and the release's lists of them. */

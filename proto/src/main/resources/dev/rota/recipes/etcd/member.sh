@@ -157,6 +157,22 @@ admits() {
   fail "etcd $1 would not start, because every member now runs a newer minor version. Abort the rollback"
 }
 
+# The cluster version, which etcdctl does not print. One below the member's own is no answer: etcd may raise it at any moment.
+data_version() {
+  set -- curl -q -fsS --noproxy '*' --max-time 4
+  files=
+  if in_compose; then
+    find_server
+    files=/proc/$server/root
+    set -- nsenter --target "$server" --net "$@"
+    # Only the container resolves the names of services.
+    case $ROTA_URL in *//localhost:* | *//127.* | *//\[::1\]:*) ;; *) address=$(compose address) && set -- "$@" --connect-to "::$address:" || exit 1 ;; esac
+  fi
+  said=$("$@" ${ROTA_CACERT:+--cacert "$files$ROTA_CACERT"} ${ROTA_CERT:+--cert "$files$ROTA_CERT"} ${ROTA_KEY:+--key "$files$ROTA_KEY"} "${ROTA_URL%/}/version")
+  echo "$said" | sed -nE 's/.*"etcdserver":"([0-9]+\.[0-9]+)\.[^"]*","etcdcluster":"\1\..*/data \1/p' | grep . ||
+    fail "the cluster version is not that of this member: $said"
+}
+
 leads() { answers 2>/dev/null | grep -q ' true$'; }
 
 term() { answers | cut -d ' ' -f 3; }
@@ -177,6 +193,7 @@ transferred() { ! leads || [ "$(term)" != "$(cat "$1")" ] || [ -z "$(successor)"
 case $1 in
   survey) survey ;;
   version) answers ;;
+  data-version) data_version ;;
   health) health ;;
   alarms) alarms ;;
   round-trip) round_trip "$2" ;;

@@ -11,6 +11,7 @@ import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
+import dev.rota.contract.Version;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,6 +51,23 @@ public final class ProductQueries {
             throw none("the version", found);
         }
         return group(found, "version");
+    }
+
+    /** The answer to {@code version.data}, or empty if the recipe has no such query. Fails unless the output has exactly one version. */
+    public Optional<String> dataVersion() throws ActionFailure, InterruptedException {
+        Optional<Recipe.Query> query = context.recipe().installation().dataVersion();
+        if (query.isEmpty()) {
+            return Optional.empty();
+        }
+        Matcher found = ask(query.get(), Deadline.in(commandLimit, context.clock()), "the data's version");
+        SortedSet<String> answers = new TreeSet<>();
+        while (found.find()) {
+            answers.add(group(found, "version"));
+        }
+        if (answers.size() != 1 || Version.tryParse(answers.first()).isEmpty()) {
+            throw none("one version", found);
+        }
+        return Optional.of(answers.first());
     }
 
     /** The members as this node's product reports them. */
