@@ -27,6 +27,7 @@ usage: hosts.sh check                        install the tools; exit with 77 if 
        hosts.sh exec SITE HOST COMMAND...    run a command on a host, as root
        hosts.sh run SITE COMMAND...          run a command of this machine on the site's network, at $subnet.1
        hosts.sh reboot|crash|boot SITE HOST  reboot in order; kill every process at once; boot after a crash
+       hosts.sh snapshot|revert SITE HOST    crash, copy the disk or return to that copy, and boot
        hosts.sh down SITE                    end the site's processes and delete it
 hosts: $*
 END
@@ -227,6 +228,17 @@ has_booted() {
     [ "$(init_pid "$1")" != "${2:-}" ] && (enter "$1" systemctl --quiet is-active basic.target) 2> /dev/null
 }
 
+# copy_disk HOST FROM TO: a container engine's storage is not part of the disk.
+copy_disk() {
+    local disks=$site/hosts/$1
+    [ -d "$disks/$2" ] || fail "$1 has no snapshot"
+    power_off "$1"
+    rm -rf --one-file-system "${disks:?}/$3"
+    cp -a "$disks/$2" "$disks/$3"
+    power_on "$1"
+    await "$1 has booted" has_booted "$1"
+}
+
 up() {
     local directory=$1 name=$2 shared='' owner='' here='' bare='' root host
     shift 2
@@ -291,7 +303,7 @@ watch_owner() {
 
 command=${1:-}
 case $command:$# in
-    check:1 | image:2 | down:2 | reboot:3 | crash:3 | boot:3 | supervise:3 | watch:3) ;;
+    check:1 | image:2 | down:2 | reboot:3 | crash:3 | boot:3 | snapshot:3 | revert:3 | supervise:3 | watch:3) ;;
     up:* | exec:*) [ $# -ge 4 ] || usage "too few arguments for $command" ;;
     run:*) [ $# -ge 3 ] || usage "too few arguments for $command" ;;
     *) usage "unknown command or wrong number of arguments: $*" ;;
@@ -299,7 +311,7 @@ esac
 shift
 [ "$EUID" = 0 ] || unavailable "root is required"
 case $command in
-    exec | reboot | crash | boot | supervise) open_site "$1" "$2" ;;
+    exec | reboot | crash | boot | snapshot | revert | supervise) open_site "$1" "$2" ;;
     run | watch | down) open_site "$1" ;;
 esac
 case $command in
@@ -327,6 +339,8 @@ case $command in
         power_on "$2"
         await "$2 has booted" has_booted "$2"
         ;;
+    snapshot) copy_disk "$2" upper snapshot ;;
+    revert) copy_disk "$2" snapshot upper ;;
     down) down ;;
     supervise) supervise "$2" ;;
     watch) watch_owner "$2" ;;

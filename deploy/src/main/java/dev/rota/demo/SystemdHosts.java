@@ -105,6 +105,16 @@ public final class SystemdHosts implements Network, AutoCloseable {
         execute(harness("boot", host)).orThrow("hosts.sh boot");
     }
 
+    /** Cuts a host's power, copies its disk, and boots it. */
+    public void snapshot(String host) throws IOException, InterruptedException {
+        execute(harness("snapshot", host)).orThrow("hosts.sh snapshot");
+    }
+
+    /** Cuts a host's power, and boots it from its {@link #snapshot}. */
+    public void revert(String host) throws IOException, InterruptedException {
+        execute(harness("revert", host)).orThrow("hosts.sh revert");
+    }
+
     /** Reboots a host gracefully. Its services may still be starting when this returns. */
     public void reboot(String host) throws IOException, InterruptedException {
         execute(harness("reboot", host)).orThrow("hosts.sh reboot");

@@ -75,16 +75,7 @@ class PackagedSqlIT {
     @Tag("ejabberd")
     void whenRotaAppliesTheSqlTheUpgradeIsSoftAndTheOldNodeKeepsArchiving()
             throws IOException, InterruptedException, Unavailable {
-        for (String node : cluster.product().nodes()) {
-            cluster.sh(node, "echo 'update_sql_schema: false' >> /etc/ejabberd/ejabberd.yml");
-        }
-        cluster.start(Map.of("apply_sql", "yes"));
-        addReleaseAndData();
-        String before = schema();
-
-        JsonObject plan = cluster.rota().plan("24.02", "--stable", "0s", "--canary", "n1", "--pause-after", "canary");
-        cluster.rota("apply", Json.text(plan, "id")).orThrow("rota apply");
-        awaitRollout("paused");
+        String before = pauseAfterTheCanary();
 
         assertThat(cluster.product().verify(Map.of("n1", "24.02", "n2", "23.10")))
                 .isEmpty();
@@ -98,6 +89,57 @@ class PackagedSqlIT {
         assertUpgraded("soft");
         assertThat(sql("SELECT state FROM rota_applied").lines()).containsExactly("done", "done", "done");
         assertRollbackRestores(before);
+    }
+
+    @Test
+    @Tag("ejabberd")
+    void aNodeThatAptUpgradesDuringThePauseIsNoticedAndEachStatementRunsOnce()
+            throws IOException, InterruptedException, Unavailable {
+        pauseAfterTheCanary();
+        cluster.sh(
+                "n2",
+                "DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends -o Dpkg::Options::=--force-confold install /shared/24.02/*.deb");
+        await().atMost(Scene.LONG)
+                .untilAsserted(
+                        () -> assertThat(cluster.ejabberdctl("n2", "status")).contains("24.02"));
+        String process = cluster.sh("n2", "systemctl show -P InvocationID ejabberd");
+
+        cluster.rota("rollouts", "resume", "chat").orThrow("rota rollouts resume");
+        awaitRollout("held");
+        assertThat(Json.text(cluster.hold(), "code")).isEqualTo("VERSION_WRONG");
+        PrintedAdvice advice = new PrintedAdvice(cluster::rota, "chat");
+        advice.abort();
+        List<String> leftToTheOperator = advice.followDoctor().values().stream()
+                .flatMap(String::lines)
+                .filter(line -> line.contains("ALTER TABLE"))
+                .map(line -> line.substring(line.indexOf("ALTER TABLE")))
+                .toList();
+        assertThat(leftToTheOperator).hasSize(1);
+        sql(leftToTheOperator.get(0));
+        advice.run("upgrade chat --to 24.02 --if-needed");
+
+        cluster.assertRuns("24.02");
+        assertThat(cluster.sh("n2", "systemctl show -P InvocationID ejabberd")).isEqualTo(process);
+        assertThat(sql("SELECT state FROM rota_applied").lines()).containsExactly("done", "done");
+        assertThat(sql(ORIGIN_ID_DEFAULT)).isEqualTo("none");
+        assertThat(sql("SELECT txt FROM archive WHERE username = 'alice'")).isEqualTo("before");
+        assertArchives("n2", "after", 1);
+        cluster.rota("doctor", "chat").orThrow("rota doctor");
+    }
+
+    /** Begins a soft upgrade in which Rota applies the SQL, and returns the earlier schema. */
+    private String pauseAfterTheCanary() throws IOException, InterruptedException, Unavailable {
+        for (String node : cluster.product().nodes()) {
+            cluster.sh(node, "echo 'update_sql_schema: false' >> /etc/ejabberd/ejabberd.yml");
+        }
+        cluster.start(Map.of("apply_sql", "yes"));
+        addReleaseAndData();
+        String before = schema();
+
+        JsonObject plan = cluster.rota().plan("24.02", "--stable", "0s", "--canary", "n1", "--pause-after", "canary");
+        cluster.rota("apply", Json.text(plan, "id")).orThrow("rota apply");
+        awaitRollout("paused");
+        return before;
     }
 
     private void addReleaseAndData() throws IOException, InterruptedException {
