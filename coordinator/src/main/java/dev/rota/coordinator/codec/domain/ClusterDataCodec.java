@@ -36,6 +36,7 @@ public final class ClusterDataCodec {
         data.target()
                 .ifPresent(t ->
                         b.setTarget(t.version().text()).setTargetSoft(t.soft()).setTargetRollout(t.rollout()));
+        data.sightings().forEach((node, release) -> b.putSightings(node, release.text()));
         data.installed().forEach((node, release) -> b.putInstalled(node, release.text()));
         data.nodes().forEach((node, state) -> b.putNodes(node, encode(state)));
         data.shared().ifPresent(state -> b.setShared(encode(state)));
@@ -68,7 +69,10 @@ public final class ClusterDataCodec {
                         .setTarget(u.target().text())
                         .setRollout(u.rollout())
                         .setSoft(u.soft())));
-        state.contradiction().ifPresent(c -> b.setContradiction(c.kind().name()).setEvidence(c.evidence()));
+        state.contradiction()
+                .ifPresent(c -> b.setContradiction(c.kind().name())
+                        .setEvidence(c.evidence())
+                        .addAllReleases(c.releases().stream().map(Version::text).toList()));
         return b.build();
     }
 
@@ -82,6 +86,8 @@ public final class ClusterDataCodec {
     private static ClusterData decode(ClusterDataRecord r) {
         SortedMap<String, Version> installed = new TreeMap<>();
         SortedMap<String, DataState> nodes = new TreeMap<>();
+        SortedMap<String, Version> sightings = new TreeMap<>();
+        r.getSightingsMap().forEach((node, release) -> sightings.put(node, Version.parse(release)));
         r.getInstalledMap().forEach((node, release) -> installed.put(node, Version.parse(release)));
         r.getNodesMap().forEach((node, state) -> nodes.put(node, decode(state)));
         return new ClusterData(
@@ -105,7 +111,8 @@ public final class ClusterDataCodec {
                 Optional.of(r.getFinalize())
                         .filter(f -> r.hasFinalize())
                         .map(f -> new ClusterData.Finalize(f.getRollout(), Version.parse(f.getVersion()), f.getDone())),
-                new TreeMap<>(r.getHistoriesMap()));
+                new TreeMap<>(r.getHistoriesMap()),
+                sightings);
     }
 
     private static DataState decode(DataStateRecord r) {
@@ -122,7 +129,10 @@ public final class ClusterDataCodec {
                                 u.getSoft())),
                 Optional.of(r.getContradiction())
                         .filter(kind -> !kind.isEmpty())
-                        .map(kind -> new Contradiction(Contradiction.Kind.valueOf(kind), r.getEvidence())));
+                        .map(kind -> new Contradiction(
+                                Contradiction.Kind.valueOf(kind),
+                                r.getEvidence(),
+                                r.getReleasesList().stream().map(Version::parse).toList())));
     }
 
     private static String text(Optional<Version> version) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param target of the last upgrade
  * @param finalization of the newest release that needs one
  * @param histories by node, the last difference between its agent's history and the journal, so that each counts only once
+ * @param sightings by node, a release that was installed manually while a rollout waited; compared once that rollout has ended
  */
 public record ClusterData(
         Instant at,
@@ -33,7 +34,8 @@ public record ClusterData(
         List<String> needed,
         Optional<Target> target,
         Optional<Finalize> finalization,
-        SortedMap<String, String> histories) {
+        SortedMap<String, String> histories,
+        SortedMap<String, Version> sightings) {
     /** The record of a cluster that Rota has not changed. */
     public static final ClusterData UNKNOWN = new ClusterData(
             Instant.EPOCH,
@@ -44,6 +46,7 @@ public record ClusterData(
             List.of(),
             Optional.empty(),
             Optional.empty(),
+            new TreeMap<>(),
             new TreeMap<>());
 
     public ClusterData {
@@ -51,6 +54,7 @@ public record ClusterData(
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         backups = List.copyOf(backups);
         needed = List.copyOf(needed);
+        sightings = Collections.unmodifiableSortedMap(new TreeMap<>(sightings));
         histories = Collections.unmodifiableSortedMap(new TreeMap<>(histories));
     }
 
@@ -108,7 +112,7 @@ public record ClusterData(
         states.remove(node);
         List<RecordedBackup> left =
                 backups.stream().filter(b -> !b.node().equals(node)).toList();
-        return new ClusterData(at, releases, states, shared, left, needed, target, finalization, histories);
+        return new ClusterData(at, releases, states, shared, left, needed, target, finalization, histories, sightings);
     }
 
     /** Merges in the releases that nodes were observed to run. */
@@ -127,7 +131,8 @@ public record ClusterData(
                 .filter(newest -> shared.isEmpty() || running.values().stream().allMatch(newest::equals))
                 .map(newest -> observed(shared, newest, !installed.containsValue(newest)))
                 .or(() -> shared);
-        return new ClusterData(at, releases, states, common, backups, needed, target, finalization, histories);
+        return new ClusterData(
+                at, releases, states, common, backups, needed, target, finalization, histories, sightings);
     }
 
     /**
@@ -160,7 +165,8 @@ public record ClusterData(
             common = common.map(state ->
                     (all || uniform) && !state.toleratedBy(release) ? accepted(state, release, uniform, true) : state);
         }
-        return new ClusterData(at, releases, states, common, backups, needed, target, finalization, histories);
+        return new ClusterData(
+                at, releases, states, common, backups, needed, target, finalization, histories, sightings);
     }
 
     /** Records that an operator has restored data in the format of the running releases. */
@@ -169,7 +175,8 @@ public record ClusterData(
         running.forEach((node, release) -> states.put(node, DataState.of(release)));
         Optional<DataState> common =
                 all ? running.values().stream().max(Comparator.naturalOrder()).map(DataState::of) : shared;
-        return new ClusterData(at, installed, states, common, backups, needed, target, finalization, histories);
+        return new ClusterData(
+                at, installed, states, common, backups, needed, target, finalization, histories, sightings);
     }
 
     /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release tolerates. */

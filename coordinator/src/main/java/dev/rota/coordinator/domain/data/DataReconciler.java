@@ -13,8 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -27,6 +29,7 @@ public final class DataReconciler {
     private final SortedMap<String, Version> installed;
     private final SortedMap<String, DataState> nodes;
     private final SortedMap<String, String> histories;
+    private final SortedMap<String, Version> sightings;
     private Optional<DataState> shared;
     private Optional<ClusterData.Finalize> finalization;
 
@@ -39,6 +42,7 @@ public final class DataReconciler {
         this.installed = new TreeMap<>(before.installed());
         this.nodes = new TreeMap<>(before.nodes());
         this.histories = new TreeMap<>(before.histories());
+        this.sightings = new TreeMap<>(before.sightings());
         this.shared = before.shared();
         this.finalization = before.finalization();
     }
@@ -54,7 +58,8 @@ public final class DataReconciler {
                 before.needed(),
                 before.target(),
                 finalization,
-                histories);
+                histories,
+                sightings);
     }
 
     public boolean changed() {
@@ -83,21 +88,46 @@ public final class DataReconciler {
             updateShared(s -> s.contradicted(new Contradiction(
                     Kind.RELEASE, "a node has " + releases.get(releases.size() - 1) + ", which Rota did not install")));
         }
-        for (String node : differing) {
-            Version release = seen(node).orElseThrow();
-            Version left = installed.getOrDefault(node, release);
-            installed.put(node, release);
-            Contradiction seen = new Contradiction(
-                    Kind.RELEASE, node + " has changed from " + left + " to " + release + " without Rota");
-            UnaryOperator<DataState> compared = s -> leavesOpen(s, left, release) ? s.contradicted(seen) : s;
-            if (!fit.migratesOnce()) {
-                update(node, compared);
-            }
-            updateShared(compared);
-        }
+        sightings.forEach(this::releaseChanged);
+        Set<String> changed = new TreeSet<>(differing);
+        changed.addAll(sightings.keySet());
+        sightings.clear();
+        changed.forEach(node -> seen(node).ifPresent(release -> releaseChanged(node, release)));
         if (!fit.migrates()) {
             members.forEach(node -> running(node).ifPresent(release -> converted(node, release)));
         }
+    }
+
+    /** Remembers a release that a waiting rollout has not installed, because it may be gone when the rollout ends. */
+    public void sighted(String node) {
+        seen(node).ifPresent(release -> sightings.putIfAbsent(node, release));
+    }
+
+    private void releaseChanged(String node, Version release) {
+        Version left = installed.put(node, release);
+        if (left == null || left.equals(release)) {
+            return;
+        }
+        Contradiction seen = new Contradiction(
+                Kind.RELEASE,
+                node + " has changed from " + left + " to " + release + " without Rota",
+                List.of(left, release));
+        UnaryOperator<DataState> compared = s -> leavesOpen(s, left, release) ? s.contradicted(seen) : s;
+        if (!fit.migratesOnce()) {
+            update(node, compared);
+        }
+        updateShared(compared);
+    }
+
+    /** Whether the record or the view has any trace of a release. */
+    public boolean knows(Version release) {
+        return Stream.of(
+                        members.stream().flatMap(node -> Stream.concat(release(node).stream(), answer(node).stream())),
+                        states(members).map(DataState::version),
+                        states(members).flatMap(s -> s.unfinished().stream()).map(DataState.Unfinished::target),
+                        states(members).flatMap(s -> s.contradiction().stream()).flatMap(c -> c.releases().stream()),
+                        before.backups().stream().map(RecordedBackup::release))
+                .anyMatch(versions -> versions.anyMatch(release::equals));
     }
 
     /** Whether a manual change of the release may have come with a change of the store that matters. */

@@ -135,7 +135,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
             }
         }
         rollback(misfit.problem() != DataFit.Problem.NOT_MIGRATED).ifPresent(ways::add);
-        if (BatchLayout.joins(recipe) && nodes.size() > 1 && !runsUnmigrated && !new DataFit(recipe).sharesData()) {
+        if (BatchLayout.joins(recipe) && hasFitPeer(node) && !runsUnmigrated && !new DataFit(recipe).sharesData()) {
             ways.add("if the other nodes serve all the data, set " + node + " up like them and run 'rota nodes replace "
                     + node + "'");
         }
@@ -147,6 +147,14 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         return new Refused(
                 misfit.problem() == DataFit.Problem.UNFINISHED ? RefusalCode.DATA_HALF_CHANGED : RefusalCode.DATA_UNFIT,
                 misfit.sentence() + "; " + String.join("; ", ways));
+    }
+
+    private boolean hasFitPeer(String node) {
+        return nodes.stream()
+                .anyMatch(peer -> !peer.equals(node)
+                        && Optional.ofNullable(data.installed().get(peer))
+                                .flatMap(release -> new DataFit(recipe).misfit(data, peer, release))
+                                .isEmpty());
     }
 
     private boolean upgradesStoppedNodes() {

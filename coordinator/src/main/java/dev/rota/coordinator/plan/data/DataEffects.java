@@ -145,7 +145,8 @@ public final class DataEffects {
                                 plan.to(), plan.hops().stream().allMatch(hop -> hop.mode() == Mode.SOFT), rollout))
                         : before.target(),
                 finalization,
-                before.histories());
+                before.histories(),
+                before.sightings());
     }
 
     private HopEffects hop(int batch) {

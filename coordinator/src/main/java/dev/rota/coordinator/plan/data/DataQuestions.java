@@ -65,6 +65,7 @@ public record DataQuestions(String cluster, List<String> nodes, DataFit fit, Clu
         SortedSet<Version> formats =
                 new TreeSet<>(releases(together ? nodes : List.of(node)).toList());
         formats.add(state.version());
+        formats.addAll(seen.releases());
         state.unfinished().ifPresent(u -> formats.add(u.target()));
         List<String> answers = new ArrayList<>();
         for (Version format : formats) {

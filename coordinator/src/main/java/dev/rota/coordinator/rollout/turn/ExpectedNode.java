@@ -27,6 +27,7 @@ public final class ExpectedNode {
     private String artifact;
     private boolean stopped;
     private boolean workedOnData;
+    private boolean migrationOpen;
     private boolean unverified;
     private Instant since = Instant.MIN;
 
@@ -58,7 +59,10 @@ public final class ExpectedNode {
                 workedOnData = false;
             }
             case INSTALL -> install(step, hop, done);
-            case MIGRATE, RESTORE -> workedOnData = true;
+            case MIGRATE, RESTORE -> {
+                workedOnData = true;
+                migrationOpen = step.phase() == Phase.MIGRATE && !done;
+            }
             case START -> {
                 // A recipe may select its release only here.
                 if (!releases.contains(step.back() ? hop.from() : hop.to())) {
@@ -107,6 +111,10 @@ public final class ExpectedNode {
                 .filter(v -> !unverified && (!expects(v) || installedManually(v)))
                 .map(v -> changed("runs " + v))
                 .or(() -> changedInstallation(o));
+    }
+
+    public boolean runsOtherRelease(NodeObservation o) {
+        return o.version().filter(v -> !unverified && !expects(v)).isPresent();
     }
 
     /** Reports a release on the node's disk that the rollout has not left there. */
@@ -160,8 +168,13 @@ public final class ExpectedNode {
                 .map(why -> !why.isEmpty() && (o.answers() || !workedOnData))
                 .orElse(o.healthy());
         return stopped && runs
-                ? Optional.of(
-                        new GateProblem(HoldCode.NODE_RESTARTED, node + " was stopped and is running again", node))
+                ? Optional.of(new GateProblem(
+                        HoldCode.NODE_RESTARTED,
+                        node + " was stopped and is running again"
+                                + (migrationOpen
+                                        ? "; a retry repeats its migration, so abort instead if you have completed that manually"
+                                        : ""),
+                        node))
                 : Optional.empty();
     }
 }

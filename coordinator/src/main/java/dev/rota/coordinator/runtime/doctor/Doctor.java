@@ -376,6 +376,8 @@ public final class Doctor {
                                                 && live.observation()
                                                         .filter(o -> !o.answers())
                                                         .isPresent()
+                                                && !DataRecords.of(state.get(), cluster)
+                                                        .contradicted(List.of(node))
                                         ? ". If it is only stopped, start it" + orRestart(cluster, node)
                                         : "")));
     }

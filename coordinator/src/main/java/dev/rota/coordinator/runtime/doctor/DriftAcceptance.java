@@ -24,7 +24,6 @@ import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,12 +205,29 @@ public final class DriftAcceptance {
             for (List<String> users : fit.sharesData()
                     ? List.of(nodes)
                     : nodes.stream().map(List::of).toList()) {
-                Version format = data.format()
-                        .or(() -> users.stream()
-                                .flatMap(n -> Stream.ofNullable(view.get(n)))
-                                .flatMap(o -> o.version().stream())
-                                .max(Comparator.naturalOrder()))
-                        .orElseThrow();
+                List<Version> running = users.stream()
+                        .flatMap(n -> Stream.ofNullable(view.get(n)))
+                        .flatMap(o -> o.version().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+                if (data.restored() && running.size() > 1) {
+                    throw new Refusal(
+                            Kind.REFUSED,
+                            RefusalCode.MIXED_VERSIONS,
+                            "the nodes run " + running
+                                    + ", so --restored does not say which format their shared data has; name it, as in 'rota nodes accept "
+                                    + cluster.name() + " --data " + running.get(0) + " --reason TEXT'");
+                }
+                Version format = data.format().orElseGet(() -> running.get(0));
+                if (!record.knows(format)
+                        && state.get().release(cluster.recipe(), format).isEmpty()) {
+                    throw new Refusal(
+                            Kind.NOT_FOUND,
+                            RefusalCode.NO_RELEASE,
+                            format + " is not in the catalogue, and was not seen in " + cluster.name()
+                                    + "; check the version, or add the release first");
+                }
                 Optional<Version> answer = record.contraryAnswer(users, format);
                 if (answer.isPresent()) {
                     throw new Refusal(

@@ -11,7 +11,9 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.ExpectedNode;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
@@ -34,7 +36,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Corrects an idle cluster's data record after each survey, and asks for a survey when an agent's report does not fit the record. */
+/** Corrects a cluster's data record after each survey during which no rollout moved, and asks for a survey when an agent's report does not fit the record. */
 public final class DataMonitor implements ClusterObserver.Recorder {
     private static final Logger LOG = LoggerFactory.getLogger(DataMonitor.class);
 
@@ -49,7 +51,7 @@ public final class DataMonitor implements ClusterObserver.Recorder {
     /** By cluster, the reports that were last compared. Confined to the event loop. */
     private final Map<String, List<Reported>> compared = new HashMap<>();
 
-    private record Reported(Optional<Version> version, Optional<Instant> historyAt) {}
+    private record Reported(boolean idle, Optional<Version> version, Optional<Instant> historyAt) {}
 
     public DataMonitor(
             StateReader state,
@@ -75,9 +77,10 @@ public final class DataMonitor implements ClusterObserver.Recorder {
                 compared.remove(cluster.name());
                 continue;
             }
+            boolean idle = state.get().active(cluster.name()).isEmpty();
             List<Reported> reports = cluster.nodeNames().stream()
                     .map(agents::node)
-                    .map(n -> new Reported(n.observation().flatMap(NodeObservation::version), n.historyAt()))
+                    .map(n -> new Reported(idle, n.observation().flatMap(NodeObservation::version), n.historyAt()))
                     .toList();
             if (!reports.equals(compared.put(cluster.name(), reports))
                     && reconcile(cluster, latest(cluster)).changed()) {
@@ -131,7 +134,10 @@ public final class DataMonitor implements ClusterObserver.Recorder {
         return featureLevel.getAsInt() >= FeatureLevel.OBSERVED_DATA
                 && !cluster.recipe().equals(Recipes.ROTA)
                 && config.missingRecipe(cluster).isEmpty()
-                && state.get().active(cluster.name()).isEmpty();
+                && state.get()
+                        .active(cluster.name())
+                        .filter(r -> r.status().waitsSince().isEmpty())
+                        .isEmpty();
     }
 
     private List<RolloutState> rollouts(String cluster) {
@@ -141,13 +147,31 @@ public final class DataMonitor implements ClusterObserver.Recorder {
     }
 
     private static String last(List<RolloutState> rollouts) {
-        return rollouts.isEmpty() ? "" : rollouts.get(rollouts.size() - 1).id();
+        return rollouts.stream()
+                .reduce((earlier, later) -> later)
+                .map(r -> r.id() + "/" + r.history().size() + "/" + r.status().waitsSince())
+                .orElse("");
+    }
+
+    private static boolean installedManually(RolloutState r, NodeObservation o) {
+        return o.version().isPresent()
+                && r.nodes().containsKey(o.node())
+                && !(r.node(o.node()) instanceof NodeState.Working)
+                && !r.plan().operation().onlyCompensates()
+                && new ExpectedNode(r, o.node()).runsOtherRelease(o);
     }
 
     private DataReconciler reconcile(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         CoordinatorState s = state.get();
         ClusterData data = DataRecords.of(s, cluster.name());
         DataReconciler record = new DataReconciler(revisions.product(cluster), cluster.nodeNames(), data, view);
+        Optional<RolloutState> waiting = s.active(cluster.name());
+        if (waiting.isPresent()) {
+            view.values().stream()
+                    .filter(o -> installedManually(waiting.get(), o))
+                    .forEach(o -> record.sighted(o.node()));
+            return record;
+        }
         Map<String, Version> firstSeen = new TreeMap<>();
         cluster.nodeNames()
                 .forEach(node -> Optional.ofNullable(s.clusterFacts().recorded().get(node))

@@ -26,8 +26,17 @@ record DataVersions(RolloutState rollout, DataFit fit, ClusterData expected) {
                 || rollout.monitoring().known(node, HoldCode.DATA_CHANGED)) {
             return Optional.empty();
         }
-        return (fit.sharesData() ? expected.shared() : expected.node(node))
-                .filter(data -> data.unfinished().isEmpty())
+        Optional<DataState> store = fit.sharesData() ? expected.shared() : expected.node(node);
+        if (fit.migrates() && o.survey().flatMap(Survey::dataVersion).isEmpty()) {
+            return Optional.ofNullable(expected.sightings().get(node))
+                    .filter(release -> !o.version().equals(Optional.of(release))
+                            && store.filter(s -> s.version().equals(release)).isEmpty())
+                    .map(release -> new GateProblem(
+                            HoldCode.DATA_CHANGED,
+                            node + " ran " + release + " while the rollout waited, which may have changed the data",
+                            node));
+        }
+        return store.filter(data -> data.unfinished().isEmpty())
                 .map(DataState::version)
                 .flatMap(version -> o.survey()
                         .flatMap(Survey::dataVersion)

@@ -1,9 +1,13 @@
 package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -135,6 +139,45 @@ class ObservedDataTest {
             assertThat(s.output("rota why shop"))
                     .startsWith("rota rollouts abort shop-1")
                     .contains("n3");
+        });
+    }
+
+    @Test
+    void aManualUpgradeThatIsUndoneDuringAPauseIsNotForgotten() {
+        Scripted.run(SHARED, s -> {
+            s.run(UPGRADE + " --canary 1 --pause-after-canary", "settle", "install n3 3.0 migrate", "sleep 15");
+            Server n3 = s.world().shop().server("n3").orElseThrow();
+            n3.installed = 1;
+            n3.running = 1;
+            s.run("outage 2", "sleep 15", "rota rollouts resume shop", "settle");
+            assertThat(((RolloutStatus.Held) s.world().active().orElseThrow().status()).code())
+                    .isEqualTo("DATA_CHANGED");
+            s.run("rota rollouts abort shop", "settle");
+            assertThat(s.output(UPGRADE)).contains("[DATA_UNKNOWN]", "--data 2.0", "--data 3.0");
+        });
+    }
+
+    @Test
+    void anAmbiguousOrMistypedStatementRecordsNothing() {
+        Scripted.run(SHARED, s -> {
+            s.run(UPGRADE + " --nodes n1", "settle");
+            ClusterData before = data(s);
+            assertThat(s.output("rota nodes accept shop --data 2.04")).contains("[NO_RELEASE]");
+            var request = AcceptNodesRequest.newBuilder()
+                    .setSubject("shop")
+                    .setReason("image")
+                    .setRestored(true);
+            assertThatThrownBy(() -> new Client(s.world())
+                            .call(
+                                    "AcceptNodes",
+                                    (services, id) -> services.api()
+                                            .doctor()
+                                            .accept(
+                                                    Client.ADMIN,
+                                                    request.setRequestId(id).build())))
+                    .isInstanceOfSatisfying(
+                            Refusal.class, no -> assertThat(no.code()).isEqualTo("MIXED_VERSIONS"));
+            assertThat(data(s)).isEqualTo(before);
         });
     }
 
