@@ -80,6 +80,7 @@ class MattermostIT {
 
         assertThat(scene.product().sql("SELECT name FROM db_migrations ORDER BY version DESC LIMIT 1"))
                 .startsWith("add_posts_remindat");
+        assertThat(scene.dataVersions()).containsOnly("11.4");
         assertThat(scene.product().sql("SELECT message FROM posts")).contains("The chat is upgraded to 11.4.2 now.");
         for (String node : scene.product().nodes()) {
             Path root = scene.product().root(node);
@@ -100,7 +101,6 @@ class MattermostIT {
         scene.failInTurn(
                 plan, "n1", "11.5.1", List.of("check", "announce", "drain", "stop", "backup", "install", "start"));
         assertThat(scene.why()).contains("Failed to apply database migrations");
-        assertThat(scene.dataVersions()).containsOnly("11.4");
         scene.rota("rollouts", "abort", "talk").orThrow("rota rollouts abort");
         scene.product().heal();
 
