@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -9,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.history.MissedHazards;
+import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -95,8 +97,8 @@ public final class ServiceDoctor {
                     .map(String::valueOf)
                     .toList();
             if (versions.size() > 1) {
-                warnings.add(
-                        "the nodes of " + cluster.name() + " run different releases: " + String.join(", ", versions));
+                warnings.add("the nodes of " + cluster.name() + " run different releases: "
+                        + String.join(", ", versions) + continuation(versions));
             }
             if (inService.size() == cluster.nodes().size()) {
                 MembershipCheck.disagreements(cluster, report.nodes()).stream()
@@ -115,6 +117,18 @@ public final class ServiceDoctor {
                                 "check the service and the probe's target"));
             }
             return new Result(List.copyOf(findings), List.copyOf(warnings));
+        }
+
+        /** The command for the rest of the last upgrade, if that explains the versions. */
+        private String continuation(List<String> versions) {
+            return DataRecords.of(state.get(), cluster.name())
+                    .target()
+                    .filter(t -> versions.size() == 2
+                            && t.version().equals(Version.parse(versions.get(1)))
+                            && state.get().active(cluster.name()).isEmpty())
+                    .map(t -> "; 'rota upgrade " + cluster.name() + " --to " + t.version()
+                            + "' plans the rest of the upgrade")
+                    .orElse("");
         }
 
         private void node(String node) {
