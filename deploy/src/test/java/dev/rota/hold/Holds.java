@@ -19,7 +19,10 @@ import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Unlikely;
+import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -89,6 +92,10 @@ final class Holds {
                         Phase.LEAVE,
                         "n3",
                         o -> Observations.members(o, List.of("ejabberd@n1", "ejabberd@n3"))));
+        all.put("node-restarted", rechecked(HoldCode.NODE_RESTARTED, "n1 was stopped and is running again"));
+        all.put(
+                "data-changed",
+                rechecked(HoldCode.DATA_CHANGED, "the data of n1 reports version 23.10, but should have 23.01"));
         all.put(
                 "quorum",
                 gate(
@@ -303,6 +310,12 @@ final class Holds {
 
     static String why(Drive drive, Calendar calendar) {
         return screen(drive.rollout(), calendar, drive.now());
+    }
+
+    private static String rechecked(HoldCode code, String sentence) {
+        Drive drive = soft().untilWorking("n1", Phase.INSTALL);
+        drive.send(new Event.Rechecked("n1", List.of(new GateProblem(code, sentence, "n1")), List.of(), drive.now()));
+        return why(drive);
     }
 
     private static String screen(RolloutState s, Instant now) {

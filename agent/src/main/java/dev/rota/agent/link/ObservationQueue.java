@@ -13,7 +13,6 @@ import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
-import dev.rota.agent.exec.HostBoot;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
@@ -162,7 +161,7 @@ final class ObservationQueue {
         if (also.getStopped() && (b.getHealthy() || !b.getRunningVersion().isEmpty())) {
             StopChecks.notStopped(context).ifPresent(b::setNotStopped);
             try {
-                b.setUptimeMs(new HostBoot().uptime().toMillis());
+                b.setUptimeMs(StopChecks.hostUptime().toMillis());
             } catch (IOException e) {
                 LOG.debug("cannot read the uptime", e);
             }

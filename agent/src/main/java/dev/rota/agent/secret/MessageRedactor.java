@@ -142,6 +142,11 @@ public final class MessageRedactor {
                     .clearFailures()
                     .putAllFailures(entries(o.getSmoke().getFailuresMap(), (test, cause) -> secrets.text(cause)));
         }
+        if (o.hasBackups()) {
+            b.getBackupsBuilder()
+                    .getMountsBuilderList()
+                    .forEach(m -> m.setName(secrets.name(m.getName())).setSize(secrets.name(m.getSize())));
+        }
         if (o.hasNotStopped()) {
             b.setNotStopped(secrets.text(o.getNotStopped()));
         }

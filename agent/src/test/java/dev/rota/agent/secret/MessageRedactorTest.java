@@ -28,6 +28,7 @@ class MessageRedactorTest {
             "node",
             "sha256",
             "archives",
+            "missing_from",
             "stage",
             "failed_stage");
 

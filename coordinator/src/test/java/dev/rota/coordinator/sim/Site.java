@@ -151,6 +151,10 @@ public abstract class Site {
         return clockSet;
     }
 
+    public final boolean clockWasStepped() {
+        return !clockError.isZero();
+    }
+
     final Clock clock() {
         return new Clock() {
             @Override

@@ -180,4 +180,9 @@ public final class StopChecks {
                                 List.of("^(inactive|failed)$"),
                                 List.of())));
     }
+
+    /** Shows whether a reboot may have undone a stop or a drain. */
+    public static Duration hostUptime() throws IOException {
+        return new HostBoot().uptime();
+    }
 }

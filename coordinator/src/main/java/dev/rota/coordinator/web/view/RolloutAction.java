@@ -24,6 +24,8 @@ public enum RolloutAction {
     FORCE_ABORT("Force abort", Action.Kind.CONFIRMED),
     ACCEPT_MIGRATION("Accept migration", Action.Kind.CONFIRMED),
     ADOPT_RECIPE("Adopt recipe", Action.Kind.CONFIRMED),
+    WAIVE_EVIDENCE("Allow the rollback", Action.Kind.CONFIRMED),
+    DISMISS_EVIDENCE("Dismiss evidence", Action.Kind.CONFIRMED),
     FINALIZE("Finalize", Action.Kind.CONFIRMED);
 
     private final String label;
@@ -44,12 +46,17 @@ public enum RolloutAction {
     }
 
     public boolean needsReason() {
-        return this == FORCE_ABORT || this == ACCEPT_MIGRATION || this == ADOPT_RECIPE;
+        return this == FORCE_ABORT
+                || this == ACCEPT_MIGRATION
+                || this == WAIVE_EVIDENCE
+                || this == DISMISS_EVIDENCE
+                || this == ADOPT_RECIPE;
     }
 
     private boolean needsAdmin(Rollout rollout) {
         return this == FORCE_ABORT
                 || this == ADOPT_RECIPE
+                || this == DISMISS_EVIDENCE
                 || rollout.getOperation().equals("self-upgrade");
     }
 

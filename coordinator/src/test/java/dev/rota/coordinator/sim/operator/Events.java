@@ -51,7 +51,13 @@ final class Events {
         shop.servers().forEach(any -> any.mendedIn = fault.equals("break-on-start") ? any.mendedIn : "");
         switch (fault) {
             case "stop-agent" -> agent.stop();
-            case "lose-jobs" -> agent.loseJobs();
+            case "lose-jobs" -> {
+                agent.loseJobs();
+                if (world.clockWasStepped()) {
+                    // Only its age tells an emptied job directory from an old one.
+                    world.changedOutside();
+                }
+            }
             case "lose-backups" -> s.backups.clear();
             case "damage-backups" -> s.backups.forEach(b -> s.damaged.add(b.sha256()));
             case "sicken" -> s.sick = s.runs();

@@ -292,6 +292,7 @@ final class OperatorWorld extends Site {
         return () -> {
             journal.run();
             newest = known;
+            oracle.journalRestored();
         };
     }
 

@@ -147,6 +147,11 @@ final class RolloutOracle {
         }
     }
 
+    /** A restored journal has lost the aborts since its backup. */
+    void journalRestored() {
+        aborted.clear();
+    }
+
     void abortAccepted(RolloutState r) {
         aborted.putIfAbsent(r.id(), r.batch());
     }

@@ -235,7 +235,7 @@ final class Shop {
     /** A running node with data, which the named node can join. */
     Optional<Server> donor(String node) {
         return running().stream()
-                .filter(s -> !s.store.empty && !s.name.equals(node))
+                .filter(s -> !s.store.empty && !s.name.equals(node) && s.store.version >= s.running)
                 .max(Comparator.<Server>comparingInt(s -> members(s).size()).thenComparingInt(s -> s.running));
     }
 

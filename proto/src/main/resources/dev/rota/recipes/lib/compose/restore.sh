@@ -48,18 +48,28 @@ shared_remedy() {
   if [ -n "${ROTA_COMPOSE_RESTORE_SHARED+set}" ]; then echo "add $1 to the parameter restore_shared"; else echo "stop that container"; fi
 }
 
+# Whether the plan spares SERVICE:PATH. It has *** in place of a secret in a name.
+plan_spares() (
+  set -f
+  IFS='|'
+  for planned in ${ROTA_SPARED_MOUNTS:-}; do
+    case $planned in
+      "$1") return 0 ;;
+      *'***'*) case $1 in "${planned%%\*\*\**}"*"${planned##*\*\*\*}") return 0 ;; esac ;;
+    esac
+  done
+  return 1
+)
+
 # is_spared SERVICE PATH
 is_spared() {
-  case ${ROTA_SPARED_MOUNTS:-} in
-    *"|$1:$2|"*) ! among "$2" "${ROTA_COMPOSE_RESTORE_SHARED:-}" ;;
-    *) [ -n "$(outside_writer "$1" "$2")" ] ;;
-  esac
+  if plan_spares "$1:$2"; then ! among "$2" "${ROTA_COMPOSE_RESTORE_SHARED:-}"; else [ -n "$(outside_writer "$1" "$2")" ]; fi
 }
 
 # Restoring only some of the planned mounts would start the old release on a mixture of old and new data.
 require_planned_mounts() {
   printf '%s\n' "$shared" | while IFS='|' read -r owner path writer; do
-    case $ROTA_SPARED_MOUNTS in *"|$owner:$path|"*) continue ;; esac
+    if plan_spares "$owner:$path"; then continue; fi
     [ -z "$owner" ] || ! is_spared "$owner" "$path" ||
       fail "the container $writer can now write to $owner:$path, which the plan restores in a rollback. Stop that container to have its files there replaced too, or plan again"
   done
