@@ -111,7 +111,8 @@ public final class SmokeEvaluation {
                 busyUntil = r.finishedAt();
             }
         }
-        return now.isAfter(busyUntil) || now.isAfter(tested.plus(FRESH));
+        boolean clockSetBack = now.plusSeconds(1).isBefore(busyUntil);
+        return clockSetBack || now.isAfter(busyUntil) || now.isAfter(tested.plus(FRESH));
     }
 
     /** For a take-out gate, which has its own rules for nodes that do not answer. */

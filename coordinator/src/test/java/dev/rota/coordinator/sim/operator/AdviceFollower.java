@@ -175,6 +175,9 @@ final class AdviceFollower {
             upgradeManually();
             return true;
         }
+        if (world.wasChangedOutside() && output.text().contains("[BACKUP_NEEDED]") && manually(output.text())) {
+            return true;
+        }
         List<String> options = OPTION.matcher(COMMAND.matcher(output.text()).replaceAll(""))
                 .results()
                 .map(m -> m.group())
