@@ -77,8 +77,11 @@ public final class DataRules {
                         && plan.to().compareTo(f.version()) > 0)
                 .map(f -> new Refused(
                         RefusalCode.FINALIZE_PENDING,
-                        "the upgrade to " + f.version() + " has not been finalized; run 'rota rollouts finalize "
-                                + f.rollout() + "', then plan again"));
+                        "the upgrade to " + f.version() + " has not been finalized; "
+                                + (plan.members().stream()
+                                                .anyMatch(m -> m.version().compareTo(f.version()) > 0)
+                                        ? "Rota cannot do that, because a node already has a later release, so finalize and upgrade the others with the product's own procedure"
+                                        : "run 'rota rollouts finalize " + f.rollout() + "', then plan again")));
     }
 
     /** An upgrade must not count a node as done, and succeed, while its migration is in doubt. */

@@ -91,7 +91,7 @@ public final class HistoryComparison {
         return "the machine of " + node + " was reverted to a time before its step " + forgotten;
     }
 
-    /** The agent's last step since that time, if its disk is from before that step. An emptied job directory is no such proof. */
+    /** The agent's last step of the plans made since that time, if its disk is from before that step. An emptied job directory is no such proof. */
     Optional<StepKey> forgotten(Instant since) {
         Set<StepKey> listed = history.getStepsList().stream()
                 .map(step -> StepCodec.key(step.getId()))
@@ -114,7 +114,7 @@ public final class HistoryComparison {
                 return Optional.of(last.key(r.id()))
                         .filter(key -> earlier
                                 && !listed.contains(key)
-                                && last.startedAt().isAfter(since));
+                                && r.plan().createdAt().isAfter(since));
             }
         }
         return Optional.empty();

@@ -171,7 +171,7 @@ final class AdviceFollower {
         if (!output.refused()) {
             return true;
         }
-        if (world.wasChangedOutside() && output.text().contains("own procedure [MIXED_VERSIONS]")) {
+        if (world.wasChangedOutside() && output.text().matches(".*own procedure .(MIXED_VERSIONS|FINALIZE_PENDING).")) {
             upgradeManually();
             return true;
         }
