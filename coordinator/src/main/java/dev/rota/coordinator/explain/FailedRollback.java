@@ -18,7 +18,7 @@ public final class FailedRollback {
 
     private FailedRollback() {}
 
-    /** Describes the node's failure and how to restore the backups. */
+    /** Describes the node's failure. */
     public static Optional<String> advice(RolloutState s, String node) {
         Plan plan = s.plan();
         boolean planned = plan.operation() instanceof Operation.Rollback
@@ -31,18 +31,12 @@ public final class FailedRollback {
                 .filter(r -> failed(r) && (r.back() ? inTurn : planned))
                 .map(r -> {
                     Version old = r.back() ? s.hop().from() : s.hop().to();
-                    return "the rollback has failed on " + node
-                            + ", perhaps because " + old + " cannot use the current data; to restore the backups, run "
-                            + (s.status().ended() ? "" : "'rota rollouts abort " + s.id() + "', then ")
-                            + "'rota plan " + plan.cluster() + " --rollback-of "
-                            + plan.rollbackOf().orElse(s.id()) + " --from-backups --accept-loss'"
-                            + "; or, also if the recipe restores none, return to the new release with 'rota upgrade "
-                            + plan.cluster() + " --to "
-                            + (r.back() ? s.hop().to() : s.hop().from()) + "'";
+                    return "the rollback has failed on " + node + ", perhaps because " + old
+                            + " cannot use the current data";
                 });
     }
 
-    /** Explains how to repeat an aborted rollback that had started to install releases or restore backups. */
+    /** Describes an aborted rollback that had started to install releases or restore backups. */
     public static Optional<String> unfinishedRestore(RolloutState s) {
         Plan plan = s.plan();
         return plan.rollbackOf()
@@ -50,8 +44,7 @@ public final class FailedRollback {
                         && s.status() instanceof RolloutStatus.Aborted
                         && s.nodes().keySet().stream()
                                 .anyMatch(n -> s.attempts(n, Phase.INSTALL) + s.attempts(n, Phase.RESTORE) > 0))
-                .map(id -> "rollout " + s.id() + " did not finish restoring the backups; repeat it with 'rota plan "
-                        + plan.cluster() + " --rollback-of " + id + " --from-backups --accept-loss'");
+                .map(id -> "rollout " + s.id() + " did not finish restoring the backups");
     }
 
     private static boolean failed(StepRecord r) {

@@ -2,7 +2,6 @@ package dev.rota.coordinator.explain;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
-import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.rollout.cluster.BackupWaiver;
@@ -30,22 +29,22 @@ public final class HoldAnswers {
 
     public static List<Answer> of(RolloutState s) {
         SortedMap<String, Stuck> stuck = WindowCloseRules.stuck(s);
-        String id = s.id();
+
         List<Answer> answers = new ArrayList<>();
-        String retry = s.status() instanceof RolloutStatus.Held h ? HoldRemedy.of(s, h) : "retry the step";
-        answers.add(new Answer("retry", retry, "rota rollouts retry " + id));
+        String retry =
+                s.status() instanceof RolloutStatus.Held h ? HoldRemedy.of(s, h).sentence() : "retry the step";
+        answers.add(ControlCommand.RETRY.answer(s, retry));
         if (OutsideChanges.outdatedPlan(s)) {
             return answers;
         }
         String migrations = FailedMigrations.names(FailedMigrations.acceptable(s));
         if (!migrations.isEmpty() || !UnknownSteps.migrations(s).isEmpty()) {
-            answers.add(new Answer(
-                    "accept-migration",
+            answers.add(ControlCommand.ACCEPT_MIGRATION.answer(
+                    s,
                     migrations.isEmpty()
                             ? "if you have verified that the migration finished, continue after it; Rota does not check this"
                             : "complete " + migrations
-                                    + " manually, then continue after it; Rota does not check your repair",
-                    "rota rollouts accept-migration " + id + " --reason TEXT"));
+                                    + " manually, then continue after it; Rota does not check your repair"));
         }
         // A patch is never undone, so its rollback can only return a node to service.
         boolean back = !stuck.isEmpty()
@@ -55,70 +54,49 @@ public final class HoldAnswers {
                         .allMatch(n -> s.rollbacks().containsKey(n)
                                 || NodeRollbackSteps.obstacle(s, n).isEmpty());
         if (back) {
-            answers.add(new Answer(
-                    "rollback",
-                    backwards(s, stuck) + andTheOthers(s, false) + loss(s, stuck),
-                    "rota rollouts rollback " + id));
+            answers.add(
+                    ControlCommand.ROLLBACK.answer(s, backwards(s, stuck) + andTheOthers(s, false) + loss(s, stuck)));
             if (!othersToGoBack(s).isEmpty()
                     && !alreadyAll(s)
                     && !othersAreDown(s, stuck)
                     && s.rollbackBan().isEmpty()
                     && s.hop().rollbackPath().obstacle().isEmpty()) {
-                answers.add(new Answer(
-                        "rollback-all",
-                        backTo(s, stuck) + andTheOthers(s, true) + loss(s, stuck),
-                        "rota rollouts rollback " + id + " --all"));
+                answers.add(ControlCommand.ROLLBACK_ALL.answer(
+                        s, backTo(s, stuck) + andTheOthers(s, true) + loss(s, stuck)));
             }
         }
-        s.rollbackBan().ifPresent(ban -> answers.addAll(despite(s, ban)));
+        if (s.rollbackBan().filter(NodeRollback.Ban::waivable).isPresent()
+                && s.rollbacks().isEmpty()) {
+            answers.add(ControlCommand.WAIVE_EVIDENCE.answer(
+                    s,
+                    "if you know that " + s.hop().from()
+                            + " can use the data, allow the rollback; if it cannot, no node may work afterwards"));
+        }
         List<String> unsaved = BackupWaiver.blocked(s).stream()
                 .filter(n -> BackupWaiver.atBackup(s, n))
                 .toList();
         if (!unsaved.isEmpty()) {
-            answers.add(new Answer(
-                    "retry-no-backup",
+            answers.add(ControlCommand.RETRY_NO_BACKUP.answer(
+                    s,
                     "continue without this backup; the restore "
                             + (s.plan().options().restores().backsUp()
                                     ? "may then destroy the current data of " + NameLists.text(unsaved)
                                             + ", so copy it yourself first"
-                                    : "still moves the data that it replaces aside"),
-                    "rota rollouts retry " + id + " --no-backup"));
+                                    : "still moves the data that it replaces aside")));
         }
         boolean skippable = !stuck.isEmpty()
                 && stuck.entrySet().stream().allMatch(e -> SkipRules.helps(s, e.getKey(), e.getValue()));
         if (skippable) {
-            answers.add(new Answer("skip", without(s, stuck), "rota rollouts skip " + id));
-        }
-        return answers;
-    }
-
-    /** The answers that lead to the old release despite a ban. */
-    private static List<Answer> despite(RolloutState s, NodeRollback.Ban ban) {
-        List<Answer> answers = new ArrayList<>();
-        if (!s.facts().backedUp().isEmpty()
-                && s.hop().rollbackPath().steps().stream().anyMatch(step -> step.phase() == Phase.RESTORE)) {
-            answers.add(new Answer(
-                    "restore",
-                    "abort first; this then returns to " + s.plan().from()
-                            + " with the backups, and loses the data written since",
-                    "rota plan " + s.plan().cluster() + " --rollback-of " + s.id() + " --from-backups --accept-loss"));
-        }
-        if (ban.waivable() && s.rollbacks().isEmpty()) {
-            answers.add(new Answer(
-                    "waive-evidence",
-                    "if you know that " + s.hop().from()
-                            + " can use the data, allow the rollback; if it cannot, no node may work afterwards",
-                    HopFailure.waiver(s.id())));
+            answers.add(ControlCommand.SKIP.answer(s, without(s, stuck)));
         }
         return answers;
     }
 
     /** The answer to a rollout that waits for a step which may never end. */
     static Answer forceAbort(RolloutState s) {
-        return new Answer(
-                "force-abort",
-                "if a host has died, end the rollout at once; nothing is undone, and steps in progress may still run (admin)",
-                "rota rollouts abort " + s.id() + " --force --reason TEXT");
+        return ControlCommand.FORCE_ABORT.answer(
+                s,
+                "if a host has died, end the rollout at once; nothing is undone, and steps in progress may still run (admin)");
     }
 
     /** Why each node cannot be rolled back, as lines of evidence. */
@@ -150,7 +128,7 @@ public final class HoldAnswers {
     }
 
     /** The writes that a rollback takes out of service. Whether peers have a copy is not known. */
-    private static String loss(RolloutState s, SortedMap<String, Stuck> stuck) {
+    public static String loss(RolloutState s, SortedMap<String, Stuck> stuck) {
         return stuck.keySet().stream()
                 .filter(n -> NodeRollbackSteps.wouldRestore(s, n))
                 .flatMap(n -> s.backupOf(n).stream())

@@ -36,7 +36,7 @@ public record RecipeStatus(boolean available, String differsOn, boolean supersed
                 ? "continue with the changed recipe (admin)"
                 : "give " + differsOn
                         + " and the coordinator the same recipe file and reload them, then continue with it (admin)";
-        Answer adopt = new Answer("adopt-recipe", effect, "rota rollouts adopt-recipe " + s.id() + " --reason TEXT");
+        Answer adopt = ControlCommand.ADOPT_RECIPE.answer(s, effect);
         return Stream.concat(
                         Stream.of(adopt),
                         usual.stream().filter(a -> available || a.name().equals("abort")))

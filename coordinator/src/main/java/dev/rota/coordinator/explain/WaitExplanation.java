@@ -182,9 +182,8 @@ public record WaitExplanation(
                 && !s.facts().outOfService().isEmpty()) {
             return simple(
                     s,
-                    Awaited.operator(
-                            "the rollout was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
-                                    + s.plan().cluster() + "' lists the leftovers, and --fix undoes those it can"),
+                    Awaited.operator("the rollout was aborted with nodes out of service" + inProgress(s)
+                            + "; see 'rota recover " + s.plan().cluster() + "'"),
                     Optional.empty());
         } else if (s.status() instanceof RolloutStatus.RolledBack r) {
             return simple(s, Awaited.nothing(rolledBack(s, r)), Optional.empty());
@@ -237,8 +236,8 @@ public record WaitExplanation(
     public static List<Answer> answers(RolloutState s) {
         String id = s.id();
         String check = CanaryPause.of(s).isPresent() ? "check the canaries, then " : "";
-        Answer resume = new Answer("resume", check + "continue with the next batch", "rota rollouts resume " + id);
-        Answer pause = new Answer("pause", "pause at the next safe point", "rota rollouts pause " + id);
+        Answer resume = ControlCommand.RESUME.answer(s, check + "continue with the next batch");
+        Answer pause = ControlCommand.PAUSE.answer(s, "pause at the next safe point");
         if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             String which = u.open().size() == 1 ? u.open().get(0) : "--all";
             return List.of(
@@ -254,8 +253,8 @@ public record WaitExplanation(
                         0,
                         abort(
                                 s,
-                                "end the rollout; then run 'rota doctor "
-                                        + s.plan().cluster() + "', and finish with a new plan"));
+                                "end the rollout; then see 'rota recover "
+                                        + s.plan().cluster() + "'"));
                 return List.copyOf(answers);
             }
             answers.add(
@@ -289,11 +288,12 @@ public record WaitExplanation(
         String first = Compensations.noneOpen(s) ? "" : "undo the side effects that are safe to undo, then ";
         return left.isEmpty()
                 ? first + "end the rollout here; every node stays as it is"
-                : first + "end the rollout here; " + String.join("; ", left) + "; see 'rota doctor' for recovery";
+                : first + "end the rollout here; " + String.join("; ", left) + "; see 'rota recover "
+                        + s.plan().cluster() + "'";
     }
 
     private static Answer abort(RolloutState s, String effect) {
-        return new Answer("abort", effect, "rota rollouts abort " + s.id());
+        return ControlCommand.ABORT.answer(s, effect);
     }
 
     /** Names the manual steps that await confirmation. */

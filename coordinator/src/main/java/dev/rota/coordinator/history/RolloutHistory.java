@@ -32,7 +32,6 @@ import dev.rota.coordinator.rollout.engine.ReloadRules;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import dev.rota.coordinator.rollout.state.Skip;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -169,7 +168,7 @@ public final class RolloutHistory {
     private static Set<String> bypassed(RolloutState state) {
         return Stream.concat(
                         state.plan().safeguards().absent().stream(),
-                        state.skipped().stream().filter(Skip::turn).map(Skip::node))
+                        state.nodes().keySet().stream().filter(state::passedOver))
                 .filter(node -> HopProgress.CHANGES.stream().allMatch(phase -> state.attempts(node, phase) == 0))
                 .collect(Collectors.toSet());
     }

@@ -110,7 +110,7 @@ public final class DataRecords {
         return with(s, cluster, after(of(s, cluster), r));
     }
 
-    static CoordinatorState with(CoordinatorState s, String cluster, ClusterData data) {
+    public static CoordinatorState with(CoordinatorState s, String cluster, ClusterData data) {
         return s.inventory().cluster(cluster).isEmpty()
                 ? s
                 : s.withClusterFacts(s.clusterFacts().with(cluster, data));

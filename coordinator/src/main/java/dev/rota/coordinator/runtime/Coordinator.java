@@ -103,7 +103,9 @@ import dev.rota.coordinator.runtime.script.ScriptChecks;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptRunner;
 import dev.rota.coordinator.runtime.script.StepPlanner;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -146,6 +148,7 @@ public final class Coordinator implements AutoCloseable {
     private final RolloutCommands rollouts;
     private final CalendarChanges calendar;
     private final Repairs repairs;
+    private final DataMonitor data;
     private final ScheduledExecutorService loop;
     private final Executor post;
     private final Replica replica;
@@ -260,7 +263,7 @@ public final class Coordinator implements AutoCloseable {
                                 c, committed.get().active(c.name()).map(RolloutState::plan)))
                         .orElse(""),
                 config::inventory);
-        DataMonitor data = new DataMonitor(state, config, revisions, agents, proposer, replica::featureLevel, clock);
+        this.data = new DataMonitor(state, config, revisions, agents, proposer, replica::featureLevel, clock);
         ClusterObserver observer = new ClusterObserver(config, looks, checks, post, data);
         this.observer = observer;
         ticks.subscribe(() -> data.check(observer));
@@ -687,7 +690,19 @@ public final class Coordinator implements AutoCloseable {
         return repairs;
     }
 
-    ClusterObserver observer() {
+    /** Corrects the data record. */
+    public DataMonitor data() {
+        return data;
+    }
+
+    /** Completes after that time. */
+    public CompletableFuture<Void> delay(Duration time) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        var unused = loop.schedule(() -> done.complete(null), time.toMillis(), TimeUnit.MILLISECONDS);
+        return done;
+    }
+
+    public ClusterObserver observer() {
         return observer;
     }
 

@@ -47,6 +47,7 @@ public final class DoctorService {
     private static final int MAX_ID = 300;
     private static final int MAX_REASON = 500;
     private final RequestGate gate;
+    private final RecoveryService recovery;
     private final StateReader state;
     private final ClusterConfig config;
     private final AgentRegistry agents;
@@ -64,6 +65,7 @@ public final class DoctorService {
 
     DoctorService(
             RequestGate gate,
+            RecoveryService recovery,
             StateReader state,
             ClusterConfig config,
             AgentRegistry agents,
@@ -79,6 +81,7 @@ public final class DoctorService {
             NotificationService notifications,
             Clock clock) {
         this.gate = gate;
+        this.recovery = recovery;
         this.state = state;
         this.config = config;
         this.agents = agents;
@@ -111,17 +114,27 @@ public final class DoctorService {
 
     /** Surveys first, so that the other findings rest on fresh observations too. */
     private CompletableFuture<Diagnosis> examine(String cluster, Duration callerWaits) {
-        List<CompletableFuture<ServiceDoctor.Result>> surveys = Futures.unchecked(() -> clusters(cluster)).stream()
-                .map(c -> service.examine(c, callerWaits))
-                .toList();
+        List<Inventory.Cluster> clusters = Futures.unchecked(() -> clusters(cluster));
+        List<CompletableFuture<ServiceDoctor.Result>> surveys =
+                clusters.stream().map(c -> service.examine(c, callerWaits)).toList();
         return gate.respond(CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new)), done -> {
-            Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
-            surveys.stream().map(CompletableFuture::join).forEach(result -> {
-                result.findings().forEach(f -> b.addProblems(problem(f)));
-                b.addAllWarnings(result.warnings());
-            });
-            return b.build();
-        });
+                    Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
+                    surveys.stream().map(CompletableFuture::join).forEach(result -> {
+                        result.findings().forEach(f -> b.addProblems(problem(f)));
+                        b.addAllWarnings(result.warnings());
+                    });
+                    CompletableFuture<Diagnosis.Builder> advised = CompletableFuture.completedFuture(b);
+                    for (int i = 0; i < clusters.size(); i++) {
+                        Inventory.Cluster c = clusters.get(i);
+                        var survey = surveys.get(i).join().survey();
+                        if (survey.isPresent()) {
+                            advised = advised.thenCompose(found -> recovery.advised(found, c, survey.get()));
+                        }
+                    }
+                    return advised;
+                })
+                .thenCompose(advised -> advised)
+                .thenApply(Diagnosis.Builder::build);
     }
 
     private Diagnosis diagnose(String cluster) throws Refusal {
@@ -217,6 +230,11 @@ public final class DoctorService {
         List<Problem> others = new ArrayList<>(found.getProblemsList());
         done.rollout().ifPresent(r -> doctor.beyond(r).forEach(f -> others.add(problem(f))));
         for (Problem p : others) {
+            b.getLeftBuilderList().stream()
+                    .filter(l -> p.getRemediesCount() > 0
+                            && !p.getId().isEmpty()
+                            && l.getId().equals(p.getId()))
+                    .forEach(l -> l.clear().mergeFrom(p));
             boolean listed = b.getLeftList().stream()
                     .anyMatch(l -> p.getId().isEmpty() ? l.equals(p) : l.getId().equals(p.getId()));
             if (!listed) {

@@ -23,4 +23,5 @@ public record OperatorApi(
         CalendarService calendar,
         CalendarImportService imports,
         NotificationService notifications,
-        DoctorService doctor) {}
+        DoctorService doctor,
+        RecoveryService recovery) {}

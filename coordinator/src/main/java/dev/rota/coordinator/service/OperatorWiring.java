@@ -8,6 +8,11 @@ import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.service.recovery.AdviceCache;
+import dev.rota.coordinator.service.recovery.Adviser;
+import dev.rota.coordinator.service.recovery.ControlChoices;
+import dev.rota.coordinator.service.recovery.PlanTrials;
+import dev.rota.coordinator.service.recovery.RepairChoices;
 import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.view.AvailableReleaseViews;
 import dev.rota.coordinator.service.view.CoordinatorViews;
@@ -64,11 +69,24 @@ public final class OperatorWiring {
         ModuleService modules =
                 new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
+        PlanTrials trials = new PlanTrials(state, config, operations, c.admission());
+        Adviser adviser = new Adviser(
+                trials,
+                new ControlChoices(rollouts, c.rollouts(), c.recipeAdoption()),
+                new RepairChoices(trials, c.repairs(), c.finalizations(), c.newAcceptance()),
+                c.revisions(),
+                c.data(),
+                c.newDoctor(),
+                c.newServiceDoctor(),
+                clock);
+        RecoveryService recovery = new RecoveryService(
+                gate, config, new AdviceCache(adviser, c.observer(), c.agents(), executor), c::delay);
         return new OperatorApi(
-                new StatusService(gate, config, status, explanations),
+                new StatusService(gate, recovery, config, status, explanations),
                 new CatalogueService(gate, catalogue, artifacts, config::recipes, clock),
                 new PlanService(
                         gate,
+                        recovery,
                         state,
                         config,
                         c.revisions(),
@@ -79,6 +97,7 @@ public final class OperatorWiring {
                         heartbeat),
                 new RolloutService(
                         gate,
+                        recovery,
                         state,
                         config,
                         rollouts,
@@ -97,6 +116,7 @@ public final class OperatorWiring {
                 notifications,
                 new DoctorService(
                         gate,
+                        recovery,
                         state,
                         config,
                         c.agents(),
@@ -110,7 +130,8 @@ public final class OperatorWiring {
                         coordinators,
                         status,
                         notifications,
-                        clock));
+                        clock),
+                recovery);
     }
 
     /** Builds the service for the components that {@link Coordinator#startReleases} returned. */

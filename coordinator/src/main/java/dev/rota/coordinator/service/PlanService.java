@@ -47,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 public final class PlanService {
 
     private final RequestGate gate;
+    private final RecoveryService recovery;
     private final StateReader state;
     private final ClusterConfig config;
     private final ClusterRecipes revisions;
@@ -58,6 +59,7 @@ public final class PlanService {
 
     PlanService(
             RequestGate gate,
+            RecoveryService recovery,
             StateReader state,
             ClusterConfig config,
             ClusterRecipes revisions,
@@ -67,6 +69,7 @@ public final class PlanService {
             AdmissionCheck admission,
             Duration heartbeat) {
         this.gate = gate;
+        this.recovery = recovery;
         this.state = state;
         this.config = config;
         this.revisions = revisions;
@@ -97,11 +100,15 @@ public final class PlanService {
             PlanDefaults inherited = InheritedDefaults.of(q, config.defaults(q.getCluster()));
             PlanRequest request = given.with(inherited.applyTo(given.options()));
             gate.requireFeatureLevel(request.options());
+            DefaultsPlanner planner = new DefaultsPlanner(operations, inherited);
+            CompletableFuture<Plan> planned = q.getAfterAbort()
+                    ? planner.planAfterAbort(q.getRequestId(), request, by)
+                    : planner.plan(q.getRequestId(), request, by);
             return gate.respond(
-                    new DefaultsPlanner(operations, inherited)
-                            .plan(q.getRequestId(), request, by)
-                            .exceptionallyCompose(
-                                    failure -> CompletableFuture.failedFuture(DefaultsViews.named(failure, inherited))),
+                    planned.exceptionallyCompose(
+                                    failure -> CompletableFuture.failedFuture(DefaultsViews.named(failure, inherited)))
+                            .exceptionallyCompose(failure -> recovery.refuse(
+                                    failure, q.getCluster(), !q.getRollbackOf().isEmpty())),
                     plan -> view(plan, q.getDryRun()).toBuilder()
                             .addAllFromDefaults(DefaultsViews.used(inherited, plan))
                             .build());

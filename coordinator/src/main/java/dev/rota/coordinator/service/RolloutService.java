@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 public final class RolloutService {
     private static final int MAX_STEPS = 100;
     private final RequestGate gate;
+    private final RecoveryService recovery;
     private final StateReader state;
     private final ClusterConfig config;
     private final LiveRolloutViews views;
@@ -46,6 +47,7 @@ public final class RolloutService {
 
     RolloutService(
             RequestGate gate,
+            RecoveryService recovery,
             StateReader state,
             ClusterConfig config,
             LiveRolloutViews views,
@@ -54,6 +56,7 @@ public final class RolloutService {
             RecipeAdoption adoption,
             Forecasts forecasts) {
         this.gate = gate;
+        this.recovery = recovery;
         this.state = state;
         this.config = config;
         this.views = views;
@@ -89,7 +92,7 @@ public final class RolloutService {
 
     /** Shows a rollout, given its id, a unique prefix or its cluster. */
     public CompletableFuture<Rollout> get(Identity caller, GetRolloutRequest q) {
-        return gate.read(caller, () -> view(state.rollout(q.getRollout())));
+        return gate.read(caller, () -> view(state.rollout(q.getRollout()))).thenCompose(recovery::advised);
     }
 
     /** Pauses, resumes, aborts, retries, rolls back, skips, confirms or accepts a migration. Only an admin may force an abort. */
@@ -142,7 +145,11 @@ public final class RolloutService {
                 return gate.respond(
                         rollouts.controlWithoutBackup(q.getRequestId(), q.getRollout(), control, by), this::view);
             }
-            return gate.respond(rollouts.control(q.getRequestId(), q.getRollout(), control, by), this::view);
+            return gate.respond(rollouts.control(q.getRequestId(), q.getRollout(), control, by), this::view)
+                    .exceptionallyCompose(failure -> recovery.refuse(
+                            failure,
+                            clusterOf(q.getRollout()),
+                            control == Event.Control.ROLLBACK || control == Event.Control.ROLLBACK_ALL));
         });
     }
 
@@ -175,6 +182,14 @@ public final class RolloutService {
         }
         if (adminOnly) {
             RequestGate.authorize(caller, Role.ADMIN);
+        }
+    }
+
+    private String clusterOf(String rollout) {
+        try {
+            return state.rollout(rollout).plan().cluster();
+        } catch (Refusal unknown) {
+            return "";
         }
     }
 

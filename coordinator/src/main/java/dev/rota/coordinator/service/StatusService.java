@@ -18,12 +18,19 @@ import java.util.concurrent.CompletableFuture;
 public final class StatusService {
 
     private final RequestGate gate;
+    private final RecoveryService recovery;
     private final ClusterConfig config;
     private final StatusViews views;
     private final ExplanationViews explanations;
 
-    StatusService(RequestGate gate, ClusterConfig config, StatusViews views, ExplanationViews explanations) {
+    StatusService(
+            RequestGate gate,
+            RecoveryService recovery,
+            ClusterConfig config,
+            StatusViews views,
+            ExplanationViews explanations) {
         this.gate = gate;
+        this.recovery = recovery;
         this.config = config;
         this.views = views;
         this.explanations = explanations;
@@ -31,7 +38,7 @@ public final class StatusService {
 
     /** Summarizes all clusters; marked as possibly stale without a leader. */
     public CompletableFuture<Status> getStatus(Identity caller, GetStatusRequest q) {
-        return gate.readEvenIfStale(caller, views::status);
+        return gate.readEvenIfStale(caller, views::status).thenCompose(recovery::advised);
     }
 
     /** Lists the nodes of one cluster or of all. */
@@ -45,6 +52,7 @@ public final class StatusService {
 
     /** Explains the state of a node, cluster, plan, rollout or run. */
     public CompletableFuture<Explanation> explain(Identity caller, ExplainRequest q) {
-        return gate.read(caller, () -> explanations.of(q.getSubject()));
+        return gate.read(caller, () -> explanations.of(q.getSubject()))
+                .thenCompose(why -> recovery.advised(why, explanations.cluster(why)));
     }
 }

@@ -17,16 +17,17 @@ class HoldRemedyTest {
 
     private String remedy(String code, String... faulty) {
         return HoldRemedy.of(
-                rollout,
-                new Held(
-                        code,
-                        "n2",
-                        Phase.DRAIN,
-                        "n1 fails",
-                        List.of(),
-                        Situation.T0,
-                        Optional.empty(),
-                        List.of(faulty)));
+                        rollout,
+                        new Held(
+                                code,
+                                "n2",
+                                Phase.DRAIN,
+                                "n1 fails",
+                                List.of(),
+                                Situation.T0,
+                                Optional.empty(),
+                                List.of(faulty)))
+                .sentence();
     }
 
     @Test

@@ -86,6 +86,7 @@ public final class OperatorServices {
                         .unary(
                                 OperatorGrpc.getRepairMethod(),
                                 (by, q) -> api.doctor().repair(by, q, Callers.timeLeft()))
+                        .unary(OperatorGrpc.getGetRecoveryMethod(), api.recovery()::get)
                         .unary(OperatorGrpc.getAcceptNodesMethod(), api.doctor()::accept);
     }
 

@@ -6,6 +6,7 @@ import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.stream.Subscriber;
 import dev.rota.coordinator.service.stream.Subscription;
 import dev.rota.coordinator.service.stream.Upload;
+import dev.rota.wire.operator.v1.Remedy;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -24,6 +25,9 @@ public final class GrpcCalls {
 
     /** A status travels in the trailers, and clients accept 8 KB of those. */
     private static final int MAX_DESCRIPTION_BYTES = 7_000;
+
+    private static final Metadata.Key<byte[]> REMEDY =
+            Metadata.Key.of("rota-remedy-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCalls.class);
 
@@ -158,9 +162,13 @@ public final class GrpcCalls {
         if (!e.leader().isEmpty()) {
             trailers.put(LeaderRedirect.LEADER, e.leader());
         }
-        return status(e.kind())
-                .withDescription(fitted(String.valueOf(e.getMessage())))
-                .asRuntimeException(trailers);
+        String description = fitted(String.valueOf(e.getMessage()));
+        // Binary trailers are sent in Base64, and share the limit with the description.
+        e.remedy()
+                .map(Remedy::toByteArray)
+                .filter(bytes -> bytes.length * 4 / 3 + encodedSize(description) < MAX_DESCRIPTION_BYTES)
+                .ifPresent(bytes -> trailers.put(REMEDY, bytes));
+        return status(e.kind()).withDescription(description).asRuntimeException(trailers);
     }
 
     /** Omits the middle of a message that a client would reject. Its end usually holds the advice. */

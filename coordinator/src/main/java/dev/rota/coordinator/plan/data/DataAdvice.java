@@ -1,10 +1,8 @@
 package dev.rota.coordinator.plan.data;
 
-import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
@@ -18,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Suggests recovery commands for data on which a release must not run. */
+/** Explains why a release must not run on some data, and how to repair that manually. */
 public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, ClusterData data) {
     /** The problem of the first node whose release does not fit its data. */
     public Optional<Refused> current(Map<String, NodeObservation> view) {
@@ -64,12 +62,8 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 .findFirst()
                 .map(other -> new Refused(
                         RefusalCode.MIXED_VERSIONS,
-                        node + " has " + release + ", which must not run beside " + other
-                                + (upgradesStoppedNodes()
-                                        ? "; to upgrade all nodes, run 'rota upgrade " + cluster + " --to "
-                                                + (other.compareTo(release) > 0 ? other : release) + selection() + "'"
-                                        : "")
-                                + rollback(true).map(way -> "; " + way).orElse("") + "; " + reinstall(node, other)));
+                        node + " has " + release + ", which must not run beside " + other + "; "
+                                + reinstall(node, other)));
     }
 
     private static String reinstall(String node, Version release) {
@@ -95,27 +89,18 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                                 ? v.compareTo(release) > 0
                                 : recorded && v.equals(t.version()) && recipe.downgradeAllowed(v, release))
                         .findFirst())
-                .map(other -> {
-                    String sentence =
-                            node + " has " + release + " and missed the full stop, so it must not run beside " + other;
-                    String downgrade = other.compareTo(release) < 0 ? " --allow-downgrade" : "";
-                    String back = rollback(true).map(way -> "; " + way).orElse("");
-                    return new Refused(
-                            RefusalCode.MIXED_VERSIONS,
-                            upgradesStoppedNodes()
-                                    ? sentence + "; to finish the upgrade, run 'rota upgrade " + cluster + " --to "
-                                            + other + selection() + downgrade + "'" + back
-                                    : sentence + back + "; if the nodes with " + other + " serve all the data, set "
-                                            + node + " up like them and run 'rota nodes replace " + node + "'");
-                });
+                .map(other -> new Refused(
+                        RefusalCode.MIXED_VERSIONS,
+                        node + " has " + release + " and missed the full stop, so it must not run beside " + other
+                                + "; if the nodes with " + other + " serve all the data, set " + node
+                                + " up like them and run 'rota nodes replace " + node + "'"));
     }
 
-    /** {@code installed} means that the node already has the release, so finishing the upgrade is a remedy. */
+    /** {@code installed} means that the node already has the release. */
     Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed) {
         return refusal(misfit, node, release, installed, false);
     }
 
-    /** A node that is {@code running} on half-changed or newer data needs a full stop. */
     private Refused refusal(DataFit.Misfit misfit, String node, Version release, boolean installed, boolean running) {
         if (misfit.problem() == DataFit.Problem.UNKNOWN) {
             return questions().about(misfit, node).refusal();
@@ -123,18 +108,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         DataState state = misfit.state();
         List<String> ways = new ArrayList<>();
         boolean runsUnmigrated = running && misfit.problem() == DataFit.Problem.NOT_MIGRATED;
-        boolean reverting = state.awaits(DataState.Change.RESTORE) || state.awaits(DataState.Change.REVERT);
-        if (!reverting) {
-            Version target = state.unfinished()
-                    .map(DataState.Unfinished::target)
-                    .orElse(misfit.problem() == DataFit.Problem.TOO_NEW ? state.version() : release);
-            if ((installed || misfit.problem() != DataFit.Problem.TOO_NEW)
-                    && (upgradesStoppedNodes() || runsUnmigrated)) {
-                ways.add("to finish the upgrade, run 'rota upgrade " + cluster + " --to " + target + selection()
-                        + (running && !runsUnmigrated ? " --mode full-stop" : "") + "'");
-            }
-        }
-        rollback(misfit.problem() != DataFit.Problem.NOT_MIGRATED).ifPresent(ways::add);
+
         if (BatchLayout.joins(recipe) && hasFitPeer(node) && !runsUnmigrated && !new DataFit(recipe).sharesData()) {
             ways.add("if the other nodes serve all the data, set " + node + " up like them and run 'rota nodes replace "
                     + node + "'");
@@ -155,28 +129,5 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                         && Optional.ofNullable(data.installed().get(peer))
                                 .flatMap(release -> new DataFit(recipe).misfit(data, peer, release))
                                 .isEmpty());
-    }
-
-    private boolean upgradesStoppedNodes() {
-        return recipe.availability().stoppedNodes() && !BatchLayout.joins(recipe);
-    }
-
-    /** If no node runs, planners require the nodes to be named. */
-    private String selection() {
-        return nodes.size() > NameLists.SHOWN ? " --nodes NODES" : " --nodes " + String.join(",", nodes);
-    }
-
-    /** Backups are advised only for data that has {@code changed}, because a restore loses writes. */
-    private Optional<String> rollback(boolean changed) {
-        DataFit fit = new DataFit(recipe);
-        return data.target().map(target -> {
-            boolean restores = changed
-                    && recipe.rollback().containsKey(Phase.RESTORE)
-                    && data.backups().stream()
-                            .filter(b -> b.release().compareTo(target.version()) < 0)
-                            .anyMatch(b -> data.needs(b.rollout()) && (!fit.sharesData() || fit.coversShared(b)));
-            return "to roll back, run 'rota plan " + cluster + " --rollback-of " + target.rollout()
-                    + (restores ? " --from-backups --accept-loss'" : "'");
-        });
     }
 }

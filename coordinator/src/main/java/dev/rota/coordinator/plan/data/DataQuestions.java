@@ -23,9 +23,17 @@ public record DataQuestions(String cluster, List<String> nodes, DataFit fit, Clu
      * @param problem what was recorded and what is seen
      * @param answers the commands, for the oldest format first
      */
-    public record Question(String subject, String problem, String answers) {
+    public record Question(String subject, String problem, List<Option> options, String answers) {
         public Refused refusal() {
             return new Refused(RefusalCode.DATA_UNKNOWN, problem + "; " + answers);
+        }
+    }
+
+    /** What may have happened to the data. Without a format, the record is right. */
+    public record Option(String explanation, Optional<Version> format, boolean finalized) {
+        /** The value of {@code --data}. */
+        public String data() {
+            return format.map(Version::text).orElse("unchanged");
         }
     }
 
@@ -67,7 +75,7 @@ public record DataQuestions(String cluster, List<String> nodes, DataFit fit, Clu
         formats.add(state.version());
         formats.addAll(seen.releases());
         state.unfinished().ifPresent(u -> formats.add(u.target()));
-        List<String> answers = new ArrayList<>();
+        List<Option> options = new ArrayList<>();
         for (Version format : formats) {
             String explanation = format.compareTo(state.version()) > 0
                     ? "it was migrated to " + format
@@ -79,24 +87,31 @@ public record DataQuestions(String cluster, List<String> nodes, DataFit fit, Clu
                             || data.finalization()
                                     .filter(f -> f.version().equals(format) && seen.concernsFinalize())
                                     .isPresent());
-            answers.add(answer(explanation + (mayBeFinalized ? " and is not finalized" : ""), subject, format.text()));
+            options.add(new Option(
+                    explanation + (mayBeFinalized ? " and is not finalized" : ""), Optional.of(format), false));
             if (mayBeFinalized) {
-                answers.add(answer("it is finalized for " + format, subject, format + " --finalized"));
+                options.add(new Option("it is finalized for " + format, Optional.of(format), true));
             }
         }
         if (state.unfinished().isPresent()) {
-            answers.add(answer("it is still half changed", subject, "unchanged"));
+            options.add(new Option("it is still half changed", Optional.empty(), false));
         }
+        List<String> answers = new ArrayList<>();
+        options.forEach(o ->
+                answers.add("if " + o.explanation() + ", run '" + command(subject, o.data(), o.finalized()) + "'"));
         boolean several = together && !fit.sharesData() && nodes.size() > 1;
         answers.add("otherwise give --data the release whose format it has, after any repair"
                 + (several ? ", and name single nodes if they differ" : ""));
         return new Question(
                 subject,
                 misfit.sentence() + (several ? ". The data of the other nodes is unknown too" : ""),
+                options,
                 String.join("; ", answers));
     }
 
-    private static String answer(String explanation, String subject, String data) {
-        return "if " + explanation + ", run 'rota nodes accept " + subject + " --data " + data + " --reason TEXT'";
+    /** The command that accepts a node or cluster; {@code data} may be empty. */
+    public static String command(String subject, String data, boolean finalized) {
+        return "rota nodes accept " + subject + (data.isEmpty() ? "" : " --data " + data)
+                + (finalized ? " --finalized" : "") + " --reason TEXT";
     }
 }

@@ -44,16 +44,7 @@ import java.util.stream.Stream;
  * release. It needs only the agents, so it works regardless of the products' state and of later rollouts.
  */
 public final class BackupRollbackPlanner {
-    /** Refusals of an ordinary rollback that are due to the cluster's state or history. */
-    private static final List<RefusalCode> AVOIDED = List.of(
-            RefusalCode.DATA_HALF_CHANGED,
-            RefusalCode.DATA_UNFIT,
-            RefusalCode.MEMBERS_DISAGREE,
-            RefusalCode.NO_BACKUP,
-            RefusalCode.NO_WAY_BACK,
-            RefusalCode.ROLLOUT_TOO_OLD,
-            RefusalCode.VERSIONS_CHANGED,
-            RefusalCode.VERSION_UNKNOWN);
+    private static final String REASON = "the operator asked to restore the backups, so all nodes stop";
 
     private final PlanInputs in;
     private final PlanRequest request;
@@ -92,10 +83,10 @@ public final class BackupRollbackPlanner {
                 && data.backups().stream().anyMatch(b -> b.release().equals(undone.from()));
     }
 
-    /** Whether this planner has a plan where an ordinary rollback was refused. */
-    static boolean wouldHelp(Refused refused, PlanInputs in, PlanRequest request, RolloutSummary past) {
-        return AVOIDED.stream().anyMatch(code -> code.matches(refused.code()))
-                && plan(in, request, past, new DataLossPolicy(true, false)) instanceof Planned;
+    /** Whether this planner made the plan. Stored plans tell that only by their reason. */
+    public static boolean made(Plan plan) {
+        return plan.deciding().reasons().stream()
+                .anyMatch(reason -> reason.sentence().equals(REASON));
     }
 
     private PlanResult plan() {
@@ -124,11 +115,7 @@ public final class BackupRollbackPlanner {
                     RefusalCode.NO_BACKUP,
                     "no node of " + in.cluster().name() + " has a verified backup of "
                             + (usable.isEmpty() ? "" : "the shared data of ") + release + " from rollout " + past.id()
-                            + "; 'rota nodes backups' lists the backups"
-                            + (in.recipe().rollback().containsKey(Phase.MIGRATE)
-                                    ? ". To revert the migration instead, run 'rota plan "
-                                            + in.cluster().name() + " --rollback-of " + past.id() + "'"
-                                    : ""));
+                            + "; 'rota nodes backups' lists the backups");
         }
         // The others depend on the first backup only if they join its node or use its database.
         boolean sourceFirst =
@@ -211,9 +198,7 @@ public final class BackupRollbackPlanner {
                 ? RollbackData.withoutBackup(nodes, release)
                 : new Refused(
                         RefusalCode.NO_BACKUP,
-                        "there is no backup of " + NameLists.text(serving) + ", where " + release
-                                + " still serves; to return the other nodes to that data, run 'rota plan "
-                                + in.cluster().name() + " --rollback-of " + past.id() + " --mode full-stop'");
+                        "there is no backup of " + NameLists.text(serving) + ", where " + release + " still serves");
     }
 
     private Optional<Refused> unsuitable() {
@@ -332,10 +317,7 @@ public final class BackupRollbackPlanner {
                 0,
                 Mode.FULL_STOP,
                 builder.strategy(source),
-                List.of(new Reason(
-                        Reason.Code.OPERATOR_CHOICE,
-                        "the operator asked to restore the backups, so all nodes stop",
-                        true)),
+                List.of(new Reason(Reason.Code.OPERATOR_CHOICE, REASON, true)),
                 List.of(),
                 release.compareTo(from) < 0,
                 previous.artifact(),

@@ -47,20 +47,17 @@ final class RepairEligibility {
             Optional<String> obstacle = left
                     ? Optional.of("rule 4: " + node
                             + " is outside the cluster and not running: start the product, join it through a serving node, then try again"
-                            + joinCommands(in, node, o, out))
-                    : startObstacle(in, node, out, o);
+                            + joinCommands(in, node, o))
+                    : startObstacle(in, node, o);
             return Optional.ofNullable(in.failedRollbacks().get(node))
-                    .map(failure -> failure + ". Otherwise: "
+                    .map(failure -> failure + "; "
                             + obstacle.orElse("fix the cause, start the product with its own commands, then try again"))
                     .or(() -> obstacle);
         }
         if (left && in.cluster().nodes().size() == 1) {
             String cluster = in.cluster().name();
             return Optional.of("rule 4: " + node
-                    + " left the cluster, which can wipe its data, and no node is left to join. Restore its backup with 'rota nodes restore "
-                    + node + "' or, after an upgrade, 'rota plan " + cluster + " --rollback-of "
-                    + out.get(0).rollout()
-                    + " --from-backups --accept-loss'; or check its data, return it to service manually and record that with 'rota doctor "
+                    + " left the cluster, which can wipe its data, and no node is left to join. Check its data, return it to service manually and record that with 'rota doctor "
                     + cluster + " ID --by-hand TEXT'");
         }
         if (left && !seesAll(in, o)) {
@@ -112,7 +109,7 @@ final class RepairEligibility {
     }
 
     /** The recipe may have kept the product from starting, so its own phases are the reliable way. */
-    private static String joinCommands(Inputs in, String node, NodeObservation o, List<Compensation> out) {
+    private static String joinCommands(Inputs in, String node, NodeObservation o) {
         String command = "'rota-agent try " + in.recipe().name() + " --config FILE --set release.version="
                 + installed(in, node, o).map(Version::text).orElse("VERSION");
         String manual = in.observations().values().stream()
@@ -123,12 +120,10 @@ final class RepairEligibility {
                 .map(peer -> ". On " + node + ", run " + command + " --set peer.member=" + peer
                         + " --yes --phase start', then the same with '--phase join'")
                 .orElse("");
-        return manual + ". After a full-stop upgrade, use 'rota plan "
-                + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "' instead"
-                + (manual.isEmpty()
-                        ? ""
-                        : ". If that is refused, set " + node
-                                + " up like the serving nodes and run 'rota nodes replace " + node + "'");
+        return manual.isEmpty()
+                ? ""
+                : manual + ". If that fails, set " + node + " up like the serving nodes and run 'rota nodes replace "
+                        + node + "'";
     }
 
     static String gone(Inputs in, String node) {
@@ -144,7 +139,7 @@ final class RepairEligibility {
                         .isPresent();
     }
 
-    private static Optional<String> startObstacle(Inputs in, String node, List<Compensation> out, NodeObservation o) {
+    private static Optional<String> startObstacle(Inputs in, String node, NodeObservation o) {
         String byHand = ": start the product with its own commands, then try again";
         Optional<Version> installed = installed(in, node, o);
         boolean others = in.cluster().nodeNames().stream()
@@ -156,30 +151,18 @@ final class RepairEligibility {
         } else if (in.recipe().phases().containsKey(Phase.MIGRATE)
                 && !in.untouched().containsKey(node)
                 && new DataFit(in.recipe()).migrated(in.data(), node).isEmpty()) {
-            return Optional.of(node + " is not running, and its data may have been migrated: roll back with 'rota plan "
-                    + in.cluster().name() + " --rollback-of " + out.get(0).rollout()
-                    + "', or start the product with its own commands, then try again");
+            return Optional.of(node + " is not running, and its data may have been migrated" + byHand);
         } else if (installed.isEmpty()) {
             return Optional.of(node + " is not running, and Rota cannot tell which release it has installed" + byHand);
         } else if (!others && !startsUnaided(in, node)) {
             return Optional.of("no node of " + in.cluster().name() + " serves" + first(in)
-                    + " with the product's own commands, then try again; or " + restart(in)
-                    + "roll back with 'rota plan "
-                    + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "'");
+                    + " with the product's own commands, then try again");
         }
         TreeSet<Version> versions = new TreeSet<>(List.of(installed.get()));
         in.observations().values().forEach(x -> x.version().ifPresent(versions::add));
         return versions.size() > 2
                 ? Optional.of("rule 11: with " + node + ", the cluster would run more than two versions: " + versions)
                 : Optional.empty();
-    }
-
-    /** A restart is refused if the data does not fit the installed release. */
-    private static String restart(Inputs in) {
-        return in.recipe().availability().quorum() && in.recipe().availability().stoppedNodes()
-                ? "try 'rota restart " + in.cluster().name() + " --mode full-stop --nodes "
-                        + String.join(",", in.cluster().nodeNames()) + "'; or "
-                : "";
     }
 
     /** Advises the operator which node to start first when none serves. */

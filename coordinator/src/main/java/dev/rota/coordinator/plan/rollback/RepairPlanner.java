@@ -128,7 +128,7 @@ public final class RepairPlanner {
         if (!in.recipe().grouped() && running < RepairEligibility.majority(in)) {
             String why = "only " + running + " of " + in.cluster().nodes().size()
                     + " nodes would run, and the quorum needs " + RepairEligibility.majority(in)
-                    + ": repair the others too, or roll back the rollout" + upgradeOfAll();
+                    + ": repair the others too";
             in.leftOver().stream()
                     .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                     .filter(c -> returning.stream().anyMatch(lane -> lane.node().equals(c.node())))
@@ -141,21 +141,6 @@ public final class RepairPlanner {
         if (!returning.isEmpty()) {
             batches.add(new Batch("verify", lanes(false), starts.isEmpty()));
         }
-    }
-
-    /** A repair starts only one release, so a quorum of mixed nodes may need their upgrade. */
-    private String upgradeOfAll() {
-        List<Version> releases = in.observations().entrySet().stream()
-                .flatMap(e -> has(e.getKey(), e.getValue()).stream())
-                .map(Found::version)
-                .distinct()
-                .sorted()
-                .toList();
-        return releases.size() == 2 && in.recipe().acceptsStoppedNodes()
-                ? "; to finish the upgrade, run 'rota upgrade " + in.cluster().name() + " --to " + releases.get(1)
-                        + " --mode full-stop --nodes "
-                        + String.join(",", in.cluster().nodeNames()) + "'"
-                : "";
     }
 
     private List<Lane> lanes(boolean start) {

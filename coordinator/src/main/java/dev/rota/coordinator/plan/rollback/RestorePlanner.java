@@ -149,8 +149,7 @@ public final class RestorePlanner {
         return new Refused(
                 RefusalCode.BACKUP_OF_OTHER_RELEASE,
                 "backup " + s.hop() + " of " + node + " is from version " + s.version() + ", and the installed "
-                        + version + " may not run on it; 'rota plan "
-                        + in.cluster().name() + " --rollback-of " + s.rollout() + "' rolls back both release and data");
+                        + version + " may not run on it");
     }
 
     /** Explains that there is no backup to restore. */

@@ -9,7 +9,6 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -94,21 +93,7 @@ public final class RollbackPlanner {
      * @param loss if backups are restored and this accepts no loss, only a dry run shows the plan
      */
     public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
-        PlanResult result = new RollbackPlanner(withoutAbsent(in, past), request, past, loss).plan();
-        return result instanceof Refused refused
-                        && !(past.rolledBack() && allServe(in))
-                        && BackupRollbackPlanner.wouldHelp(refused, in, request, past)
-                ? new Refused(
-                        refused.code(),
-                        refused.sentence()
-                                + ". To restore the backups instead, whatever state the nodes are in, run 'rota plan "
-                                + in.cluster().name() + " --rollback-of " + past.id()
-                                + " --from-backups --accept-loss'")
-                : result;
-    }
-
-    private static boolean allServe(PlanInputs in) {
-        return in.cluster().nodeNames().stream().allMatch(node -> in.status(node) == NodeStatus.SERVING);
+        return new RollbackPlanner(withoutAbsent(in, past), request, past, loss).plan();
     }
 
     /** Nodes that the rollout left out need not be up for its rollback either. */
@@ -130,22 +115,10 @@ public final class RollbackPlanner {
                                         .isEmpty()));
     }
 
-    /** A full stop accepts the nodes that the rollout has left outside the cluster, running or not. */
-    private Refused orFullStop(Refused no) {
-        return ShrunkCluster.of(in, past.departed())
-                        .filter(cluster -> !cluster.detached().isEmpty())
-                        .isPresent()
-                ? new Refused(
-                        no.code(), no.sentence() + ". With --mode full-stop, a node outside the cluster need not run")
-                : no;
-    }
-
     private PlanResult plan() {
         Optional<Refused> refused = inOrder()
                 .or(this::noCanaries)
-                .or(() -> shrunk.isPresent() || interrupted
-                        ? Optional.empty()
-                        : standing.notReady().map(this::orFullStop))
+                .or(() -> shrunk.isPresent() || interrupted ? Optional.empty() : standing.notReady())
                 .or(putBack::unwatched)
                 .or(putBack::backupNeeded);
         if (refused.isPresent()) {
@@ -177,11 +150,7 @@ public final class RollbackPlanner {
                 ? new Refused(
                         RefusalCode.NOTHING_TO_TAKE_BACK,
                         "no node runs a release that rollout " + past.id()
-                                + " installed; there is nothing to roll back"
-                                + (standing.stopped().isEmpty()
-                                        ? ""
-                                        : ". 'rota doctor " + in.cluster().name()
-                                                + " --fix' starts the nodes it stopped"))
+                                + " installed; there is nothing to roll back")
                 : putBack.refused(planned, "rolling back rollout " + past.id())
                         .<PlanResult>map(r -> r)
                         .orElseGet(() -> new Planned(putBack.whole(
@@ -239,11 +208,7 @@ public final class RollbackPlanner {
     public static Optional<Refused> notEnded(RolloutSummary past) {
         return past.state()
                 .map(state -> new Refused(
-                        RefusalCode.NOT_ENDED,
-                        "rollout " + past.id() + " is " + state
-                                + " and must end first: roll back its current node with 'rota rollouts rollback "
-                                + past.id() + "', or end a full stop with 'rota rollouts abort " + past.id()
-                                + "'; then plan again"));
+                        RefusalCode.NOT_ENDED, "rollout " + past.id() + " is " + state + " and must end first"));
     }
 
     /** Refuses if a later rollout must be rolled back first. */
@@ -254,8 +219,7 @@ public final class RollbackPlanner {
                     RefusalCode.ROLLOUT_TOO_OLD,
                     past.rolledBack()
                             ? "rollout " + past.id() + " has already been rolled back by " + later
-                            : "rollout " + next + " of cluster " + cluster.name() + " ran after " + past.id()
-                                    + "; roll back " + next + " first");
+                            : "rollout " + next + " of cluster " + cluster.name() + " ran after " + past.id());
         });
     }
 
@@ -290,16 +254,12 @@ public final class RollbackPlanner {
     }
 
     private Optional<Refused> halfChanged() {
-        String plan = "'rota plan " + in.cluster().name();
+
         return past.halfChangedBy()
                 .map(by -> new Refused(
                         RefusalCode.DATA_HALF_CHANGED,
                         "rollout " + past.id() + " started with data that " + by
-                                + " had left partly changed, and a rollback would put that data into service. If "
-                                + past.id() + " was aborted, " + plan
-                                + " --rollback-of "
-                                + past.plan().rollbackOf().orElse(by) + "' finishes its work; after that, " + plan
-                                + " --to VERSION' upgrades"));
+                                + " had left partly changed, and a rollback would put that data into service"));
     }
 
     private Optional<Refused> versionsOf(Leg leg) {
@@ -503,10 +463,7 @@ public final class RollbackPlanner {
             Optional<String> node = Stream.concat(down.stream(), order.stream().filter(done.changed()::contains))
                     .findFirst();
             node.ifPresent(n -> warnings.add(done.hop().from() + " is first tried on " + n
-                    + " alone; if it fails on the current data, abort and "
-                    + (in.recipe().rollback().containsKey(Phase.RESTORE)
-                            ? "plan again with --from-backups"
-                            : "upgrade that node again")));
+                    + " alone; if it fails on the current data, the rollback is held"));
             return node;
         }
         warnings.add("all nodes stop before " + done.hop().from()

@@ -64,9 +64,6 @@ public record CanaryPause(Instant since, List<String> canaries) {
     /** Describes the effect of aborting the rollout here. */
     public static String abortEffect(RolloutState s) {
         return "end the rollout here; it keeps no node out of service"
-                + (of(s).isEmpty()
-                        ? ""
-                        : ", and 'rota plan " + s.plan().cluster() + " --rollback-of " + s.id()
-                                + "' rolls the canaries back");
+                + (of(s).isEmpty() ? "" : ", and the canaries stay as they are");
     }
 }

@@ -43,8 +43,7 @@ public final class Engine {
                     "rollout " + state.id() + " has already ended as "
                             + state.status().label()
                             + (event instanceof Event.Controlled c && c.control() == Event.Control.ROLLBACK
-                                    ? "; to roll it back, run 'rota plan "
-                                            + state.plan().cluster() + " --rollback-of " + state.id() + "'"
+                                    ? ""
                                     : "; to continue, make a new plan"));
         }
         if (state.batch() < 0 && !(event instanceof Event.Began)) {

@@ -249,9 +249,7 @@ public final class SmokeEvaluation {
         if (oldNodesFail) {
             evidence.add("nodes that still run " + state.hop().from() + " fail, so "
                     + state.hop().to()
-                    + " may have converted their data, which a rollback of one node does not undo; to restore the backups, run 'rota rollouts abort "
-                    + state.id() + "', then 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
-                    + " --from-backups --accept-loss'");
+                    + " may have converted their data, which a rollback of one node does not undo");
         }
         String when = "before the turn of " + holder;
         if (state.currentBatch().isEmpty()) {

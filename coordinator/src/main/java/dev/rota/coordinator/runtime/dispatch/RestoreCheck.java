@@ -134,8 +134,7 @@ public final class RestoreCheck {
         boolean machine = evidence.startsWith("the machine");
         return evidence
                 + (machine ? "" : ". The coordinator was probably restored from a backup")
-                + ", so this rollout starts no more steps. To " + (machine ? "continue" : "finish the restore")
-                + ", run 'rota rollouts abort " + rollout.id() + "', check the nodes with 'rota doctor "
-                + rollout.plan().cluster() + "' and make a new plan";
+                + ", so this rollout starts no more steps; see 'rota recover "
+                + rollout.plan().cluster() + "'";
     }
 }

@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -378,17 +377,8 @@ public final class Doctor {
                                                         .isPresent()
                                                 && !DataRecords.of(state.get(), cluster)
                                                         .contradicted(List.of(node))
-                                        ? ". If it is only stopped, start it" + orRestart(cluster, node)
+                                        ? ". If it is only stopped, start it"
                                         : "")));
-    }
-
-    private String orRestart(String cluster, String node) {
-        return config.inventory()
-                .cluster(cluster)
-                .flatMap(repairs::recipe)
-                .filter(Recipe::acceptsStoppedNodes)
-                .map(recipe -> ", or try: rota restart " + cluster + " --nodes " + node)
-                .orElse("");
     }
 
     /** Drift and membership problems cannot be detected on a node whose queries fail. */

@@ -146,7 +146,8 @@ public final class DriftAcceptance {
         return featureLevel.getAsInt() >= FeatureLevel.OBSERVED_DATA;
     }
 
-    private List<String> record(
+    /** The entry that records the nodes and the statement. */
+    public Entry.NodesRecorded entry(
             Inventory.Cluster cluster,
             List<String> nodes,
             Map<String, NodeObservation> view,
@@ -178,10 +179,24 @@ public final class DriftAcceptance {
                         cluster.name(),
                         declared(cluster, recipe.get(), nodes, view, data).result(now))
                 : Map.of();
-        proposer.propose(new Entry.NodesRecorded(
-                state.get().inventory(), recorded, data.restored() && corrected.isEmpty(), corrected));
+        return new Entry.NodesRecorded(
+                state.get().inventory(), recorded, data.restored() && corrected.isEmpty(), corrected);
+    }
+
+    private List<String> record(
+            Inventory.Cluster cluster,
+            List<String> nodes,
+            Map<String, NodeObservation> view,
+            String reason,
+            Statement data,
+            String by)
+            throws Refusal {
+        Entry.NodesRecorded entry = entry(cluster, nodes, view, reason, data, by);
+        proposer.propose(entry);
         proposer.onCommit(() -> LOG.info("{} accepted the current state of {}: {}", by, nodes, reason));
-        return recipe.map(r -> AcceptanceReport.of(state.get(), cluster, new DataFit(r), nodes, recorded))
+        return config.recipes()
+                .find(cluster.recipe())
+                .map(r -> AcceptanceReport.of(state.get(), cluster, new DataFit(r), nodes, entry.nodes()))
                 .orElse(List.of());
     }
 

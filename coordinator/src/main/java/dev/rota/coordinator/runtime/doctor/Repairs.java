@@ -99,6 +99,13 @@ public final class Repairs {
         });
     }
 
+    /** The plan with which {@link #repair} would undo the cluster's leftovers. */
+    public Optional<Plan> preview(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
+        preconditions.notBusy(cluster.name());
+        preconditions.recipesMatch(cluster, revisions.product(cluster).digest());
+        return plan(cluster, chosen(cluster, List.of()), view, "").plan().map(PlanCodec::address);
+    }
+
     private Outcome begin(
             String requestId,
             Inventory.Cluster cluster,

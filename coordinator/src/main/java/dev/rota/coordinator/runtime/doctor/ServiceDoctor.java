@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -10,11 +9,9 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.history.MissedHazards;
-import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.HoldCode;
-import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -43,7 +40,8 @@ public final class ServiceDoctor {
     }
 
     /** Problems, and warnings that need no repair. */
-    public record Result(List<Doctor.Finding> findings, List<String> warnings) {}
+    public record Result(
+            List<Doctor.Finding> findings, List<String> warnings, Optional<ClusterObserver.Report> survey) {}
 
     /** The gates of a running rollout check its cluster, and a survey would report their work as problems. */
     public CompletableFuture<Result> examine(Inventory.Cluster cluster, Duration callerWaits) {
@@ -53,9 +51,29 @@ public final class ServiceDoctor {
                 .map(r -> CompletableFuture.completedFuture(new Result(
                         List.of(),
                         List.of("the nodes of " + cluster.name() + " were not checked, because rollout " + r.id()
-                                + " is running"))))
+                                + " is running"),
+                        Optional.empty())))
                 .orElseGet(() -> observer.survey(cluster, checks(cluster, callerWaits))
                         .thenApply(report -> new Examination(cluster, report).result()));
+    }
+
+    /** The problems that a survey shows. */
+    public List<Doctor.Finding> findings(Inventory.Cluster cluster, ClusterObserver.Report report) {
+        return new Examination(cluster, report).result().findings();
+    }
+
+    /** The warning for nodes that run different releases. */
+    public static Optional<String> mixed(Inventory.Cluster cluster, ClusterObserver.Report report) {
+        List<String> versions = report.nodes().values().stream()
+                .flatMap(o -> o.version().stream())
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .toList();
+        return versions.size() > 1
+                ? Optional.of(
+                        "the nodes of " + cluster.name() + " run different releases: " + String.join(", ", versions))
+                : Optional.empty();
     }
 
     private Observe checks(Inventory.Cluster cluster, Duration callerWaits) {
@@ -90,16 +108,7 @@ public final class ServiceDoctor {
                     .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                     .forEach(c -> inService.remove(c.node()));
             inService.forEach(this::node);
-            List<String> versions = report.nodes().values().stream()
-                    .flatMap(o -> o.version().stream())
-                    .distinct()
-                    .sorted()
-                    .map(String::valueOf)
-                    .toList();
-            if (versions.size() > 1) {
-                warnings.add("the nodes of " + cluster.name() + " run different releases: "
-                        + String.join(", ", versions) + continuation(versions));
-            }
+            mixed(cluster, report).ifPresent(warnings::add);
             if (inService.size() == cluster.nodes().size()) {
                 MembershipCheck.disagreements(cluster, report.nodes()).stream()
                         .limit(1)
@@ -116,19 +125,7 @@ public final class ServiceDoctor {
                                 "the outside probe fails: " + cause,
                                 "check the service and the probe's target"));
             }
-            return new Result(List.copyOf(findings), List.copyOf(warnings));
-        }
-
-        /** The command for the rest of the last upgrade, if that explains the versions. */
-        private String continuation(List<String> versions) {
-            return DataRecords.of(state.get(), cluster.name())
-                    .target()
-                    .filter(t -> versions.size() == 2
-                            && t.version().equals(Version.parse(versions.get(1)))
-                            && state.get().active(cluster.name()).isEmpty())
-                    .map(t -> "; 'rota upgrade " + cluster.name() + " --to " + t.version()
-                            + "' plans the rest of the upgrade")
-                    .orElse("");
+            return new Result(List.copyOf(findings), List.copyOf(warnings), Optional.of(report));
         }
 
         private void node(String node) {
@@ -183,7 +180,7 @@ public final class ServiceDoctor {
 
         /** Points to the last upgrade, if the node has failed this test since then. */
         private Optional<String> suspicion(NodeObservation o, BaselineProblem failure) {
-            Optional<RolloutState> active = state.get().active(cluster.name());
+
             return state.get().inOrder().stream()
                     .filter(r -> r.plan().cluster().equals(cluster.name())
                             && r.plan().operation() instanceof Operation.Upgrade)
@@ -193,11 +190,8 @@ public final class ServiceDoctor {
                             .filter(f -> f.cluster().equals(cluster.name())
                                     && o.version().equals(Optional.of(f.hop().from()))
                                     && f.nodes().containsValue(failure.test()))
-                            .map(f -> f.hop().to() + " may have converted the data; "
-                                    + active.map(r -> "rota why " + r.id() + " shows the possible answers")
-                                            .orElse("plan a restore with 'rota plan " + cluster.name()
-                                                    + " --rollback-of " + upgrade.id()
-                                                    + " --from-backups --dry-run', or upgrade again")));
+                            .map(f -> f.hop().to() + " may have converted the data; see 'rota recover " + cluster.name()
+                                    + "'"));
         }
 
         private void add(String node, Enum<?> code, String sentence, String advice) {

@@ -184,4 +184,14 @@ public final class DataMonitor implements ClusterObserver.Recorder {
         record.applyAnswers();
         return record;
     }
+
+    /** The state with the corrections that this survey would bring. */
+    public CoordinatorState corrected(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
+        return Optional.of(cluster)
+                .filter(this::watches)
+                .map(c -> reconcile(c, view))
+                .filter(DataReconciler::changed)
+                .map(record -> DataRecords.with(state.get(), cluster.name(), record.result(clock.now())))
+                .orElseGet(state::get);
+    }
 }

@@ -2,6 +2,8 @@ package dev.rota.coordinator.runtime.loop;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.wire.operator.v1.Remedy;
+import java.util.Optional;
 
 /** A rejected request, with a code and a one-sentence message for the operator. */
 public final class Refusal extends Exception {
@@ -10,6 +12,7 @@ public final class Refusal extends Exception {
     private final Kind kind;
     private final String code;
     private final String leader;
+    private final Optional<Remedy> remedy;
 
     /** What kind of refusal it is; decides the status on the wire and the exit code. */
     public enum Kind {
@@ -31,10 +34,25 @@ public final class Refusal extends Exception {
     }
 
     private Refusal(Kind kind, String code, String sentence, String leader) {
+        this(kind, code, sentence, leader, Optional.empty());
+    }
+
+    private Refusal(Kind kind, String code, String sentence, String leader, Optional<Remedy> remedy) {
         super(sentence);
         this.kind = kind;
         this.code = code;
         this.leader = leader;
+        this.remedy = remedy;
+    }
+
+    /** The same refusal, with advice after its sentence. */
+    public Refusal with(String advice, Optional<Remedy> checked) {
+        return new Refusal(kind, code, getMessage() + ". " + advice, leader, checked);
+    }
+
+    /** What the adviser has found to work instead. */
+    public Optional<Remedy> remedy() {
+        return remedy;
     }
 
     /** Converts the planner's refusal. */

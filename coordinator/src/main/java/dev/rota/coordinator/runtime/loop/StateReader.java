@@ -18,12 +18,31 @@ public final class StateReader {
 
     private final Supplier<CoordinatorState> source;
 
+    @SuppressWarnings("ThreadLocalUsage") // A process may run several coordinators.
+    private final ThreadLocal<CoordinatorState> assumption = new ThreadLocal<>();
+
     public StateReader(Supplier<CoordinatorState> source) {
         this.source = source;
     }
 
     public CoordinatorState get() {
-        return source.get();
+        CoordinatorState assumed = assumption.get();
+        return assumed == null ? source.get() : assumed;
+    }
+
+    /** Runs checks on a state that does not exist. Only the calling thread sees it, and it must propose nothing. */
+    public <T> T assuming(CoordinatorState state, Futures.Refusable<T> checks) throws Refusal {
+        CoordinatorState outer = assumption.get();
+        assumption.set(state);
+        try {
+            return checks.get();
+        } finally {
+            if (outer == null) {
+                assumption.remove();
+            } else {
+                assumption.set(outer);
+            }
+        }
     }
 
     /** Finds a rollout by id, id prefix or cluster name. A cluster resolves to its active rollout, or else its newest. */

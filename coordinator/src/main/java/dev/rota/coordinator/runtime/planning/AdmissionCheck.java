@@ -9,6 +9,7 @@ import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.loop.AdmissionGuard;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -62,6 +64,16 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
         return rollout.isPresent() && !FirstChange.ahead(rollout.get())
                 ? List.of()
                 : requirements.of(plan, rollout, rollout.flatMap(surveys::latest), calendar.apply(plan));
+    }
+
+    /** The requirements that would keep a plan from starting, given this survey. Thread-safe. */
+    public List<PlanRequirement> obstacles(Plan plan, ClusterObserver.Report seen) {
+        return requirements
+                .of(plan, Optional.empty(), Optional.of(new PlanSurvey(seen, new TreeMap<>())), calendar.apply(plan))
+                .stream()
+                .filter(r -> r.state() != State.MET
+                        && (r.kind() == Kind.CALENDAR || !plan.operation().onlyCompensates()))
+                .toList();
     }
 
     /** Refuses to apply a plan whose requirements do not hold. */

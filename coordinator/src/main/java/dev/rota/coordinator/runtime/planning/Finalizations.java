@@ -101,6 +101,11 @@ public final class Finalizations {
         return rollout;
     }
 
+    /** The plan that {@link #start} would apply. */
+    public Plan preview(Inventory.Cluster cluster, String upgrade, Map<String, NodeObservation> view) throws Refusal {
+        return plan(cluster, pending(upgrade), view, "");
+    }
+
     private Plan plan(Inventory.Cluster cluster, RolloutState upgrade, Map<String, NodeObservation> view, String by)
             throws Refusal {
         Recipe recipe = revisions.product(cluster);

@@ -16,6 +16,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.FailedVersions;
+import dev.rota.coordinator.ledger.Projection;
 import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -125,6 +127,46 @@ public final class PlanCreation {
                                                     () -> repeated(requestId),
                                                     () -> store(requestId, request, tried, seen))),
                                     planning));
+        });
+    }
+
+    /** Plans from a survey, without storing the plan or asking the agents. That is not enough for a patch or a reload. */
+    public Plan preview(PlanRequest request, ClusterObserver.Report seen, String by) throws Refusal {
+        Inventory.Cluster cluster = config.cluster(request.cluster());
+        WindowBindings.known(state.get().calendar(), request.options().binding());
+        var kind = planners.apply(revisions.system(cluster.nodeNames()))
+                .prepare(
+                        state.get(),
+                        cluster,
+                        revisions.product(cluster),
+                        request.operation(),
+                        request.options().selection());
+        if (!kind.isDone()) {
+            throw new Refusal(Refusal.Kind.USAGE, "a patch or a reload cannot be planned ahead");
+        }
+        return compute(cluster, request, kind.join(), seen, by);
+    }
+
+    /** Stores the plan for the state that an abort would leave, so that it can be approved before the abort. */
+    public CompletableFuture<Plan> planAfterAbort(String requestId, PlanRequest request, String by) {
+        return proposer.prepare(() -> repeated(requestId), () -> {
+            Inventory.Cluster cluster = config.cluster(request.cluster());
+            return () -> observer.survey(cluster, questions(revisions.product(cluster)))
+                    .thenApplyAsync(
+                            seen -> Futures.unchecked(() -> {
+                                CoordinatorState aborted = Projection.aborted(state.get(), cluster.name(), clock.now());
+                                Plan plan = state.assuming(aborted, () -> preview(request, seen, by));
+                                SortedMap<String, String> basis = new TreeMap<>(plan.basis());
+                                basis.putAll(PlanStaleness.progress(aborted, cluster.name()));
+                                return PlanCodec.address(plan.withId("").withBasis(basis));
+                            }),
+                            planning)
+                    .thenCompose(plan -> proposer.submit(() -> repeated(requestId), () -> {
+                        if (!request.dryRun()) {
+                            proposer.propose(new Entry.PlanMade(requestId, plan));
+                        }
+                        return plan;
+                    }));
         });
     }
 

@@ -6,10 +6,12 @@ import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Turns;
+import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
@@ -31,6 +33,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanRequirement.Kind;
 import dev.rota.coordinator.runtime.planning.PlanRequirement.State;
+import dev.rota.coordinator.runtime.remedy.Steps;
 import dev.rota.coordinator.runtime.review.ReviewPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -330,8 +333,8 @@ public final class PlanRequirements {
                             .map(r -> new Answer(
                                     "why", "show why the cluster is busy", "rota why " + r.id(), Optional.of(r.id())))
                             .toList();
-                case STALE_PLAN, POLICY_BLOCKED, PLAN_REJECTED -> replan("");
-                case SOFT_FORBIDDEN -> replan(" --mode full-stop");
+                case STALE_PLAN, POLICY_BLOCKED, PLAN_REJECTED -> replan(plan);
+                case SOFT_FORBIDDEN -> replan(fullStop());
                 case REVIEW_REQUIRED ->
                     reviews.unreviewed(plan).stream()
                             .map(list -> new Answer(
@@ -348,7 +351,7 @@ public final class PlanRequirements {
                 case REHEARSAL_REQUIRED ->
                     plan.hops().stream()
                                     .anyMatch(hop -> evidence().obstacle(hop).isPresent())
-                            ? replan(" --mode full-stop")
+                            ? replan(fullStop())
                             : List.of(
                                     new Answer("rehearse", "try the upgrade on a copy", "rota rehearse " + shortId()));
                 case REHEARSAL_RUNNING, REHEARSAL_FAILED ->
@@ -365,13 +368,21 @@ public final class PlanRequirements {
         }
 
         /** A cluster cannot be planned for while its rollout exists. */
-        private List<Answer> replan(String options) {
+        private List<Answer> replan(Plan model) {
             return List.of(rollout.map(r -> new Answer(
                             "abort",
                             "end the rollout, so that a new plan can be made",
-                            "rota rollouts abort " + r.id()))
-                    .orElseGet(() ->
-                            new Answer("plan", "make a new plan from the current state", planAgain(plan) + options)));
+                            ControlCommand.ABORT.line(r.id())))
+                    .orElseGet(() -> new Answer(
+                            "plan",
+                            "make a new plan from the current state",
+                            Steps.replan(model, config.defaults(plan.cluster())).getCommand())));
+        }
+
+        /** A full stop has no canaries. */
+        private Plan fullStop() {
+            return plan.with(
+                    plan.options().withMode(Optional.of(Mode.FULL_STOP)).withCanaries(Canaries.NONE));
         }
 
         private String shortId() {
@@ -384,26 +395,5 @@ public final class PlanRequirements {
                 || RefusalCode.SOFT_FORBIDDEN.matches(code)
                 || RefusalCode.RELEASE_WITHDRAWN.matches(code)
                 || RefusalCode.RELEASE_REPLACED.matches(code);
-    }
-
-    /** The command for the same operation, without the plan's options. */
-    private static String planAgain(Plan p) {
-        String cluster = p.cluster();
-        if (p.operation().rollbackOf().isPresent()) {
-            return "rota plan " + cluster + " --rollback-of "
-                    + p.operation().rollbackOf().get();
-        }
-        if (p.operation() instanceof Operation.Restore restore) {
-            return "rota nodes restore " + restore.node();
-        }
-        return switch (p.operation().kind()) {
-            case UPGRADE, ROLLBACK, RESTORE -> "rota plan " + cluster + " --to " + p.to();
-            case SELF_UPGRADE -> "rota self-upgrade --to " + p.to();
-            case RESTART -> "rota restart " + cluster;
-            case PATCH -> "rota patch " + cluster;
-            case RELOAD -> "rota reload " + cluster + " --modules MODULES";
-            case REPAIR -> "rota doctor " + cluster + " --fix";
-            case FINALIZE -> "rota rollouts finalize " + cluster;
-        };
     }
 }

@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.ClusterSurvey;
@@ -127,8 +128,9 @@ final class PlanStaleness {
 
     /** Why the rollout that the plan rolls back is gone, or has been followed by another since planning. Only for a plan that is not applied. */
     Optional<String> history(Plan plan) {
-        if (plan.rollbackOf().isEmpty()) {
-            return Optional.empty();
+        Optional<String> continued = changed(plan, progress(state.get(), plan.cluster()));
+        if (plan.rollbackOf().isEmpty() || continued.isPresent()) {
+            return continued;
         }
         String rollout = plan.rollbackOf().get();
         Optional<RolloutSummary> past = state.get().rollout(rollout).map(r -> RolloutHistory.of(state.get(), r));
@@ -312,5 +314,19 @@ final class PlanStaleness {
                                 .isEmpty())
                         .map(h -> "release " + h.to() + " of " + plan.product() + " was removed or changed")
                         .findFirst();
+    }
+
+    /** The basis of a plan that was made before the cluster's last rollout ended. */
+    static Map<String, String> progress(CoordinatorState s, String cluster) {
+        return Map.of(
+                "the progress of the last rollout",
+                s.inOrder().stream()
+                        .filter(r -> r.plan().cluster().equals(cluster))
+                        .reduce((earlier, later) -> later)
+                        .map(r -> r.id() + "/"
+                                + r.history().stream()
+                                        .filter(step -> !step.undo())
+                                        .count())
+                        .orElse(""));
     }
 }

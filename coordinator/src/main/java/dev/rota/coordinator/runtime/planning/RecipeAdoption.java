@@ -16,6 +16,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -105,5 +106,14 @@ public final class RecipeAdoption {
                             + "; correct the recipe, or abort and plan again");
         }
         return change;
+    }
+
+    /** Refuses what {@link #adopt} would refuse, apart from a missing second admin. */
+    public void check(RolloutState rollout) throws Refusal {
+        Inventory.Cluster cluster = config.cluster(rollout.plan().cluster());
+        Recipe recipe = revisions.product(cluster);
+        preconditions.recipesMatch(cluster, recipe.digest());
+        rollouts.preview(
+                rollout, new Event.RecipeAdopted(change(rollout, recipe).plan(), "", "", clock.now()), Map.of());
     }
 }

@@ -225,7 +225,7 @@ public final class RolloutCommands {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.NOT_NOW,
-                    change.get().sentence() + "; run 'rota rollouts abort " + rollout.id() + "', then 'rota doctor "
+                    change.get().sentence() + "; see 'rota recover "
                             + rollout.plan().cluster() + "'");
         }
     }
@@ -234,14 +234,28 @@ public final class RolloutCommands {
             String requestId, String rolloutRef, Function<Instant, Event> event, Map<String, NodeObservation> view) {
         return proposer.submit(() -> repeated(requestId), () -> {
             String id = state.rollout(rolloutRef).id();
-            requireRecipe(state.rollout(id), event.apply(clock.now()));
-            requireUnconvertedData(state.rollout(id), event.apply(clock.now()));
-            requireUnchanged(state.rollout(id), event.apply(clock.now()), view);
+            require(state.rollout(id), event.apply(clock.now()), view);
             prober.flush(id);
             proposer.propose(
                     new Entry.RolloutChanged(requestId, id, state.rollout(id).revision(), event.apply(clock.now())));
             return state.rollout(id);
         });
+    }
+
+    /** The rollout as it would be after an operator's command. */
+    public RolloutState preview(RolloutState rollout, Event event, Map<String, NodeObservation> view) throws Refusal {
+        require(rollout, event, view);
+        Transition next = Engine.next(rollout, event);
+        if (next instanceof Transition.Rejected no) {
+            throw new Refusal(Refusal.Kind.REFUSED, no.code(), no.reason());
+        }
+        return ((Transition.Accepted) next).state();
+    }
+
+    private void require(RolloutState rollout, Event event, Map<String, NodeObservation> view) throws Refusal {
+        requireRecipe(rollout, event);
+        requireUnconvertedData(rollout, event);
+        requireUnchanged(rollout, event, view);
     }
 
     /** Refuses an answer whose step every agent would refuse. */
@@ -272,12 +286,7 @@ public final class RolloutCommands {
         Optional<String> hazard =
                 new MissedHazards(config.recipes().find(plan.product()), state.get()).of(plan, rollout.hop());
         if (hazard.isPresent()) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.NO_WAY_BACK,
-                    hazard.get() + "; to restore the backup, run 'rota rollouts abort " + rollout.id()
-                            + "', then 'rota plan " + plan.cluster() + " --rollback-of " + rollout.id()
-                            + " --mode full-stop'");
+            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NO_WAY_BACK, hazard.get());
         }
     }
 

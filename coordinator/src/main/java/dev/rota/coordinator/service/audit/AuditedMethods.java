@@ -17,6 +17,7 @@ public final class AuditedMethods {
                             "Explain",
                             "GetCalendar",
                             "GetPlan",
+                            "GetRecovery",
                             "GetRelease",
                             "GetRollout",
                             "GetRun",

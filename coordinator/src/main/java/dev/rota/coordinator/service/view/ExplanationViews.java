@@ -84,6 +84,26 @@ public final class ExplanationViews {
         }
     }
 
+    /** The cluster whose remedies belong in an explanation: that of a node with a problem, or of the newest rollout. Empty if there is none. */
+    public String cluster(Explanation why) {
+        String subject = why.getSubject();
+        return state.get()
+                .rollout(subject)
+                .map(r -> r.plan().cluster())
+                .filter(cluster -> state.get().inOrder().stream()
+                                .dropWhile(r -> !r.id().equals(subject))
+                                .filter(r -> r.plan().cluster().equals(cluster))
+                                .count()
+                        == 1)
+                .or(() -> config.inventory()
+                        .clusterOf(subject)
+                        .filter(c -> !why.getCode().isEmpty())
+                        .or(() -> config.inventory().cluster(subject))
+                        .map(Inventory.Cluster::name))
+                .filter(cluster -> !RefusalCode.JOURNAL.matches(why.getCode()))
+                .orElse("");
+    }
+
     private Explanation rollout(RolloutState s) {
         Explanation.Builder b = rollouts.explanation(s.id(), s).toBuilder();
         b.addAllEvidence(TransferViews.evidence(s, agents));

@@ -106,14 +106,15 @@ public final class LiveRolloutViews {
                 .build();
     }
 
-    private RolloutState withCurrentBan(RolloutState s) {
+    /** The rollout as its next transition will see it. */
+    public RolloutState withCurrentBan(RolloutState s) {
         return s.status().ended()
                 ? s
                 : EvidenceLedger.preview(
                         s, revisions.hazards(s.plan(), state.get()).ban(s));
     }
 
-    WaitExplanation why(RolloutState stored) {
+    public WaitExplanation why(RolloutState stored) {
         RolloutState s = withCurrentBan(stored);
         WaitExplanation why = WaitExplanation.explain(
                         s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s))

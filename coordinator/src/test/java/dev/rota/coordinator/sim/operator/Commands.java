@@ -107,9 +107,8 @@ final class Commands {
         return output;
     }
 
-    /** The release that the operator last tried to upgrade to. */
-    Optional<String> lastTarget() {
-        return plans.lastTarget();
+    RemedyCommands remedies() {
+        return new RemedyCommands(world, client, this);
     }
 
     private String dispatch(Arguments a) throws Refusal {
@@ -129,6 +128,10 @@ final class Commands {
                     plans.plan(a);
                 }
             }
+            case "recover" -> {
+                return remedies().recover(a);
+            }
+            case "rollback" -> remedies().rollback(a);
             case "apply" -> plans.apply(a.at(2));
             case "rollouts" -> rollouts(a);
             case "nodes" -> nodes(a);
@@ -181,8 +184,8 @@ final class Commands {
 
     private void rollouts(Arguments a) throws Refusal {
         String rollout = a.at(3);
-        RolloutControl control =
-                CONTROLS.get(a.at(2) + (a.has("--force") ? " --force" : a.has("--all") ? " --all" : ""));
+        RolloutControl control = CONTROLS.get(
+                a.at(2) + (a.has("--force") ? " --force" : a.has("--all") && a.has("rollback") ? " --all" : ""));
         if (control != null) {
             control(rollout, control, a);
         } else if (a.at(2).equals("dismiss-evidence")) {
@@ -319,17 +322,23 @@ final class Commands {
         }
     }
 
-    /** The operator looks at the data, and says only what is true. */
-    private void declare(String subject, String data, boolean finalized) throws Refusal {
-        Shop shop = world.shop();
-        List<Server> named = List.of(Staging.NAME, Staging.NODE).contains(subject)
+    private List<Server> named(String subject) {
+        return List.of(Staging.NAME, Staging.NODE).contains(subject)
                 ? List.of()
-                : shop.server(subject).map(List::of).orElseGet(shop::servers);
-        if (!named.stream()
+                : world.shop().server(subject).map(List::of).orElseGet(world.shop()::servers);
+    }
+
+    boolean isTrue(String subject, String data, boolean finalized) {
+        return named(subject).stream()
                 .map(s -> s.store)
                 .allMatch(store -> data.equals("unchanged")
                         ? !store.changedOutside
-                        : store.has(ShopSteps.release(data), finalized))) {
+                        : store.has(ShopSteps.release(data), finalized));
+    }
+
+    /** The operator checks the data, and says only what is true. */
+    private void declare(String subject, String data, boolean finalized) throws Refusal {
+        if (!isTrue(subject, data, finalized)) {
             throw new Refusal(Refusal.Kind.USAGE, "the operator finds other data");
         }
         var q = AcceptNodesRequest.newBuilder()
@@ -340,8 +349,8 @@ final class Commands {
         client.call(
                 "AcceptNodes",
                 (s, id) -> s.api().doctor().accept(ADMIN, q.setRequestId(id).build()));
-        named.forEach(s -> s.store.changedOutside = false);
-        named.forEach(s -> s.unmigrated = 0);
+        named(subject).forEach(s -> s.store.changedOutside = false);
+        named(subject).forEach(s -> s.unmigrated = 0);
     }
 
     /** Instead of a file, {@code rota run} takes the steps: a version to upgrade to, {@code restart} or {@code manual}. */

@@ -187,7 +187,10 @@ final class Generator {
             line("until drain");
             for (String next : List.of(
                     "settle",
-                    "rota rollouts " + pick("retry shop", "skip shop", "rollback shop", "rollback shop --all"),
+                    chance(25)
+                            ? "rota rollback shop --accept-loss"
+                            : "rota rollouts "
+                                    + pick("retry shop", "skip shop", "rollback shop", "rollback shop --all"),
                     "rota rollouts abort shop",
                     "rota plan shop --rollback-of UPGRADE --accept-loss --apply",
                     "rota rollouts abort shop",
@@ -304,6 +307,8 @@ final class Generator {
                     + option(world.committed().rollouts().isEmpty() ? 0 : 70, "--again repaired")
                     + option(shop.has(Trait.FINALIZE) ? 45 : 0, "--defer-finalize")
                     + window);
+        } else if (dice < 42) {
+            rollback();
         } else if (dice < 62) {
             plan("rota plan shop --rollback-of " + pick("UPGRADE", "ROLLOUT") + option(20, "--from-backups")
                     + option(40, "--accept-loss") + option(5, "--no-backup") + options() + window);
@@ -390,7 +395,8 @@ final class Generator {
     /** Waits for a step of the rollout, and does something while it runs. */
     private void interrupt() {
         line("until " + phase());
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(13)) {
+            case 12 -> rollback();
             case 10, 11 -> stepFault();
             case 0, 1, 2 -> line("rota rollouts " + pick("pause shop", "abort shop", "abort shop", pick(CONTROLS)));
             case 3, 4 -> coordinatorFault();
@@ -407,12 +413,14 @@ final class Generator {
         for (int answers = 0; answers < 5 && world.active().isPresent(); answers++) {
             maybe(30, () -> line("heal"));
             maybe(10, () -> line("break " + node()));
-            List<String> offered = Pattern.compile("(?m)^rota (rollouts|hold|freezes) .*$")
+            List<String> offered = Pattern.compile("(?m)^rota (rollouts|hold|freezes|rollback|recover) .*$")
                     .matcher(session.run("rota why shop").text())
                     .results()
                     .map(m -> m.group().replaceAll("shop-\\d+", "shop"))
                     .toList();
-            if (offered.isEmpty() || chance(12)) {
+            if (chance(8)) {
+                rollback();
+            } else if (offered.isEmpty() || chance(12)) {
                 line("rota rollouts " + pick(CONTROLS));
             } else {
                 line(answers < 2 && chance(35) ? offered.get(0) : pick(offered));
@@ -420,6 +428,12 @@ final class Generator {
             maybe(10, this::stepFault);
             line("settle");
         }
+    }
+
+    private void rollback() {
+        String command = "rota rollback shop" + option(60, "--accept-loss");
+        line(command);
+        maybe(40, () -> line(command));
     }
 
     private String phase() {

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -116,6 +117,21 @@ class OperatorSimulationTest {
 
     private static void check(List<Long> seeds, Function<Long, Session.Result> generator) {
         List<Session.Result> results = Runs.inParallel("operator", seeds, generator);
+        List<List<String>> recoveries =
+                results.stream().map(Session.Result::remedies).toList();
+        System.out.println("sequences by the number of remedies: "
+                + counts(recoveries.stream()
+                        .map(names -> names.stream()
+                                .filter(name -> name.matches("[a-z].*"))
+                                .count())));
+        System.out.println("sequences by remedy: "
+                + counts(recoveries.stream()
+                        .flatMap(names -> names.stream()
+                                .map(name -> name.replaceAll("^data-.*", "data"))
+                                .distinct())));
+        results.stream()
+                .filter(r -> r.remedies().toString().matches(System.getProperty("sim.remedies", "")))
+                .forEach(r -> System.out.println(r.sequence().seed() + " " + r.remedies()));
         Map<String, List<Sequence>> failures = new TreeMap<>();
         results.stream()
                 .filter(r -> !r.rule().isEmpty())
@@ -128,7 +144,7 @@ class OperatorSimulationTest {
             sequences.stream()
                     .sorted(Comparator.comparingInt(s -> s.lines().size()))
                     .limit(SHOWN_RULES.matcher(rule).find() ? SHOWN : 0)
-                    .forEach(s -> report(Session.replay(s.shrink(rule))));
+                    .forEach(s -> report(Session.replay(Boolean.getBoolean("sim.whole") ? s : s.shrink(rule))));
         });
         assertThat(summary)
                 .as("broken rules; the shrunk scripts and their traces are in target/sim")
@@ -146,5 +162,9 @@ class OperatorSimulationTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static <T> Map<T, Long> counts(Stream<T> values) {
+        return values.collect(Collectors.groupingBy(value -> value, TreeMap::new, Collectors.counting()));
     }
 }

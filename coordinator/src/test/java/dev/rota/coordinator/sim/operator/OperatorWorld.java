@@ -89,6 +89,7 @@ final class OperatorWorld extends Site {
         }
         this.inventory = new Inventory(clusters);
         this.shop = new Shop(traits, nodes);
+        shop.clockMs = schedule::nowMs;
         this.steps = new ShopSteps(
                 shop,
                 id -> committed()

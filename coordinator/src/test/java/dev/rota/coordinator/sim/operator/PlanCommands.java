@@ -12,7 +12,6 @@ import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The commands that make and apply plans, with the checks of what a plan says. */
@@ -21,7 +20,6 @@ final class PlanCommands {
     private final OperatorWorld world;
     private final Client client;
     private String last = "0000";
-    private Optional<String> lastTarget = Optional.empty();
 
     PlanCommands(OperatorWorld world, Client client) {
         this.world = world;
@@ -32,15 +30,11 @@ final class PlanCommands {
         return last;
     }
 
-    Optional<String> lastTarget() {
-        return lastTarget;
-    }
-
     void plan(Arguments a) throws Refusal {
         CreatePlanRequest.Builder q = request(a);
         boolean promised =
                 a.has("--rollback-of") && !a.has("--mode") && !a.has("--from-backups") && keepsData(q.getRollbackOf());
-        lastTarget = a.has("--to") ? Optional.of(q.getTo()) : lastTarget;
+
         last = "0000";
         boolean idle = world.active().isEmpty();
         Set<String> masters = world.shop().masters();
@@ -114,7 +108,8 @@ final class PlanCommands {
                 .addAllExclude(a.list("--exclude"))
                 .setMaxUnavailable(a.number("--max-unavailable"))
                 .setCanaryCount(a.number("--canary"))
-                .setPauseAfterCanary(a.has("--pause-after-canary"))
+                .setPauseAfterCanary(a.has("--pause-after-canary") || a.has("--pause-after"))
+                .setAfterAbort(a.has("--after-abort"))
                 .setInWindow(a.value("--in-window"))
                 .setAllowDowngrade(a.has("--allow-downgrade"))
                 .setAgain(a.has("--again") ? "repaired" : "")
@@ -134,7 +129,7 @@ final class PlanCommands {
         }
         switch (a.at(1)) {
             case "patch" -> q.getPatchBuilder().setReboot("never");
-            case "reload" -> q.getReloadBuilder().addNames(ShopNode.MODULE);
+            case "reload" -> q.getReloadBuilder().addNames(ShopNode.MODULE).setRollout(a.value("--from"));
             case "nodes" -> q.setRestoreNode(a.at(3)).setRestoreBackup(a.value("--backup"));
             default -> {}
         }

@@ -16,7 +16,7 @@ final class Session {
 
     /** What a restored coordinator cannot learn from the agents. */
     private static final Pattern NOT_ON_AGENTS = Pattern.compile(
-            "rota (nodes (?!restore)|releases|rehearse|hold|freezes|windows|identities|plan reject)|answer|lose-jobs|destroy");
+            "rota (nodes (?!restore)|releases|rehearse|recover|hold|freezes|windows|identities|plan reject)|answer|lose-jobs|destroy");
 
     private final OperatorWorld world;
     private final Client client;
@@ -27,7 +27,13 @@ final class Session {
     private final List<String> lines = new ArrayList<>();
 
     /** {@code rule} is the broken rule, and empty if the sequence passed. {@code trace} is kept only for replays. */
-    record Result(Sequence sequence, String rule, String detail, Set<String> granted, List<String> trace) {}
+    record Result(
+            Sequence sequence,
+            String rule,
+            String detail,
+            Set<String> granted,
+            List<String> remedies,
+            List<String> trace) {}
 
     private Session(long seed, Set<Trait> traits) {
         world = new OperatorWorld(seed, traits);
@@ -95,11 +101,12 @@ final class Session {
             Session session = new Session(seed, traits);
             String rule = "";
             String detail = "";
+            List<String> remedies = List.of();
             try {
                 session.setUp();
                 script.accept(session);
                 session.events.heal();
-                new AdviceFollower(session.world, session.commands).recover();
+                remedies = new AdviceFollower(session.world, session.commands).recover();
             } catch (Breach e) {
                 rule = e.rule();
                 detail = e.getMessage() + "\n" + session.world.shop();
@@ -112,6 +119,7 @@ final class Session {
                     rule,
                     detail,
                     session.client.granted(),
+                    remedies,
                     traced ? session.world.lines() : List.of());
         });
     }
@@ -143,7 +151,7 @@ final class Session {
         }
         world.trace(() -> "# " + line);
         if (line.equals("answer")) {
-            AdviceFollower.answer(world.shop(), commands::run);
+            ManualWork.answer(world.shop(), commands::run);
         } else if (!outside.run(Arguments.of(line))) {
             events.run(line);
         }

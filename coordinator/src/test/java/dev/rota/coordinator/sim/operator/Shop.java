@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.sim.Breach;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +28,11 @@ final class Shop {
     private final Map<GroupId, String> masters = new HashMap<>();
     private int writes;
     private int groups;
+    private final List<Long> writtenMs = new ArrayList<>();
+    LongSupplier clockMs = () -> 0;
+
+    /** When the oldest of the lost writes was made. */
+    long oldestLossMs = Long.MAX_VALUE;
 
     Shop(Set<Trait> traits, List<String> nodes) {
         this.traits = traits;
@@ -140,6 +147,7 @@ final class Shop {
                 .ifPresent(through -> {
                     members(through).forEach(s -> s.store.writes.set(writes));
                     acknowledged.set(writes++);
+                    writtenMs.add(clockMs.getAsLong());
                 });
     }
 
@@ -148,6 +156,7 @@ final class Shop {
         BitSet lost = (BitSet) acknowledged.clone();
         servers.values().forEach(s -> lost.andNot(s.store.writes));
         acknowledged.andNot(lost);
+        lost.stream().limit(1).forEach(write -> oldestLossMs = Math.min(oldestLossMs, writtenMs.get(write)));
         return lost.cardinality();
     }
 

@@ -1,0 +1,226 @@
+package dev.rota.coordinator.service;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.explain.ControlCommand;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.remedy.RemedyText;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.recovery.AdviceCache;
+import dev.rota.wire.operator.v1.Answer;
+import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Diagnosis;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.GetRecoveryRequest;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.Recovery;
+import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.Status;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Serves the adviser's answer, and adds it to the responses of other services. See {@link OperatorApi} for the contract. */
+public final class RecoveryService {
+    /** How long a response that explains the trouble waits for the survey, and how long an overview does. */
+    private static final Duration EXPLAINING = Duration.ofSeconds(8);
+
+    private static final Duration OVERVIEW = Duration.ofSeconds(2);
+    private static final Duration MAX_AGE = Duration.ofSeconds(30);
+
+    /** The refusals that a cluster's trouble causes, rather than the request. */
+    private static final Set<RefusalCode> OF_TROUBLE = EnumSet.of(
+            RefusalCode.DATA_HALF_CHANGED,
+            RefusalCode.DATA_UNFIT,
+            RefusalCode.LEFT_OVER,
+            RefusalCode.MEMBERS_DISAGREE,
+            RefusalCode.MIXED_VERSIONS,
+            RefusalCode.NO_BACKUP,
+            RefusalCode.NO_WAY_BACK,
+            RefusalCode.NOT_SAFE_TO_SKIP,
+            RefusalCode.VERSIONS_CHANGED,
+            RefusalCode.VERSION_UNKNOWN);
+
+    /** Further refusals that another way of rolling back may avoid. */
+    private static final Set<RefusalCode> OF_ROLLBACKS = EnumSet.of(
+            RefusalCode.CLUSTER_BUSY,
+            RefusalCode.ENDED,
+            RefusalCode.NOT_ENDED,
+            RefusalCode.NOT_NOW,
+            RefusalCode.NOTHING_TO_TAKE_BACK,
+            RefusalCode.ROLLOUT_TOO_OLD);
+
+    private final RequestGate gate;
+    private final ClusterConfig config;
+    private final AdviceCache advice;
+    private final Function<Duration, CompletableFuture<Void>> timer;
+
+    RecoveryService(
+            RequestGate gate,
+            ClusterConfig config,
+            AdviceCache advice,
+            Function<Duration, CompletableFuture<Void>> timer) {
+        this.gate = gate;
+        this.config = config;
+        this.advice = advice;
+        this.timer = timer;
+    }
+
+    /** Surveys a cluster, and returns its ways out. */
+    public CompletableFuture<Recovery> get(Identity caller, GetRecoveryRequest q) {
+        return gate.read(caller, () -> config.cluster(q.getCluster())).thenCompose(advice::fresh);
+    }
+
+    /** Recent advice; empty if the cluster is in no trouble, or the advice is not ready in that time. The future does not fail. */
+    public CompletableFuture<Optional<Recovery>> recent(String cluster, Duration patience) {
+        return within(known(cluster).filter(advice::troubled), MAX_AGE, patience);
+    }
+
+    private Optional<Inventory.Cluster> known(String cluster) {
+        return config.inventory()
+                .cluster(cluster)
+                .filter(c -> config.missingRecipe(c).isEmpty());
+    }
+
+    private CompletableFuture<Optional<Recovery>> within(
+            Optional<Inventory.Cluster> cluster, Duration age, Duration patience) {
+        return cluster.map(c -> gate.respond(
+                        advice.recent(c, age)
+                                .handle((found, failure) -> Optional.ofNullable(found))
+                                .applyToEither(
+                                        timer.apply(patience).thenApply(late -> Optional.<Recovery>empty()),
+                                        found -> found),
+                        found -> found))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    CompletableFuture<Explanation> advised(Explanation why, String cluster) {
+        return within(known(cluster).filter(advice::troubled), OVERVIEW, EXPLAINING)
+                .thenApply(found -> found.map(r -> why.toBuilder()
+                                .clearAnswers()
+                                .addAllAnswers(answers(r, why.getAnswersList()))
+                                .build())
+                        .orElse(why));
+    }
+
+    CompletableFuture<Rollout> advised(Rollout rollout) {
+        return recent(rollout.hasHold() ? rollout.getCluster() : "", EXPLAINING)
+                .thenApply(found -> found.filter(r -> r.getActiveRollout().equals(rollout.getId()))
+                        .map(r -> rollout.toBuilder()
+                                .setHold(rollout.getHold().toBuilder()
+                                        .clearAnswers()
+                                        .addAllAnswers(
+                                                answers(r, rollout.getHold().getAnswersList())))
+                                .build())
+                        .orElse(rollout));
+    }
+
+    CompletableFuture<Status> advised(Status status) {
+        CompletableFuture<Status.Builder> all =
+                CompletableFuture.completedFuture(status.toBuilder().clearClusters());
+        for (Cluster c : status.getClustersList()) {
+            all = all.thenCombine(
+                    recent(status.getMayBeOld() ? "" : c.getName(), OVERVIEW),
+                    (b, found) -> b.addClusters(found.flatMap(r -> best(r.getRemediesList()))
+                            .map(remedy -> c.toBuilder().setRemedy(remedy).build())
+                            .orElse(c)));
+        }
+        return all.thenApply(Status.Builder::build);
+    }
+
+    /** Adds a cluster's remedies to its first problem, or to the warning about its different releases. */
+    CompletableFuture<Diagnosis.Builder> advised(
+            Diagnosis.Builder b, Inventory.Cluster cluster, ClusterObserver.Report survey) {
+        Optional<Problem.Builder> first = b.getProblemsBuilderList().stream()
+                .filter(p -> p.getCluster().equals(cluster.name()))
+                .findFirst();
+        int mixed = ServiceDoctor.mixed(cluster, survey)
+                .map(b.getWarningsList()::indexOf)
+                .orElse(-1);
+        if (known(cluster.name()).isEmpty() || (first.isEmpty() && mixed < 0)) {
+            return CompletableFuture.completedFuture(b);
+        }
+        return advice.from(cluster, CompletableFuture.completedFuture(survey))
+                .thenApply(r -> {
+                    first.ifPresent(p -> p.addAllRemedies(r.getRemediesList()));
+                    best(r.getRemediesList()).ifPresent(remedy -> {
+                        String sentence = RemedyText.sentence(remedy);
+                        if (first.isEmpty()) {
+                            b.setWarnings(mixed, b.getWarnings(mixed) + "; " + sentence);
+                        } else if (!first.get().getAdvice().contains(remedy.getCommand())) {
+                            first.get()
+                                    .setAdvice(
+                                            first.get().getRepairable()
+                                                    ? sentence
+                                                    : sentence + ". Otherwise: "
+                                                            + first.get().getAdvice());
+                        }
+                    });
+                    return b;
+                })
+                .exceptionally(logged -> b);
+    }
+
+    /** Fails with the refusal, and with what works instead. {@code rollback} means that the request was for one. */
+    <T> CompletableFuture<T> refuse(Throwable failure, String cluster, boolean rollback) {
+        if (!(Futures.cause(failure) instanceof Refusal no)
+                || RefusalCode.of(no.code())
+                        .filter(code -> OF_TROUBLE.contains(code) || (rollback && OF_ROLLBACKS.contains(code)))
+                        .isEmpty()) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        Optional<Inventory.Cluster> subject = known(cluster).filter(c -> rollback || advice.troubled(c));
+        return within(subject, OVERVIEW, EXPLAINING).thenCompose(found -> {
+            Optional<Remedy> remedy = found.flatMap(
+                    r -> best(rollback && r.getRollbacksCount() > 0 ? r.getRollbacksList() : r.getRemediesList()));
+            return CompletableFuture.failedFuture(remedy.map(r -> no.with("Instead, " + RemedyText.sentence(r), remedy))
+                    .orElse(
+                            subject.isPresent() && found.isEmpty()
+                                    ? no.with("See 'rota recover " + cluster + "'", remedy)
+                                    : no));
+        });
+    }
+
+    /** The best remedy, unless it is manual work, which the response describes already. */
+    private static Optional<Remedy> best(List<Remedy> remedies) {
+        return remedies.stream().findFirst().filter(r -> r.getStepsCount() > 0);
+    }
+
+    /** The remedies, then the hints. Controls that the adviser has not accepted are left out. */
+    private static List<Answer> answers(Recovery r, List<Answer> unchecked) {
+        if (best(r.getRemediesList()).isEmpty()) {
+            return unchecked;
+        }
+        Map<String, Answer> all = new LinkedHashMap<>();
+        r.getRemediesList().stream()
+                .filter(remedy -> remedy.getStepsCount() > 0)
+                .forEach(remedy -> all.put(
+                        remedy.getName(),
+                        Answer.newBuilder()
+                                .setName(remedy.getName())
+                                .setEffect(RemedyText.effect(remedy))
+                                .setCommand(remedy.getCommand())
+                                .setRemedy(remedy)
+                                .build()));
+        return Stream.concat(
+                        all.values().stream(),
+                        unchecked.stream()
+                                .filter(a -> !all.containsKey(a.getName())
+                                        && ControlCommand.of(a.getName())
+                                                .filter(c -> c != ControlCommand.ADOPT_RECIPE)
+                                                .isEmpty()))
+                .toList();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.rota.coordinator.service.recovery;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.stream.Stream;
+
+/** The step or gate at which a rollout has failed. */
+record PastFailure(RolloutState rollout, StepRecord step) {
+    /** The last failure of each node that no later attempt has mended. */
+    static Stream<PastFailure> of(RolloutState r) {
+        return r.nodes().keySet().stream()
+                .flatMap(node -> Stream.of(false, true)
+                        .flatMap(back -> r.historyOf(node).stream()
+                                .filter(step -> !step.undo() && step.back() == back)
+                                .reduce((earlier, later) -> later)
+                                .stream()))
+                .filter(PastFailure::failed)
+                .map(step -> new PastFailure(r, step));
+    }
+
+    private static boolean failed(StepRecord step) {
+        return step.outcome() != StepReport.Outcome.DONE && !step.unknown();
+    }
+
+    /** How often it has failed, without automatic retries. */
+    int count() {
+        long all = rollout.historyOf(step.node()).stream()
+                .filter(r ->
+                        failed(r) && r.batch() == step.batch() && r.phase() == step.phase() && r.back() == step.back())
+                .count();
+        return (int) Math.max(1, all - rollout.plan().options().failure().retries());
+    }
+
+    /** Whether a plan would try the same work again. */
+    boolean repeatedBy(Plan plan) {
+        PlannedHop failed = rollout.plan().hopOf(step.batch());
+        Version release = step.back() && failed.rollbackOf().isEmpty() ? failed.from() : failed.to();
+        boolean ofCluster =
+                step.gate().filter(gate -> gate != GatePurpose.VERIFY).isPresent();
+        return plan.hops().stream()
+                .filter(hop -> hop.to().equals(release)
+                        && (!plan.restoresBackups() || rollout.plan().restoresBackups()))
+                .anyMatch(hop -> ofCluster
+                        ? hop.mode() == failed.mode()
+                                && plan.operation().kind()
+                                        == rollout.plan().operation().kind()
+                        : plan.batchesOf(hop).stream()
+                                .flatMap(b -> b.lane(step.node()).stream())
+                                .flatMap(lane -> lane.steps().stream())
+                                .anyMatch(s -> s.phase() == step.phase()));
+    }
+
+    String task() {
+        return "fix what failed the "
+                + step.gate()
+                        .map(gate -> gate.label() + " gate")
+                        .orElse(step.phase().label() + " step") + " of " + step.node() + " in " + rollout.id();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.rota.coordinator.sim.operator;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.remedy.RemedyText;
+import dev.rota.coordinator.sim.Breach;
+import dev.rota.wire.operator.v1.GetRecoveryRequest;
+import dev.rota.wire.operator.v1.Obstacle;
+import dev.rota.wire.operator.v1.Recovery;
+import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyStep;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code rota rollback} and {@code rota recover}. They run the command lines of a remedy's steps, and check what it has promised. */
+record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
+    private static final int ROUNDS = 6;
+    private static final Pattern SINCE = Pattern.compile("since (\\S+Z)$");
+
+    Recovery advice(String cluster) {
+        try {
+            Recovery r = client.call(
+                    "GetRecovery",
+                    (s, id) -> s.api()
+                            .recovery()
+                            .get(
+                                    Client.ADMIN,
+                                    GetRecoveryRequest.newBuilder()
+                                            .setCluster(cluster)
+                                            .build()));
+            world.trace(() -> "> " + r.getProblemsList() + " " + r.getImpact() + text(r.getRemediesList())
+                    + r.getObstaclesList().stream()
+                            .map(o -> "\n    no rollback: " + o.getSentence() + " [" + o.getCode() + "]")
+                            .collect(Collectors.joining()));
+            return r;
+        } catch (Refusal no) {
+            throw new Breach("the adviser gives no answer", no.getMessage());
+        }
+    }
+
+    private static String text(List<Remedy> remedies) {
+        return remedies.stream()
+                .map(r -> "\n    " + r.getName() + (r.getPrecondition().getBlocks() ? ", blocked: " : ": ")
+                        + RemedyText.sentence(r))
+                .collect(Collectors.joining());
+    }
+
+    String recover(Arguments a) throws Refusal {
+        Recovery advice = advice(a.at(2));
+        if (a.has("--choose")) {
+            run(permitted(
+                    Stream.concat(advice.getRemediesList().stream(), advice.getRollbacksList().stream())
+                            .filter(r -> r.getName().equals(a.value("--choose")))
+                            .findFirst()
+                            .orElseThrow(() -> Commands.unknown(a)),
+                    a));
+        }
+        return text(advice.getRemediesList());
+    }
+
+    /** Takes the best rollback until the previous release serves, or until that needs an operator. */
+    void rollback(Arguments a) throws Refusal {
+        Recovery first = advice(ShopRecipe.NAME);
+        Recovery advice = first;
+        for (int round = 0; !advice.getRolledBack(); round++) {
+            if (advice.getRollbacksCount() == 0) {
+                Obstacle why = advice.getObstaclesList().stream()
+                        .findFirst()
+                        .orElseThrow(() -> new Breach("a rollback is refused without a reason", first.toString()));
+                throw Refusal.of(new PlanResult.Refused(why.getCode(), why.getSentence()));
+            }
+            Remedy best = permitted(advice.getRollbacks(0), a);
+            if (round == ROUNDS
+                    || (round > 0 && best.hasPrecondition())
+                    || !advice.getUpgrade().equals(first.getUpgrade())) {
+                throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_NOW, RemedyText.sentence(best));
+            }
+            List<String> known = world.committed().rolloutOrder();
+            run(best);
+            world.committed().inOrder().stream()
+                    .filter(r ->
+                            !known.contains(r.id()) && r.plan().rollbackOf().isPresent())
+                    .filter(r -> !r.plan().to().text().equals(first.getPreviousRelease())
+                            || r.plan().to().compareTo(r.plan().from()) > 0)
+                    .forEach(r -> {
+                        throw new Breach("a rollback goes forward or further back", r.id());
+                    });
+            advice = advice(ShopRecipe.NAME);
+        }
+        int previous = ShopSteps.release(advice.getPreviousRelease());
+        if (world.shop().running().isEmpty()
+                || world.shop().running().stream()
+                        .anyMatch(
+                                s -> s.running > previous && world.agent(s.name).up() && !s.mute)) {
+            throw new Breach("a rollback reports a success that is false", advice.getUpgrade());
+        }
+    }
+
+    private static Remedy permitted(Remedy remedy, Arguments a) throws Refusal {
+        if (remedy.getPrecondition().getBlocks()) {
+            throw Refusal.of(new PlanResult.Refused(
+                    remedy.getPrecondition().getCode(), remedy.getPrecondition().getSentence()));
+        }
+        if (!remedy.getLoses().isEmpty() && !a.has("--accept-loss")) {
+            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.DATA_LOST, remedy.getLoses());
+        }
+        return remedy;
+    }
+
+    /** Runs the steps, and waits for each. */
+    void run(Remedy remedy) throws Refusal {
+        world.shop().oldestLossMs = Long.MAX_VALUE;
+        for (RemedyStep step : remedy.getStepsList()) {
+            if (step.hasFollow()) {
+                world.sleep(5_000);
+            } else {
+                Commands.Output output = commands.run(step.getCommand()
+                        + (step.hasPlan() ? " --apply" : step.getPrepare().getAfterAbort() ? " --after-abort" : ""));
+                if (output.refused() && !(step.hasFinalize() && output.text().contains("APPROVAL_REQUIRED"))) {
+                    throw new Refusal(Refusal.Kind.REFUSED, output.text());
+                }
+            }
+            world.settle();
+        }
+        long lostMs = world.shop().oldestLossMs;
+        if (lostMs != Long.MAX_VALUE
+                && !remedy.getSteps(0).hasFollow()
+                && !remedy.getName().equals("halt")) {
+            Matcher since = SINCE.matcher(remedy.getLoses());
+            Instant written = world.coordinators()
+                    .get(0)
+                    .clock()
+                    .now()
+                    .minusMillis(world.schedule().nowMs() - lostMs);
+            // An outside event may have set the clock, or changed what a backup holds.
+            if (remedy.getLoses().isEmpty()
+                    || (since.find()
+                            && !world.wasChangedOutside()
+                            && written.plusSeconds(2).isBefore(Instant.parse(since.group(1))))) {
+                throw new Breach(
+                        "a remedy loses more than it announced",
+                        "a write of " + written + " by: " + RemedyText.sentence(remedy));
+            }
+        }
+    }
+}
