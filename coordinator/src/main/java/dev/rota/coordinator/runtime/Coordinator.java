@@ -698,7 +698,8 @@ public final class Coordinator implements AutoCloseable {
     /** Completes after that time. */
     public CompletableFuture<Void> delay(Duration time) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        var unused = loop.schedule(() -> done.complete(null), time.toMillis(), TimeUnit.MILLISECONDS);
+        Runnable complete = () -> done.complete(null);
+        var unused = loop.schedule(complete, time.toMillis(), TimeUnit.MILLISECONDS);
         return done;
     }
 

@@ -36,7 +36,7 @@ final class AdviceFollower {
         this.manual = new ManualWork(world, shop, commands);
     }
 
-    /** Returns the names of the remedies. Those that were passed over begin with a minus, and manual work for a precondition with a plus. */
+    /** Returns the names of the remedies. Those that were passed over begin with a minus, and manual work for a precondition with a plus. The result of {@link #rollBack} begins with an equals sign. */
     List<String> recover() {
         for (int round = 0; round < ROUNDS; round++) {
             world.settle();
@@ -55,6 +55,31 @@ final class AdviceFollower {
             }
         }
         throw new Breach("the remedies do not end", taken.toString());
+    }
+
+    /** Tries {@code rota rollback}, twice. It may refuse to begin, but none of its steps may be refused, and a repetition does nothing. */
+    void rollBack() {
+        world.settle();
+        world.await(120_000, this::connected);
+        if (!world.committed().runs().unfinished().isEmpty() || world.hasPolicy()) {
+            return;
+        }
+        Arguments command = Arguments.of("rota rollback shop --accept-loss");
+        try {
+            commands.remedies().rollback(command);
+        } catch (Refusal no) {
+            if (no.code().isEmpty()) {
+                throw new Breach("a step of a rollback is refused", no.getMessage());
+            }
+            taken.add("=" + no.code());
+            return;
+        }
+        taken.add("=ROLLED_BACK");
+        List<String> rollouts = world.committed().rolloutOrder();
+        if (commands.run(String.join(" ", command.words())).refused()
+                || !rollouts.equals(world.committed().rolloutOrder())) {
+            throw new Breach("repeating a rollback has an effect", situation());
+        }
     }
 
     private boolean connected() {

@@ -60,6 +60,9 @@ final class Generator {
                     interrupt();
                 }
             }
+            if (leavesTrouble()) {
+                return;
+            }
             finish();
             maybe(60, () -> line("heal"));
             if (shop.runsOnNewerData() && chance(40)) {
@@ -88,6 +91,9 @@ final class Generator {
                 maybe(50, () -> line("settle"));
                 outsideEvent();
                 maybe(15, this::coordinatorFault);
+            }
+            if (leavesTrouble()) {
+                return;
             }
             finish();
             line("heal");
@@ -428,6 +434,15 @@ final class Generator {
             maybe(10, this::stepFault);
             line("settle");
         }
+    }
+
+    /** Some sequences end at a hold, which the adviser must then resolve. */
+    private boolean leavesTrouble() {
+        line("settle");
+        return world.active()
+                        .filter(r -> r.status() instanceof RolloutStatus.Held)
+                        .isPresent()
+                && chance(30);
     }
 
     private void rollback() {

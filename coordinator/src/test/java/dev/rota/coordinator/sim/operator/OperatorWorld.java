@@ -351,4 +351,8 @@ final class OperatorWorld extends Site {
     ShopSource source() {
         return source;
     }
+
+    boolean hasPolicy() {
+        return policy;
+    }
 }

@@ -106,7 +106,11 @@ final class Session {
                 session.setUp();
                 script.accept(session);
                 session.events.heal();
-                remedies = new AdviceFollower(session.world, session.commands).recover();
+                AdviceFollower follower = new AdviceFollower(session.world, session.commands);
+                if (seed % 5 == 0) {
+                    follower.rollBack();
+                }
+                remedies = follower.recover();
             } catch (Breach e) {
                 rule = e.rule();
                 detail = e.getMessage() + "\n" + session.world.shop();
