@@ -91,7 +91,14 @@ final class MetricsWiring {
 
     private static StatusViews statusViews(Coordinator c) {
         LiveRolloutViews rollouts = new LiveRolloutViews(
-                c.stateReader(), c.agents(), c.recipeAdoption(), c.revisions(), c.journal(), c.waits()::of, c.clock());
+                c.stateReader(),
+                c.agents(),
+                c.recipeAdoption(),
+                c.revisions(),
+                c.journal(),
+                c.waits()::of,
+                (rollout, outlook) -> outlook,
+                c.clock());
         return new StatusViews(
                 c.stateReader(),
                 c.config(),

@@ -16,7 +16,6 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.Reversibility;
-import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
@@ -402,7 +401,7 @@ public final class RolloutHistory {
     /**
      * A rollout's {@link Reversibility}, and the sentence that explains it to an operator.
      *
-     * @param plannable whether it has ended, and nothing is known that keeps a plan from rolling it back
+     * @param plannable whether it has ended, and nothing in the history keeps a plan from rolling it back
      */
     public record Outlook(Reversibility reversibility, String sentence, boolean plannable) {
         private Outlook(Reversibility reversibility, String sentence) {
@@ -414,7 +413,7 @@ public final class RolloutHistory {
         }
     }
 
-    /** What a plan to roll it back would find, given later rollouts and the catalogue. */
+    /** What the history says about rolling it back. Only the planner knows whether the cluster allows that now. */
     public static Outlook outlook(CoordinatorState all, RolloutState state, MissedHazards missed) {
         if (!state.status().ended()
                 || state.plan().operation().oneWay().isPresent()
@@ -451,10 +450,7 @@ public final class RolloutHistory {
                     fromHere(state, missed).and(Reversibility.WITH_RESTORE),
                     "unknown, because the data may have changed without Rota; see 'rota doctor " + cluster + "'");
         }
-        if (past.halfChangedBy().isPresent()) {
-            return Outlook.impossible("not possible: it started with data that "
-                    + past.halfChangedBy().get() + " had left partly changed");
-        }
+
         Version from = state.plan().from();
         Optional<Release> release = all.release(state.plan().product(), from);
         Verdict verdict = release.isPresent() ? past.verdict() : RolloutSummary.verdict(state.plan(), past.hops());
@@ -466,67 +462,16 @@ public final class RolloutHistory {
         if (unchanged && past.departed().isEmpty()) {
             return new Outlook(Reversibility.REVERSIBLE, NOT_NEEDED);
         }
-        if (release.flatMap(Release::withdrawn).isPresent() && state.plan().returnsToOlder()) {
-            return new Outlook(verdict.reversibility(), "not possible now: " + from + " was withdrawn");
-        }
-        Optional<String> holder = state.plan()
-                .sharedBackupNode(state.hop())
-                .filter(node ->
-                        past.departed().contains(node) && state.facts().left().contains(node));
-        if (verdict.reversibility() == Reversibility.WITH_RESTORE && holder.isPresent()) {
-            return new Outlook(
-                    verdict.reversibility(),
-                    "not possible while " + holder.get() + ", which has the backup to restore, is outside the cluster");
-        }
-        List<String> outside = past.departed().stream()
-                .filter(node ->
-                        state.hop().mode() == Mode.SOFT && state.facts().left().contains(node))
-                .sorted()
-                .toList();
-        RollbackPath path = state.hop().rollbackPath();
-        if (!outside.isEmpty()
-                && verdict.reversibility() == Reversibility.REVERSIBLE
-                && !path.readsNewerData()
-                && !path.whileMixed()
-                && state.nodes().keySet().stream()
-                        .allMatch(node -> outside.contains(node) || state.begun(node, Phase.START))) {
-            return new Outlook(
-                    verdict.reversibility(),
-                    "not possible with the current data while " + outside.get(0)
-                            + " is outside the cluster; join it first, or plan with --from-backups");
-        }
-        String conditions =
-                (release.isEmpty() ? "; it needs " + from + " on the nodes' disks or added to the catalogue" : "")
-                        + (!outside.isEmpty() ? "; it needs --mode full-stop while a node is outside the cluster" : "");
-        Set<String> members =
-                state.plan().members().stream().map(Plan.Member::node).collect(Collectors.toSet());
-        boolean otherNodes = all.inventory()
-                .cluster(state.plan().cluster())
-                .filter(c -> !members.equals(c.nodeNames().stream()
-                        .filter(n -> !state.plan().safeguards().absent().contains(n))
-                        .collect(Collectors.toSet())))
-                .isPresent();
-        if (otherNodes && verdict.reversibility() == Reversibility.WITH_RESTORE) {
-            return new Outlook(
-                    verdict.reversibility(),
-                    "unknown, because the cluster's nodes have changed; see 'rota plan "
-                            + state.plan().cluster() + " --rollback-of " + state.id() + " --dry-run'");
-        }
         String statement = unchanged
                 ? "possible, but only needed if a node is still outside the cluster"
                 : describe(state, past.hops(), verdict, missed);
-        Optional<String> failed = new RollbackChain(all, state)
-                .attempts().stream()
-                        .filter(r -> verdict.reversibility() == Reversibility.REVERSIBLE
-                                && !(r.status() instanceof RolloutStatus.Succeeded)
-                                && r.plan().to().equals(from)
-                                && r.history().stream()
-                                        .anyMatch(step -> step.phase() == Phase.START
-                                                && step.outcome() == StepReport.Outcome.FAILED))
-                        .map(r -> "unproven: " + from + " failed to start in rollout " + r.id()
-                                + ", perhaps because of the current data")
-                        .findFirst();
-        return new Outlook(verdict.reversibility(), failed.orElse(statement) + conditions, failed.isEmpty());
+        return new Outlook(
+                verdict.reversibility(),
+                statement
+                        + (release.isEmpty()
+                                ? "; it needs " + from + " on the nodes' disks or added to the catalogue"
+                                : ""),
+                true);
     }
 
     /** Whether it can be rolled back, judging by the rollout alone. */

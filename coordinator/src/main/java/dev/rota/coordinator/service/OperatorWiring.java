@@ -13,6 +13,7 @@ import dev.rota.coordinator.service.recovery.Adviser;
 import dev.rota.coordinator.service.recovery.ControlChoices;
 import dev.rota.coordinator.service.recovery.PlanTrials;
 import dev.rota.coordinator.service.recovery.RepairChoices;
+import dev.rota.coordinator.service.recovery.RollbackOutlook;
 import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.view.AvailableReleaseViews;
 import dev.rota.coordinator.service.view.CoordinatorViews;
@@ -44,8 +45,16 @@ public final class OperatorWiring {
 
         StateStreams streams = new StateStreams(state, c.reads(), c.members(), c.watchers(), c.handover(), executor);
         CoordinatorViews coordinators = new CoordinatorViews(c.members(), c.journal());
+        PlanTrials trials = new PlanTrials(state, config, operations, c.admission());
         LiveRolloutViews rollouts = new LiveRolloutViews(
-                state, c.agents(), c.recipeAdoption(), c.revisions(), c.journal(), c.waits()::of, clock);
+                state,
+                c.agents(),
+                c.recipeAdoption(),
+                c.revisions(),
+                c.journal(),
+                c.waits()::of,
+                new RollbackOutlook(trials, c.agents())::checked,
+                clock);
         RunViews runs = new RunViews(state, c.agents(), rollouts, clock);
         StatusViews status = new StatusViews(
                 state,
@@ -69,7 +78,7 @@ public final class OperatorWiring {
         ModuleService modules =
                 new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
-        PlanTrials trials = new PlanTrials(state, config, operations, c.admission());
+
         Adviser adviser = new Adviser(
                 trials,
                 new ControlChoices(rollouts, c.rollouts(), c.recipeAdoption()),

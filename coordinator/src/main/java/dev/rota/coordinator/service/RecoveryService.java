@@ -218,9 +218,7 @@ public final class RecoveryService {
                         all.values().stream(),
                         unchecked.stream()
                                 .filter(a -> !all.containsKey(a.getName())
-                                        && ControlCommand.of(a.getName())
-                                                .filter(c -> c != ControlCommand.ADOPT_RECIPE)
-                                                .isEmpty()))
+                                        && ControlCommand.of(a.getName()).isEmpty()))
                 .toList();
     }
 }

@@ -65,7 +65,7 @@ class DoctorServiceTest {
             assertThat(p.getCode()).isEqualTo("STEP_FAILED");
             assertThat(p.getNode()).isEqualTo("n1");
             assertThat(p.getSentence()).startsWith("rollout chat-1 is held: n1 failed to install: ");
-            assertThat(p.getAdvice()).startsWith("rota why chat-1 ");
+            assertThat(p.getRemedies(0).getName()).isEqualTo("retry");
             assertThat(p.getRepairable()).isFalse();
         });
     }

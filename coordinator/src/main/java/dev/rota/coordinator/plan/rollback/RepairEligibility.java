@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.plan.data.DataAdvice;
+import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.rollback.RepairPlanner.Inputs;
 import java.util.List;
 import java.util.Map;
@@ -55,12 +56,28 @@ final class RepairEligibility {
                     .or(() -> obstacle);
         }
         if (left && in.cluster().nodes().size() == 1) {
-            String cluster = in.cluster().name();
+
             return Optional.of("rule 4: " + node
-                    + " left the cluster, which can wipe its data, and no node is left to join. Check its data, return it to service manually and record that with 'rota doctor "
-                    + cluster + " ID --by-hand TEXT'");
+                    + " left the cluster, which can wipe its data, and no node is left to join; see 'rota recover "
+                    + in.cluster().name() + "'");
         }
-        if (left && !seesAll(in, o)) {
+        boolean alone = BatchLayout.joins(in.recipe())
+                && o.healthy()
+                && o.members().filter(m -> m.size() == 1).isPresent()
+                && in.observations().values().stream()
+                                .filter(NodeObservation::healthy)
+                                .count()
+                        > 1
+                && in.leftOver().stream().noneMatch(c -> c.phase() == Phase.LEAVE);
+        if (left
+                && !seesAll(in, o)
+                && o.members().filter(m -> m.size() > 1).isPresent()
+                && in.observations().values().stream()
+                        .anyMatch(other ->
+                                other.members().filter(m -> m.size() > 1).isEmpty())) {
+            return Optional.of("rule 4: " + node + " returns to service once every node is a member again");
+        }
+        if ((left || alone) && !seesAll(in, o)) {
             return Optional.of("rule 4: " + node
                     + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again"
                     + replacement(in, node, o));

@@ -123,6 +123,19 @@ public final class UpgradePlanner {
                             + "; " + spread.advice());
         }
         PlanResult result = new HopPlanner(in, request, upgrade, todo, partial, rehearsals, failures).plan(hops);
+        Optional<Inventory.Node> between = todo.stream()
+                .filter(n -> !in.unanswering().contains(n.name())
+                        && !in.version(n).equals(data.version(n))
+                        && !in.version(n).equals(hops.get(0).to()))
+                .findFirst();
+        if (between.isPresent()
+                && result instanceof PlanResult.Planned planned
+                && planned.plan().hops().get(0).mode() == Mode.SOFT) {
+            return new Refused(
+                    RefusalCode.MIXED_VERSIONS,
+                    between.get().name() + " runs " + in.version(between.get()) + " on the data of " + from
+                            + ", so a soft upgrade to " + to + " would mix three versions");
+        }
         // The rollback of a soft turn, and the choice of scripts and SQL, assume one source release.
         if (versions.size() > 1
                 && result instanceof PlanResult.Planned planned

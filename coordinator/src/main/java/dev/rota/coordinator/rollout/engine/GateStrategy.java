@@ -1,14 +1,21 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** The behaviour of one kind of gate: what it observes and when, how long it may take, and what an observation leads to. */
 public sealed interface GateStrategy permits StepGate, TurnGate {
@@ -27,6 +34,35 @@ public sealed interface GateStrategy permits StepGate, TurnGate {
 
     /** The state after an observation that is not {@linkplain #notBefore early}: the gate passes, keeps waiting, or has failed for too long. */
     RolloutState observed(RolloutState s, Gating gate, Event.GateObserved e);
+
+    /** The problems that a survey would cause at this gate. Checks that need other input are left out. */
+    default List<GateProblem> forecast(
+            RolloutState s, String node, Gating gate, SortedMap<String, NodeObservation> survey) {
+        return List.of();
+    }
+
+    /** The same for the gate before the first turn of a soft plan. */
+    static List<GateProblem> forecast(Plan plan, SortedMap<String, NodeObservation> survey) {
+        PlannedHop hop = plan.hops().get(0);
+        return plan.first(hop, Phase.STOP).stream()
+                .filter(batch -> hop.mode() == Mode.SOFT)
+                .boxed()
+                .flatMap(batch -> {
+                    RolloutState s = RolloutState.start(
+                                    "",
+                                    plan,
+                                    "",
+                                    plan.createdAt(),
+                                    plan.oversight().known())
+                            .withBatch(batch);
+                    Gating gate = new NodeState.Ready(0).gate(Phase.DRAIN, GatePurpose.TAKE_OUT, 1, plan.createdAt());
+                    return StepGate.TAKE_OUT
+                            .forecast(
+                                    s, plan.batches().get(batch).lanes().get(0).node(), gate, survey)
+                            .stream();
+                })
+                .toList();
+    }
 
     /** When observations begin to count. */
     default Instant notBefore(RolloutState s, Gating gate) {

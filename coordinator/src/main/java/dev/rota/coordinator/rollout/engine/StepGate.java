@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
 import dev.rota.coordinator.rollout.cluster.NeighbourRules;
@@ -25,6 +26,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 
 /** The gates that guard a step of a node's lane. {@link StepScheduler#gateBefore} decides which step has which. */
 enum StepGate implements GateStrategy {
@@ -233,6 +236,14 @@ enum StepGate implements GateStrategy {
     /** Tolerates a process that is being replaced. */
     private static final Duration EXIT_CONFIRMED = Duration.ofSeconds(3);
 
+    private static final Set<HoldCode> SURVEYED = Set.of(
+            HoldCode.NODE_UNHEALTHY,
+            HoldCode.MEMBERS_DISAGREE,
+            HoldCode.VERSION_WRONG,
+            HoldCode.NO_SLOT,
+            HoldCode.NO_PEER,
+            HoldCode.QUORUM);
+
     private final String failure;
 
     StepGate(String failure) {
@@ -245,6 +256,18 @@ enum StepGate implements GateStrategy {
     @Override
     public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
         return judged(s, g, e, problems(s, g, e), Optional.empty());
+    }
+
+    @Override
+    public List<GateProblem> forecast(
+            RolloutState s, String node, Gating g, SortedMap<String, NodeObservation> survey) {
+        var observed =
+                new Event.GateObserved(node, g.purpose(), g.attempt(), survey, ExternalCheckResults.none(), g.since());
+        return s.plan().neighboursOf(node).isEmpty()
+                ? problems(s, g, observed).stream()
+                        .filter(p -> SURVEYED.contains(p.code()))
+                        .toList()
+                : List.of();
     }
 
     /** Begins the guarded step. */

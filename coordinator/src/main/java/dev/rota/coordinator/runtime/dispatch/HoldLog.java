@@ -17,8 +17,8 @@ final class HoldLog {
     private static final Logger LOG = LoggerFactory.getLogger(HoldLog.class);
 
     private final Executor later;
-    /** When the logged hold began, by rollout. */
-    private final Map<String, Instant> logged = new HashMap<>();
+    /** When and where the logged hold began, by rollout. */
+    private final Map<String, String> logged = new HashMap<>();
 
     /** Lines are written on {@code later}. */
     HoldLog(Executor later) {
@@ -32,7 +32,7 @@ final class HoldLog {
                         s.status() instanceof RolloutStatus.Held || s.status() instanceof RolloutStatus.Unconfirmed);
         if (since.isEmpty()) {
             logged.remove(s.id());
-        } else if (!since.get().equals(logged.put(s.id(), since.get()))) {
+        } else if (!(since.get() + place(s)).equals(logged.put(s.id(), since.get() + place(s)))) {
             String code = WaitExplanation.explain(s, node -> true, since.get()).code();
             later.execute(() -> LOG.info("rollout {} is held{}: {}", s.id(), place(s), LogText.code(code)));
         }

@@ -91,8 +91,8 @@ public final class PlannerFactory {
         /** Whether the planner needs the text of the release notes. */
         public boolean readsNotes() {
             return switch (kind) {
-                case UPGRADE, ROLLBACK, RESTORE -> true;
-                case RESTART, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
+                case UPGRADE -> true;
+                case ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
             };
         }
     }

@@ -29,6 +29,7 @@ import dev.rota.wire.operator.v1.Remedy;
 import dev.rota.wire.operator.v1.RemedyStep;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,17 +87,29 @@ public record Adviser(
         if (b.getProblemsCount() > 0) {
             // While the rollout can continue, a new plan for the same work adds nothing.
             boolean continues = answers.stream()
-                    .anyMatch(c -> c.remedy.getKind().equals(Choice.CONTINUE) && !c.lastResort && c.failures < 2);
+                    .anyMatch(c -> c.equals(answers.get(0))
+                            && !c.lastResort
+                            && c.failures < 2
+                            && (!c.blocked() || c.remedy.getSteps(0).hasFollow()));
             all.removeIf(c ->
                     continues && c.result.isEmpty() && !c.remedy.getName().equals("restart") && c.plan.isPresent());
+            all.stream()
+                    .filter(c -> c.plan.isPresent()
+                            && s.active().isPresent()
+                            && s.releases().size() > 1)
+                    .forEach(c -> c.partial(true));
             Optional<Choice> finish = still && !continues ? new FinishChoice(trials, s).find() : Optional.empty();
             boolean forward = s.unsuccessful().stream()
                     .noneMatch(r -> r.plan().returnsToOlder() || !r.rollbacks().isEmpty());
             finish.filter(c -> forward).ifPresent(all::add);
-            offer(s, rollbacks, all);
+            if (!continues
+                    || !rollbacks.contains(answers.get(0))
+                    || !answers.get(0).loses()) {
+                offer(s, rollbacks, all);
+            }
             finish.filter(c -> !forward).ifPresent(all::add);
             if (s.active().isEmpty()) {
-                RepairChoices.manual(s).ifPresent(all::add);
+                all.addAll(RepairChoices.manual(s));
             } else if (still) {
                 abort(s, all);
             }
@@ -157,7 +170,8 @@ public record Adviser(
                     Choice c = new Choice(name, Choice.REPAIR, answer.effect())
                             .step(Steps.control(ControlCommand.ABORT, r.id()))
                             .partial(!s.findings().isEmpty() || s.releases().size() > 1);
-                    c.lastResort = c.remedy.getPartial();
+                    c.lastResort = c.remedy.getPartial()
+                            || all.stream().anyMatch(other -> other.result.isPresent() && !other.lastResort);
                     all.add(
                             c.lastResort && all.stream().allMatch(other -> other.lastResort || other.unrelated)
                                     ? 0
@@ -188,6 +202,7 @@ public record Adviser(
         });
         if (s.active().filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
             s.findings().stream()
+                    .sorted(Comparator.comparing(f -> RefusalCode.DRIFT.matches(f.code())))
                     .filter(f -> s.active().isEmpty() || f.id().isEmpty())
                     .forEach(f -> byNode.merge(
                             f.node().isEmpty() ? f.code() : f.node(),

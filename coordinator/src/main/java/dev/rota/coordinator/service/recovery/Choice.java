@@ -61,6 +61,7 @@ final class Choice {
                 .thenComparing(c -> c.failures > 1)
                 .thenComparing(c -> !down && c.remedy.getDowntime().equals(Mode.FULL_STOP.label()))
                 .thenComparing(c -> c.remedy.getPartial())
+                .thenComparing(Choice::blocked)
                 .thenComparing(c -> c.result.isEmpty() && c.failures > 0);
     }
 

@@ -15,14 +15,17 @@ import dev.rota.coordinator.explain.HoldAnswers;
 import dev.rota.coordinator.explain.HoldRemedy;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.rollout.engine.FailedMigrations;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.OutsideChanges;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
@@ -40,6 +43,8 @@ import java.util.function.Predicate;
 public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, RecipeAdoption adoption) {
     private static final Set<ControlCommand> ENDING =
             EnumSet.of(ControlCommand.PAUSE, ControlCommand.ABORT, ControlCommand.FORCE_ABORT);
+
+    private static final Set<Phase> UNSAFE_TO_IGNORE = EnumSet.of(Phase.VERIFY, Phase.FINALIZE, Phase.CONTRACT);
 
     List<Choice> of(Situation s, RolloutState r) {
         if (r.status().waitsSince().isEmpty() || r.status() instanceof RolloutStatus.WaitingForCalendar) {
@@ -90,9 +95,7 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
 
     private Optional<RolloutState> preview(Situation s, RolloutState r, ControlCommand command) {
         try {
-            if (command == ControlCommand.ADOPT_RECIPE) {
-                adoption.check(r);
-            }
+
             Optional<Event> event = switch (command) {
                 case ADOPT_RECIPE, WAIVE_EVIDENCE -> Optional.empty();
                 case CONFIRM -> Optional.of(new Event.Confirmed(List.of(), "", s.now()));
@@ -126,14 +129,30 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                 }
             }
             case RETRY_NO_BACKUP -> c.lastResort = true;
+            case ADOPT_RECIPE -> {
+                try {
+                    adoption.check(r);
+                } catch (Refusal no) {
+                    c.blockedBy(no.code(), "resolve what prevents it (" + no.getMessage() + ")");
+                }
+            }
             case ACCEPT_MIGRATION ->
                 c.assuming(DiagnosticCode.MANUAL_STEP.name(), "make sure that the migration is complete")
                         .remedy
                         .setEffect("continue after " + migration(r) + "; Rota does not check it");
             case WAIVE_EVIDENCE -> c.partial(true).lastResort = true;
-            case SKIP -> c.partial(s.nodes().anyMatch(node -> after.leftOut(node) && !s.inService(node)));
+            case SKIP ->
+                c.partial(s.nodes().anyMatch(after::leftOut)).lastResort |= WindowCloseRules.stuck(r).values().stream()
+                        .anyMatch(stuck -> UNSAFE_TO_IGNORE.contains(stuck.phase()) || TurnGates.holds(stuck));
             default -> {}
         }
+        after.nodes().forEach((node, now) -> {
+            if (now instanceof NodeState.Gating g && !now.equals(r.node(node))) {
+                GateStrategy.of(g.purpose())
+                        .forecast(after, node, g, s.survey().nodes())
+                        .forEach(problem -> c.blockedBy(problem.code().name(), task(problem)));
+            }
+        });
         if (after.revision() != r.revision()
                 && after.status() instanceof RolloutStatus.Held again
                 && !again.equals(r.status())) {
@@ -146,6 +165,12 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                 .findFirst()
                 .ifPresent(change -> c.refuted(change.sentence()));
         return c;
+    }
+
+    private static String task(GateProblem problem) {
+        return problem.code() == HoldCode.NODE_UNHEALTHY && !problem.node().isEmpty()
+                ? "bring " + problem.node() + " back into service"
+                : "fix what fails its gate (" + problem.sentence() + ")";
     }
 
     private static String migration(RolloutState r) {
@@ -225,8 +250,20 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                 .mapToInt(PastFailure::count)
                 .min()
                 .orElse(0);
-        boolean ofHealth = h.is(HoldCode.NODE_UNHEALTHY) && !h.faulty().isEmpty();
-        if (ofHealth && !h.faulty().stream().allMatch(s::healthy)) {
+        Optional<GateProblem> failing = WindowCloseRules.stuck(r).entrySet().stream()
+                .flatMap(e -> e.getValue().gate().stream().flatMap(purpose -> {
+                    var gate = e.getValue()
+                            .retry()
+                            .gate(e.getValue().phase(), purpose, e.getValue().attempt(), s.now());
+                    return GateStrategy.of(purpose)
+                            .forecast(r, e.getKey(), gate, s.survey().nodes())
+                            .stream();
+                }))
+                .findFirst();
+        if (failing.isPresent()) {
+            c.blockedBy(failing.get().code().name(), h.is(failing.get().code()) ? text.first() : task(failing.get()));
+        } else if (h.is(HoldCode.NODE_UNHEALTHY)
+                && !h.faulty().stream().filter(r.nodes()::containsKey).allMatch(s::healthy)) {
             c.blockedBy(h.code(), text.first());
         } else if (!h.is(HoldCode.AGENT_SILENT) || c.failures > 1) {
             c.assuming(h.code(), text.first());

@@ -14,6 +14,7 @@ import dev.rota.coordinator.runtime.remedy.Steps;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,15 @@ import java.util.stream.Stream;
 
 /** Finds a plan that finishes an upgrade. It keeps the upgrade's options, except those that the planner refuses, and says which those are. */
 record FinishChoice(PlanTrials trials, Situation s) {
+    /** The refusals that say what the operator can do about them. */
+    private static final Set<RefusalCode> REMOVABLE = EnumSet.of(
+            RefusalCode.RELEASE_WITHDRAWN,
+            RefusalCode.NO_RELEASE,
+            RefusalCode.RELEASE_MISSING,
+            RefusalCode.FINALIZE_PENDING,
+            RefusalCode.MIXED_VERSIONS,
+            RefusalCode.BACKUP_NEEDED);
+
     Optional<Choice> find() {
         Optional<RolloutState> last = Lists.reverse(s.rollouts()).stream()
                 .filter(r -> r.plan().operation() instanceof Operation.Upgrade)
@@ -35,10 +45,12 @@ record FinishChoice(PlanTrials trials, Situation s) {
         ClusterData data = s.data().data();
         Stream<Version> ofData = Stream.concat(data.shared().stream(), data.nodes().values().stream())
                 .filter(d -> s.dataInDoubt())
-                .map(d -> d.unfinished().map(DataState.Unfinished::target).orElse(d.version()));
+                .flatMap(d -> Stream.concat(
+                        d.unfinished().map(DataState.Unfinished::target).stream(), Stream.of(d.version())));
         Stream<Version> present = Stream.concat(s.releases().stream(), ofData)
                 .filter(v -> uneven || !s.nodes().allMatch(s::works))
                 .sorted(Comparator.reverseOrder());
+        List<Choice> found = new ArrayList<>();
         for (Version target : Stream.concat(unfinished.map(r -> r.plan().to()).stream(), present)
                 .distinct()
                 .toList()) {
@@ -49,17 +61,14 @@ record FinishChoice(PlanTrials trials, Situation s) {
             if (unfinished.isEmpty()) {
                 q.clearNodes().clearExclude();
             }
-            Optional<Choice> found =
-                    relaxing(q.setCluster(s.name()).setTo(target.text()).clearAgain());
-            if (found.isPresent()) {
-                return found;
-            }
+            relaxing(q.setCluster(s.name()).setTo(target.text()).clearAgain()).ifPresent(found::add);
         }
-        return Optional.empty();
+        return found.stream().min(Choice.ranking(s));
     }
 
     private Optional<Choice> relaxing(CreatePlanRequest.Builder q) {
         CreatePlanRequest original = q.build();
+        Optional<Refusal> last = Optional.empty();
         if (!s.nodes().allMatch(s::inService)) {
             q.clearInWindow().clearAtClose();
         }
@@ -72,9 +81,20 @@ record FinishChoice(PlanTrials trials, Situation s) {
                         q));
             } catch (Refusal no) {
                 RefusalCode.of(no.code()).ifPresent(code -> relax(q, code));
+                last = Optional.of(no);
             }
         }
-        return Optional.empty();
+        return last.filter(no -> (s.releases().size() > 1 || s.dataInDoubt())
+                        && RefusalCode.of(no.code()).filter(REMOVABLE::contains).isPresent())
+                .map(no -> {
+                    Choice c = new Choice("finish", Choice.CONTINUE, "")
+                            .blockedBy(
+                                    no.code(),
+                                    "the upgrade to " + q.getTo() + " cannot be finished yet: " + no.getMessage());
+                    c.remedy.clearKeeps();
+                    c.lastResort = true;
+                    return c;
+                });
     }
 
     private void relax(CreatePlanRequest.Builder q, RefusalCode code) {

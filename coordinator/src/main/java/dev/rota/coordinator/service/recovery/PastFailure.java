@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.recovery;
 
+import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -53,6 +54,14 @@ record PastFailure(RolloutState rollout, StepRecord step) {
                                 .flatMap(b -> b.lane(step.node()).stream())
                                 .flatMap(lane -> lane.steps().stream())
                                 .anyMatch(s -> s.phase() == step.phase()));
+    }
+
+    /** Whether the node has come up since, and the plan only checks that. */
+    boolean mended(Situation s, Plan plan) {
+        return plan.operation().onlyCompensates()
+                && !rollout.plan().operation().onlyCompensates()
+                && step.phase() != Phase.UNDRAIN
+                && s.healthy(step.node());
     }
 
     String task() {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service.recovery;
 import com.google.common.collect.Lists;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -11,6 +12,8 @@ import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.coordinator.rollout.engine.GateStrategy;
+import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
@@ -93,6 +96,14 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
                 throw Refusal.of(new PlanResult.Refused(r.code(), r.sentence()));
             }
         }
+        Optional<GateProblem> gate =
+                GateStrategy.forecast(plan, s.survey().nodes()).stream().findFirst();
+        if (gate.isPresent()) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NOT_NOW,
+                    "its first gate would fail: " + gate.get().sentence());
+        }
         choice.plan = Optional.of(plan);
         choice.verified = nodes(plan, Phase.VERIFY);
         choice.partial(s.nodes().anyMatch(node -> !s.inService(node) && !choice.verified.contains(node)))
@@ -102,7 +113,7 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
                 .addAllWarnings(plan.evidence().warnings());
         List<PastFailure> repeated = s.unsuccessful().stream()
                 .flatMap(PastFailure::of)
-                .filter(f -> f.repeatedBy(plan))
+                .filter(f -> f.repeatedBy(plan) && !f.mended(s, plan))
                 .toList();
         choice.failures =
                 repeated.stream()
@@ -111,6 +122,20 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
                         .stream()
                         .reduce(0, Integer::sum);
         repeated.stream().findFirst().ifPresent(f -> choice.assuming(HoldCode.STEP_FAILED.name(), f.task()));
+        s.upgrade()
+                .flatMap(u -> s.hazards().doubt(u.rollout()))
+                .filter(f -> f.cluster().equals(s.name())
+                        && f.hop().from().equals(plan.to())
+                        && plan.operation().keepsReleaseAndData()
+                        && s.unsuccessful().stream().anyMatch(r -> r.id().equals(f.rollout()))
+                        && nodes(plan, Phase.START).stream().anyMatch(f.nodes()::containsKey))
+                .ifPresent(f -> choice.refuted(f.sentence()));
+        s.lastNodeLeft()
+                .filter(node -> !choice.loses())
+                .ifPresent(node -> choice.assuming(
+                                DiagnosticCode.OUTSIDE.name(),
+                                "check that " + node + " still has the data, which leaving the cluster can wipe")
+                        .lastResort = true);
         return unmet.stream().anyMatch(PlanTrials::awaitsOthers);
     }
 

@@ -24,6 +24,7 @@ import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
 /** The ways to a sound cluster that keep the nodes' releases. */
 public record RepairChoices(
         PlanTrials trials, Repairs repairs, Finalizations finalizations, DriftAcceptance acceptance) {
+    private static final int MAX_MANUAL = 3;
+
     List<Choice> of(Situation s) {
         List<Choice> all = new ArrayList<>();
         for (DataQuestions.Question q : s.data().questions().open()) {
@@ -81,6 +84,17 @@ public record RepairChoices(
                                 OriginalRequest.of(p, trials.config().defaults(s.name()))
                                         .clearInWindow()
                                         .clearAtClose()))));
+        s.lastNodeLeft()
+                .filter(node -> all.stream().noneMatch(Choice::loses))
+                .ifPresent(node -> add(
+                        s,
+                        all,
+                        () -> Optional.of(trials.check(
+                                s,
+                                new Choice("restore-node", Choice.REPAIR, "restore the backup of " + node),
+                                CreatePlanRequest.newBuilder()
+                                        .setCluster(s.name())
+                                        .setRestoreNode(node)))));
         Finalization.pending(s.idle(), s.name())
                 .filter(r -> s.has(RefusalCode.FINALIZE_PENDING) && s.active().isEmpty())
                 .ifPresent(r -> add(
@@ -153,7 +167,8 @@ public record RepairChoices(
                         .setRestart(true)
                         .addAllNodes(nodes)
                         .setMode(mode)
-                        .setNoCanary(true)));
+                        .setNoCanary(
+                                trials.config().defaults(s.name()).canaries().isPresent())));
     }
 
     /** Completes or rolls back a partial reload. Their plans need the agents' lists of modules. */
@@ -185,24 +200,45 @@ public record RepairChoices(
                 .exceptionally(refused -> Optional.empty());
     }
 
-    /** The doctor's advice for the first problem that needs manual work. Repairing data manually is a last resort. */
-    static Optional<Choice> manual(Situation s) {
+    /** The doctor's advice for the problems that need manual work: silent agents first, and nodes outside the cluster last. */
+    static List<Choice> manual(Situation s) {
+        Set<String> subjects = new HashSet<>();
         return s.findings().stream()
+                .filter(f -> f.node().isEmpty()
+                        ? f.id().isEmpty()
+                        : s.cluster().nodeNames().contains(f.node())
+                                || s.nodes().allMatch(s::inService))
                 .filter(f -> !f.repairable() && !f.advice().isEmpty() && !RefusalCode.DRIFT.matches(f.code()))
-                .min(Comparator.comparing(
-                        f -> f.node().isEmpty() || s.seen(f.node()).isPresent()))
+                .sorted(Comparator.comparing((Doctor.Finding f) -> !silent(s, f))
+                        .thenComparing(f -> s.outside(f.node())))
+                .filter(f -> subjects.add(f.node()) && subjects.add(task(f)))
+                .limit(MAX_MANUAL)
                 .map(f -> {
-                    Choice c = new Choice("manual", Choice.REPAIR, "")
-                            .blockedBy(f.code(), f.id().isEmpty() ? f.sentence() + ": " + f.advice() : f.advice())
+                    Choice c = new Choice("manual" + (f.node().isEmpty() ? "" : "-" + f.node()), Choice.REPAIR, "")
+                            .blockedBy(f.code(), task(f))
                             .partial(true);
                     c.remedy.clearKeeps();
-                    boolean silent = !f.node().isEmpty() && s.seen(f.node()).isEmpty();
-                    c.lastResort = !silent
+                    // Repairing data manually is riskier than restoring it.
+                    c.lastResort = !silent(s, f)
                             && (s.dataInDoubt()
+                                    || s.lastNodeLeft().isPresent()
                                     || s.upgrade()
                                             .flatMap(u -> s.hazards().doubt(u.rollout()))
                                             .isPresent());
                     return c;
-                });
+                })
+                .toList();
+    }
+
+    private static boolean silent(Situation s, Doctor.Finding f) {
+        return s.cluster().nodeNames().contains(f.node()) && s.seen(f.node()).isEmpty();
+    }
+
+    private static String task(Doctor.Finding f) {
+        if (RefusalCode.DATA_UNKNOWN.matches(f.code())) {
+            return "if the data has another format, repair it and record that: '"
+                    + DataQuestions.command(f.node().isEmpty() ? f.cluster() : f.node(), "VERSION", false) + "'";
+        }
+        return f.id().isEmpty() ? f.sentence() + ": " + f.advice() : f.advice();
     }
 }

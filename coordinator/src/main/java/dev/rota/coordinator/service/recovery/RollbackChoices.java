@@ -175,6 +175,13 @@ final class RollbackChoices {
 
     /** Adds the gentlest plan that keeps the data, and the one that restores the backups. */
     private void plans(List<Choice> all) {
+        required()
+                .filter(node -> s.seen(node).isEmpty())
+                .forEach(
+                        node -> obstacle(
+                                RefusalCode.NODE_SILENT.name(),
+                                "the agent of " + node
+                                        + " does not answer; start it, or remove a host that is gone for good with 'rota nodes remove'"));
         List<Choice> found = new ArrayList<>();
         for (int part = 0; part < upgrade.parts().size(); part++) {
             Optional<Choice> usual = plan(part, request(part));
@@ -189,6 +196,12 @@ final class RollbackChoices {
         found.sort(Choice.ranking(s));
         found.stream().filter(c -> !c.loses()).findFirst().ifPresent(all::add);
         found.stream().filter(Choice::loses).findFirst().ifPresent(all::add);
+        if (obstacles.isEmpty()) {
+            obstacle(
+                    RefusalCode.NO_WAY_BACK.name(),
+                    "no rollback of " + upgrade.rollout().id() + " would return every node to " + previous
+                            + " with its data");
+        }
         if (found.isEmpty() && !s.recipe().rollback().containsKey(Phase.RESTORE)) {
             obstacle(RefusalCode.NO_WAY_BACK.name(), "the recipe " + s.recipe().name() + " cannot restore backups");
         }
@@ -225,9 +238,12 @@ final class RollbackChoices {
             }
             return Optional.of(c);
         } catch (Refusal no) {
+            boolean ofOtherPart = upgrade.parts().size() > 1
+                    && (RefusalCode.ROLLOUT_TOO_OLD.matches(no.code())
+                            || RefusalCode.NOTHING_TO_TAKE_BACK.matches(no.code()));
             if (q.getMode().isEmpty()
-                    && !(RefusalCode.ROLLOUT_TOO_OLD.matches(no.code())
-                            && upgrade.parts().size() > 1)) {
+                    && !ofOtherPart
+                    && (!q.getFromBackups() || part == upgrade.parts().size() - 1)) {
                 obstacle(no.code(), String.valueOf(no.getMessage()));
             }
             return Optional.empty();
@@ -258,10 +274,7 @@ final class RollbackChoices {
             c.partial(true);
             return true;
         }
-        obstacle(
-                RefusalCode.NO_WAY_BACK.name(),
-                "a rollback of " + upgrade.parts().get(part).id()
-                        + " would not return the nodes that had the new release before it");
+
         return false;
     }
 

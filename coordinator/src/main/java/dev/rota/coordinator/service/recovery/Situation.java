@@ -1,6 +1,7 @@
 package dev.rota.coordinator.service.recovery;
 
 import com.google.common.collect.Lists;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
@@ -126,6 +127,17 @@ record Situation(
                 .distinct()
                 .sorted(Comparator.reverseOrder())
                 .toList();
+    }
+
+    /** The only node, if it has left the cluster. */
+    Optional<String> lastNodeLeft() {
+        return nodes().filter(node -> cluster.nodes().size() == 1 && outside(node))
+                .findFirst();
+    }
+
+    boolean outside(String node) {
+        return leftovers().stream()
+                .anyMatch(c -> c.phase() == Phase.LEAVE && c.node().equals(node));
     }
 
     boolean has(Enum<?> code) {

@@ -25,6 +25,7 @@ import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Describes a rollout together with what lies outside it: the agents' recipes and the cluster's later rollouts. Thread-safe. */
@@ -35,6 +36,7 @@ public final class LiveRolloutViews {
     private final ClusterRecipes revisions;
     private final Journal journal;
     private final Function<RolloutState, LiveCauses> causes;
+    private final BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner;
     private final Clock clock;
 
     public LiveRolloutViews(
@@ -44,7 +46,9 @@ public final class LiveRolloutViews {
             ClusterRecipes revisions,
             Journal journal,
             Function<RolloutState, LiveCauses> causes,
+            BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner,
             Clock clock) {
+        this.planner = planner;
         this.causes = causes;
         this.journal = journal;
         this.state = state;
@@ -59,7 +63,7 @@ public final class LiveRolloutViews {
         RolloutState s = withCurrentBan(stored);
         Finalization finalization = Finalization.of(state.get(), s);
         RolloutHistory.Outlook outlook =
-                RolloutHistory.outlook(state.get(), s, revisions.hazards(s.plan(), state.get()));
+                planner.apply(s, RolloutHistory.outlook(state.get(), s, revisions.hazards(s.plan(), state.get())));
         LiveCauses live = causes(s);
         Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
                 .setServiceDown(live.serviceDown())

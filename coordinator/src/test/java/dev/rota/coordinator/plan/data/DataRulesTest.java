@@ -98,8 +98,7 @@ class DataRulesTest {
 
         for (PlanResult result : List.of(c.restart("n1", "n2", "n3"), c.restart(), c.fullStop(NEW))) {
             assertThat(refused(result, RefusalCode.DATA_HALF_CHANGED))
-                    .startsWith("rollout r1 did not finish migrating the shared data to 2.10")
-                    .contains("'rota upgrade chat --to 2.10 --nodes n1,n2,n3'");
+                    .startsWith("rollout r1 did not finish migrating the shared data to 2.10");
         }
         Plan again = c.run(c.fullStop(NEW, "n1", "n2", "n3"));
         assertThat(again.from().text()).isEqualTo(OLD);
@@ -294,8 +293,7 @@ class DataRulesTest {
         c.run(c.restart());
         c.crash("n3");
         c.run(c.soft(NEW, "n1", "n2"));
-        assertThat(refused(c.softRestart("n3"), RefusalCode.MIXED_VERSIONS))
-                .contains("'rota upgrade chat --to 2.10 --nodes n1,n2,n3'");
+        refused(c.softRestart("n3"), RefusalCode.MIXED_VERSIONS);
         assertThat(nodesWith(c.run(c.soft(NEW, "n1", "n2", "n3")), Phase.MIGRATE))
                 .containsExactly("n3");
     }
@@ -304,8 +302,7 @@ class DataRulesTest {
     void theOldReleaseDoesNotReturnToItsOwnHalfMigratedData() {
         RecordedCluster c = desk(t -> t + BACKUPS + "downgrade: true\n");
         c.abortIn(c.soft(NEW), "n1", Phase.MIGRATE);
-        assertThat(refused(c.rollback("r1", false), RefusalCode.DATA_HALF_CHANGED))
-                .contains("--rollback-of r1 --from-backups");
+        refused(c.rollback("r1", false), RefusalCode.DATA_HALF_CHANGED);
         assertThat(nodesWith(c.run(c.rollback("r1", true)), Phase.RESTORE)).containsExactly("n1");
     }
 

@@ -55,8 +55,7 @@ class RollbackFromBackupsTest {
                 "n3");
         c.abortIn(c.soft(NEW), "n1", Phase.JOIN);
         c.crash("n1", "n2", "n3");
-        assertThat(refused(c.rollback("r1", false), RefusalCode.VERSION_UNKNOWN))
-                .contains("'rota plan chat --rollback-of r1 --from-backups --accept-loss'");
+        refused(c.rollback("r1", false), RefusalCode.VERSION_UNKNOWN);
 
         Plan plan = c.run(c.rollback("r1", true));
         assertThat(nodesWith(plan, Phase.RESTORE)).containsExactly("n1");
@@ -119,7 +118,7 @@ class RollbackFromBackupsTest {
         RecordedCluster c = desk();
         c.run(c.soft(NEW, "n1"));
         c.run(c.soft(NEW));
-        assertThat(refused(c.rollback("r2", false), RefusalCode.NO_BACKUP)).contains("--from-backups");
+        refused(c.rollback("r2", false), RefusalCode.NO_BACKUP);
         assertThat(nodesWith(c.run(c.rollback("r2", true)), Phase.RESTORE)).hasSize(3);
         assertRestored(c);
     }
@@ -140,15 +139,6 @@ class RollbackFromBackupsTest {
         c.run(c.rollback("r2", true));
         c.run(c.soft(NEW));
         assertThat(c.data().needed()).containsExactly("r4");
-    }
-
-    @Test
-    void theAdviceNamesTheLastUpgrade() {
-        RecordedCluster c = desk();
-        c.run(c.soft(NEW, "n1"));
-        c.abortIn(c.soft(NEW), "n2", Phase.MIGRATE);
-        assertThat(refused(c.softRestart("n2"), RefusalCode.DATA_HALF_CHANGED))
-                .contains("--rollback-of r2 --from-backups");
     }
 
     @Test

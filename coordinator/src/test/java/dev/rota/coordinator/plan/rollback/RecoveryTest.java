@@ -131,13 +131,17 @@ class RecoveryTest {
     private static void assertAgreement(String traits, Drive d, String point) {
         RolloutHistory.Outlook said = RolloutHistory.outlook(d.state(), d.rollout(), MissedHazards.NONE);
         Situation s = now(traits, d);
-        if (said.sentence().contains("--mode full-stop")) {
+        if (said.plannable() && rollback(s, d, Drive.ID) instanceof PlanResult.Refused) {
             s.mode(Mode.FULL_STOP);
         }
         PlanResult result = rollback(s, d, Drive.ID);
         String description =
                 point + ": " + said.sentence() + " / " + (result instanceof PlanResult.Refused r ? r : "planned");
         if (result instanceof PlanResult.Refused refused) {
+            if (said.plannable() && Set.of("MEMBERS_DISAGREE", "DATA_UNFIT").contains(refused.code())) {
+                // These depend on the nodes, so the views ask the planner.
+                return;
+            }
             assertThat(said.sentence())
                     .as(description)
                     .matches(

@@ -227,7 +227,7 @@ class RepairPlannerTest {
                         desk,
                         abortedAt(desk, Phase.INSTALL, "n2", Outcome.FAILED).state(),
                         view)))
-                .contains("its data may have been migrated: roll back with 'rota plan chat --rollback-of r1'");
+                .contains("its data may have been migrated");
     }
 
     @Test

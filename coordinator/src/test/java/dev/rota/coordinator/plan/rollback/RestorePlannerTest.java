@@ -154,7 +154,7 @@ class RestorePlannerTest {
     void ofAnotherReleaseNothingIsPutBack() {
         PlanResult.Refused other = refused(result(joining(), "n2", "chat-3.1", ACCEPTED, NEWEST, OLD));
         assertThat(other.code()).isEqualTo("BACKUP_OF_OTHER_RELEASE");
-        assertThat(other.sentence()).contains("is from version 23.01", "--rollback-of chat-3");
+        assertThat(other.sentence()).contains("is from version 23.01");
         PlanResult.Refused none = refused(result(joining(), "n2", "", ACCEPTED, OLD));
         assertThat(none.code()).isEqualTo("NO_BACKUP");
         assertThat(none.sentence()).contains("known backups: chat-3.1 (23.01, " + Situation.T0 + ")");

@@ -484,7 +484,7 @@ class RollbackPlannerTest {
                 Set.of(),
                 Optional.empty()));
         assertThat(old.code()).isEqualTo("ROLLOUT_TOO_OLD");
-        assertThat(old.sentence()).contains("chat-8", "roll back chat-8 first");
+        assertThat(old.sentence()).contains("chat-8");
     }
 
     @Test

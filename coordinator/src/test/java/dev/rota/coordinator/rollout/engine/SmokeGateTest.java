@@ -64,7 +64,7 @@ class SmokeGateTest {
         Drive d = lasting(afterFirstTurn(Then.HOLD), "n1", failing("n3", "login"));
 
         assertThat(d.held().code()).isEqualTo("SMOKE_FAILED");
-        assertThat(d.held().evidence()).anyMatch(line -> line.contains("--from-backups"));
+        assertThat(d.held().evidence()).anyMatch(line -> line.contains("converted"));
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         assertThat(d.control(Control.RETRY)
                         .until(r -> r.status().ended())
@@ -152,7 +152,7 @@ class SmokeGateTest {
 
         assertThat(d.held().code()).isEqualTo("SMOKE_FAILED");
         assertThat(d.held().sentence()).startsWith("before the turn of n2: n3 fails");
-        assertThat(d.held().evidence()).anyMatch(line -> line.contains("--from-backups"));
+        assertThat(d.held().evidence()).anyMatch(line -> line.contains("converted"));
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         assertThat(d.rollout().rollbacks()).isEmpty();
     }

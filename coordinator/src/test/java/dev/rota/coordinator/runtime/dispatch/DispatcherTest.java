@@ -212,7 +212,7 @@ class DispatcherTest {
             assertThat(proposed)
                     .hasSize(2)
                     .allMatch(e -> e instanceof Event.StepReported r
-                            && r.report().message().contains("rota rollouts abort r1"));
+                            && r.report().message().contains("rota recover chat"));
         }
         assertThat(terms).isEmpty();
     }

@@ -112,6 +112,8 @@ final class AdviceFollower {
                 return true;
             }
             if (first.getBlocks()
+                    || (first.getCode().equals("OUTSIDE")
+                            && shop.servers().stream().allMatch(s -> s.store.empty))
                     || !remedy.getStepsList().stream()
                             .filter(RemedyStep::hasAccept)
                             .map(RemedyStep::getAccept)

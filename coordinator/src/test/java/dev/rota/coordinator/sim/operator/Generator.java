@@ -1,5 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.sim.Fault;
 import java.util.List;
 import java.util.Random;

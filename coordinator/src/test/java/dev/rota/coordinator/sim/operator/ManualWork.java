@@ -19,7 +19,7 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
     /** Does what a precondition says, and returns whether that changed anything. */
     boolean perform(Precondition first, String cluster) {
         String text = first.getSentence();
-        if (text.contains(Commands.QUESTION)) {
+        if (first.getCode().equals("DATA_UNKNOWN") && first.getBlocks()) {
             return answer(shop, commands::run);
         }
         if (stopManually(text)) {

@@ -137,8 +137,8 @@ class ObservedDataTest {
                     .filteredOn(server -> server.installed == 2)
                     .hasSize(1);
             assertThat(s.output("rota why shop"))
-                    .startsWith("rota rollouts abort shop-1")
-                    .contains("n3");
+                    .contains("rota rollouts abort shop-1", "n3")
+                    .doesNotContain("rota rollouts retry");
         });
     }
 

@@ -127,11 +127,14 @@ class OperatorSimulationTest {
         System.out.println("sequences by remedy: "
                 + counts(recoveries.stream()
                         .flatMap(names -> names.stream()
-                                .map(name -> name.replaceAll("^data-.*", "data"))
+                                .map(name -> name.replaceAll("^(data|manual)-.*", "$1"))
                                 .distinct())));
         results.stream()
                 .filter(r -> r.remedies().toString().matches(System.getProperty("sim.remedies", "")))
-                .forEach(r -> System.out.println(r.sequence().seed() + " " + r.remedies()));
+                .forEach(r -> {
+                    System.out.println(r.sequence().seed() + " " + r.remedies());
+                    report(Session.replay(r.sequence()));
+                });
         Map<String, List<Sequence>> failures = new TreeMap<>();
         results.stream()
                 .filter(r -> !r.rule().isEmpty())

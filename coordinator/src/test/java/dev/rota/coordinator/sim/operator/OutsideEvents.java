@@ -101,6 +101,9 @@ final class OutsideEvents {
                 s.store.replaceWith(snapshot.copy().store);
                 s.store.changedOutside = true;
             }
+            if (!noticeable(snapshot)) {
+                world.steps().reverted(s.name);
+            }
             s.returnTo(snapshot.copy());
             snapshot.agent().run();
         }

@@ -35,7 +35,7 @@ class ProductionEvidenceTest {
             String restore = "rota plan shop --rollback-of shop-1 --from-backups --accept-loss";
             s.run(UPGRADE + " --on-failure rollback-node --apply", "settle", "outage 20", "sleep 30");
             assertThat(s.output("rota why shop").lines())
-                    .contains(restore, HopFailure.waiver("shop-1"))
+                    .contains("rota rollback shop --accept-loss", HopFailure.waiver("shop-1"))
                     .doesNotContain("rota rollouts rollback shop-1");
             assertThat(s.output("rota rollouts rollback shop")).contains("[NO_WAY_BACK]");
 

@@ -141,6 +141,7 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
             if (remedy.getLoses().isEmpty()
                     || (since.find()
                             && !world.wasChangedOutside()
+                            && !world.clockWasSet()
                             && written.plusSeconds(2).isBefore(Instant.parse(since.group(1))))) {
                 throw new Breach(
                         "a remedy loses more than it announced",

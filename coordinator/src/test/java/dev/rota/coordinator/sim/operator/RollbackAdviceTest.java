@@ -26,7 +26,8 @@ class RollbackAdviceTest {
                 settle
                 rota plan shop --rollback-of shop-1
                 rota plan shop --rollback-of shop-1 --mode full-stop --apply
-                settle""")).containsSubsequence("With --mode full-stop", "shop-2 ends as succeeded");
+                settle"""))
+                .containsSubsequence("in a full stop: 'rota rollback shop'", "shop-2 ends as succeeded");
     }
 
     @ParameterizedTest
@@ -87,7 +88,10 @@ class RollbackAdviceTest {
                 settle
                 rota plan shop --rollback-of shop-1 --apply
                 settle"""))
-                .containsSubsequence("roll back shop-2 first", "shop-4 ends as succeeded", "shop-5 ends as succeeded");
+                .containsSubsequence(
+                        "'rota rollback shop' [ROLLOUT_TOO_OLD]",
+                        "shop-4 ends as succeeded",
+                        "shop-5 ends as succeeded");
     }
 
     @Test
@@ -99,7 +103,7 @@ class RollbackAdviceTest {
                 settle
                 rota plan shop --rollback-of shop-1"""))
                 .contains("rollout shop-1 has already been rolled back by shop-2")
-                .doesNotContain("roll back shop-2 first", "--from-backups");
+                .doesNotContain("rota rollback");
     }
 
     @Test

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The node that a full-stop rollback tries first, together with other features. */
 class RollbackTrialTest {
     private static final String ROLLBACK = "rota plan shop --rollback-of shop-1 --mode full-stop --apply\n";
+    private static final String ADVICE = "rota rollback shop --accept-loss";
     private static final String RECOVERY = "rota plan shop --rollback-of shop-1 --from-backups --accept-loss";
 
     /** Upgrades, runs the lines and returns the trace. */
@@ -40,7 +41,7 @@ class RollbackTrialTest {
                 "", "break-on-start n3\n" + ROLLBACK + "until undrain\nleader killed\nsettle\nrota why shop\nsleep 1");
 
         assertThat(trace.substring(trace.indexOf(ROLLBACK), trace.indexOf("# sleep 1")))
-                .contains("n3 fails the smoke test", RECOVERY)
+                .contains("n3 fails the smoke test", ADVICE)
                 .doesNotContain("shop-2/n1.drain", "shop-2/n2.drain");
     }
 
@@ -56,9 +57,9 @@ class RollbackTrialTest {
                 """);
         int abort = trace.indexOf("$ rota rollouts abort");
 
-        assertThat(trace.substring(0, abort)).contains("'rota rollouts abort shop-2', then '" + RECOVERY);
+        assertThat(trace.substring(0, abort)).contains(ADVICE);
         assertThat(trace.substring(abort, trace.indexOf("# sleep 1")))
-                .contains("has failed on n3, perhaps because 1.0", RECOVERY, "'rota upgrade shop --to 2.0'")
+                .contains("has failed on n3, perhaps because 1.0", "rota recover shop --choose finish")
                 .doesNotContain("--fix");
     }
 
@@ -94,6 +95,6 @@ class RollbackTrialTest {
                         + " --apply\nsettle\nrota rollouts abort shop\nsettle\nrota doctor\nsleep 1");
 
         assertThat(trace.substring(trace.indexOf("$ rota doctor"), trace.indexOf("# sleep 1")))
-                .contains("shop-2 did not finish restoring the backups; repeat it with '" + RECOVERY);
+                .contains("shop-2 did not finish restoring the backups", "rota rollback shop");
     }
 }

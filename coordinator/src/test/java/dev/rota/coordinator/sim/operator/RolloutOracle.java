@@ -179,7 +179,9 @@ final class RolloutOracle {
             if (r.plan().createdBy().equals(ReleasePolicy.AUTHOR)) {
                 world.source().starts(r.plan());
             }
-            if (world.shop().servers().stream().anyMatch(s -> world.shop().serves(s) && !s.sick && !s.mute)) {
+            if (world.shop().hasQuorum()
+                    && world.shop().servers().stream()
+                            .anyMatch(s -> world.shop().serves(s) && !s.sick && !s.mute)) {
                 beganInService.add(r.id());
             }
         }

@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.coordinator.sim.LoopFailures;
+import dev.rota.wire.operator.v1.Recovery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -160,6 +161,10 @@ final class Session {
             events.run(line);
         }
         return new Commands.Output(false, "");
+    }
+
+    Recovery advice() {
+        return commands.remedies().advice(ShopRecipe.NAME);
     }
 
     OperatorWorld world() {

@@ -25,6 +25,7 @@ final class ShopSteps {
     private static final int KEEP_BACKUPS = 1;
 
     private final Shop shop;
+    private final Set<StepKey> reverted = new HashSet<>();
     private final Predicate<String> fullStop;
     private final Predicate<String> lossAccepted;
     private final Map<StepKey, RunStep> begun = new HashMap<>();
@@ -51,9 +52,15 @@ final class ShopSteps {
         return version.charAt(0) - '0';
     }
 
+    /** A revert that leaves no trace undoes a step in progress, which then runs again. */
+    void reverted(String node) {
+        reverted.addAll(
+                begun.keySet().stream().filter(key -> key.node().equals(node)).toList());
+    }
+
     void begins(RunStep order) {
         StepKey key = StepCodec.key(order.getId());
-        if (begun.put(key, order) != null) {
+        if (begun.put(key, order) != null && !reverted.remove(key)) {
             throw new Breach("an attempt runs twice", key.toString());
         }
     }

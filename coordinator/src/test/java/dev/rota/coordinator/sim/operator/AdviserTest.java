@@ -1,0 +1,100 @@
+package dev.rota.coordinator.sim.operator;
+
+import static dev.rota.coordinator.sim.operator.RollbackCommandTest.after;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.coordinator.runtime.remedy.Steps;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.Recovery;
+import dev.rota.wire.operator.v1.Remedy;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which remedies the adviser offers, and in which order. */
+class AdviserTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            downgrade restore                  | up; settle                                                      | serving  | ''
+            downgrade restore                  | fail start FAILS_BEFORE_EFFECT; up; settle                      | degraded | retry rollback abort
+            full-stop migrate restore          | fail migrate HALF_DONE; up; settle                              | down     | retry restore abort
+            full-stop migrate                  | fail migrate HALF_DONE; up; settle                              | down     | retry abort
+            downgrade restore breaks-old-nodes | up; settle                                                      | degraded | finish restore retry skip waive-evidence abort
+            downgrade restore                  | up; settle; crash n2                                            | degraded | restart manual-n2 downgrade
+            join                               | crash n2                                                        | degraded | manual-n2
+            downgrade                          | up --nodes n1; settle                                           | serving  | finish downgrade
+            downgrade                          | fail drain FAILS_AFTER_EFFECT; up; settle; rota rollouts abort shop; settle | degraded | repair finish
+            """)
+    void theRemediesAreRanked(String traits, String lines, String service, String names) {
+        after(traits, lines, s -> {
+            Recovery advice = s.session().advice();
+            assertThat(advice.getService()).isEqualTo(service);
+            assertThat(advice.getRemediesList().stream().map(Remedy::getName).collect(Collectors.joining(" ")))
+                    .isEqualTo(names);
+        });
+    }
+
+    @Test
+    void aRetryIsBlockedWhileItsGateWouldFail() {
+        after("downgrade", "up; until undrain; sicken n3; settle", s -> {
+            assertThat(remedy(s, "retry").getPrecondition().getBlocks()).isTrue();
+            s.run("heal");
+            assertThat(remedy(s, "retry").getPrecondition().getBlocks()).isFalse();
+        });
+    }
+
+    @Test
+    void finishingKeepsTheOptionsOfTheUpgrade() {
+        after(
+                "downgrade finalize",
+                "up --exclude n3 --defer-finalize --retries 2; until start; rota rollouts abort shop; settle",
+                s -> {
+                    CreatePlanRequest again = remedy(s, "finish").getSteps(0).getPlan();
+                    assertThat(again.getExcludeList()).containsExactly("n3");
+                    assertThat(again.getDeferFinalize()).isTrue();
+                    assertThat(again.getFailure().getRetries()).isEqualTo(2);
+                });
+    }
+
+    @Test
+    void aStalePatchIsPlannedAgainWithItsOptions() {
+        String patch = "rota patch shop --reboot never --exclude n3 --in-window night";
+        after("downgrade", "rota windows add night; " + patch + "; config recipe; sleep 5", s -> {
+            assertThat(s.output("rota why PLAN").lines()).contains(patch);
+            Plan plan = s.world().committed().plans().values().iterator().next();
+            Plan security = plan.withOperation(new Patch(new TreeMap<>(), Patch.Reboot.NEVER, true, ""));
+            assertThat(Steps.replan(security, PlanDefaults.NONE).getCommand())
+                    .isEqualTo(patch.replace("shop", "shop --security-only"));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"revert n2", "revert all with-store", "install n2 1.0", "install all 1.0"})
+    void noCommandOfTheDoctorIsRefusedAfterAManualRevert(String revert) {
+        after("migrate restore", "snapshot; up; settle; " + revert + "; sleep 25", s -> {
+            assertThat(s.output("rota doctor"))
+                    .contains("rota nodes accept")
+                    .doesNotContain("rota upgrade", "rota plan");
+            s.run("answer");
+            Pattern.compile("'(rota (recover|rollback) [^']*)'")
+                    .matcher(s.output("rota doctor"))
+                    .results()
+                    .forEach(m -> s.run(m.group(1)));
+            assertThat(s.world().shop().allServe()).isTrue();
+        });
+    }
+
+    private static Remedy remedy(Scripted s, String name) {
+        return s.session().advice().getRemediesList().stream()
+                .filter(r -> r.getName().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}
