@@ -22,7 +22,8 @@
   <div id="heading" data-live>
     <h1>${cluster.getName()}</h1>
     <p class="subtitle">${cluster.getRecipe()} ${String.join(", ", cluster.getVersionsList())} · ${cluster.getServing()} of ${count(cluster.getNodes(), "node")} serving ·
-      <a id="history" href="${Links.with("/history", "cluster", cluster.getName())}">history</a></p>
+      <a id="history" href="${Links.with("/history", "cluster", cluster.getName())}">history</a> ·
+      <a id="recover" href="${Links.recovery(cluster.getName(), "")}">recover or roll back</a></p>
     @if(!cluster.getActiveRollout().isEmpty())
       <p class="card edge ${tone(cluster.getActiveRolloutState())}">Rollout <a id="active" href="${Links.rollout(cluster.getActiveRollout())}">${cluster.getActiveRollout()}</a> is ${cluster.getActiveRolloutState()}.</p>
     @endif

@@ -1,12 +1,12 @@
 @import dev.rota.coordinator.runtime.loop.Refusal
+@import dev.rota.coordinator.web.view.Action
 @import dev.rota.coordinator.web.view.Frame
-@import dev.rota.coordinator.web.view.RollbackOffer
 @import java.util.List
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Frame frame
 @param Refusal refusal
 @param boolean posted
-@param List<RollbackOffer> offers = List.of()
+@param List<Action> offers = List.of()
 !{boolean unavailable = refusal.kind() == Refusal.Kind.UNAVAILABLE;}
 !{String title = switch (refusal.kind()) { case USAGE -> "Invalid input"; case NOT_FOUND -> "Not found"; case REFUSED -> "Refused"; case DENIED -> "Not permitted"; case UNAVAILABLE -> "Not available"; };}
 @template.part.layout(frame = frame, title = title, unavailable = unavailable && !posted, content = @`
@@ -21,10 +21,10 @@
     @endif
   </section>
   @if(!offers.isEmpty())
-    <h2>Possible instead</h2>
+    <section id="instead" class="card">
+      <h2>Possible instead</h2>
+      @template.part.actions(frame = frame, actions = offers)
+    </section>
   @endif
-  @for(var offer : offers)
-    @template.part.rollback(frame = frame, cluster = offer.plan().getCluster(), rollout = offer.plan().getRollbackOf(), modes = List.of(offer.mode()), loses = offer.loses(), stable = offer.stable())
-  @endfor
   <p class="buttons"><button id="back" data-back>Go back</button> <a class="button" href="/">Overview</a></p>
 `)

@@ -3,7 +3,6 @@
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.LogTail
-@import dev.rota.coordinator.web.view.RollbackOffer
 @import dev.rota.coordinator.web.view.Slice
 @import dev.rota.coordinator.web.view.Timeline
 @import dev.rota.summary.Durations
@@ -32,7 +31,8 @@
     ${rollout.getProduct()} ${change(rollout.getOperation(), rollout.getFrom(), rollout.getTo())}, ${rollout.getMode()} ·
     started by ${rollout.getStartedBy()}, ${time(rollout.getStartedAt())} ·
     @if(context.planKept())<a href="${Links.plan(rollout.getPlanId())}">plan</a> ·@endif
-    <a href="${path}/report">report</a></p>
+    <a href="${path}/report">report</a>@if(!rollout.getOperation().equals("self-upgrade")) ·
+    <a id="recover" href="${Links.recovery(rollout.getCluster(), "")}">recover or roll back</a>@endif</p>
   <div id="hold" data-live>
     @if(!rollout.getServiceDown().isEmpty())
       <section id="down" class="card edge bad">
@@ -120,7 +120,7 @@
   </section>
   <div id="undo" data-live>
     @if(rollout.getRollbackPlannable())
-      @template.part.rollback(frame = frame, cluster = rollout.getCluster(), rollout = rollout.getId(), modes = RollbackOffer.modes(context.plan(), context.restorable()), loses = rollout.getReversibility().equals("with-restore"))
+      @template.part.rollback(frame = frame, cluster = rollout.getCluster(), rollout = rollout.getId(), loses = rollout.getReversibility().equals("with-restore"))
     @endif
   </div>
   <div id="metrics" data-live>

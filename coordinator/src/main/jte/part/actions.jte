@@ -6,7 +6,7 @@
 @param List<Action> actions
 <ul class="actions">
   @for(var action : actions)
-    !{String id = "do-" + action.href().substring(action.href().lastIndexOf('/') + 1);}
+    !{String id = "do-" + action.href().replaceFirst(".*[/=]", "");}
     <li>
       <div>
         @if(action.kind() == Action.Kind.LINK)

@@ -4,6 +4,7 @@
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Rollout rollout
 @template.part.fact(name = "Failures", value = Incidents.failures(rollout))
+@template.part.fact(name = "Skipped", value = String.join(", ", rollout.getSkippedList()))
 @template.part.fact(name = "Availability", value = availability(rollout))
 @template.part.fact(name = "Rollback", value = rollout.getGoingBack())
 @if(rollout.hasRollback())

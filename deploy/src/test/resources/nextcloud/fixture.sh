@@ -65,6 +65,11 @@ END
     curl -fsSk --connect-to ::127.0.0.1: -o /dev/null "$(cat /srv/site)/index.php/login"
 }
 
+# A view occupies the name of a table of Nextcloud 30, so its migration fails halfway.
+break_migration() {
+    mysql files -e 'CREATE VIEW oc_taskprocessing_tasks AS SELECT 1'
+}
+
 # customize MAJOR: the app "outdated" declares that it is incompatible. "crashing" does not, and has a fatal error on the next major.
 customize() {
     local app

@@ -22,6 +22,7 @@ import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.GetRecoveryRequest;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
@@ -47,6 +48,7 @@ import dev.rota.wire.operator.v1.NotificationList;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.ReadLogsRequest;
+import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseAllRequest;
 import dev.rota.wire.operator.v1.ReleaseList;
@@ -79,6 +81,7 @@ import java.util.function.Consumer;
 /** A coordinator that answers with samples. */
 public final class FakeOperator extends RecordingOperator {
     private final Queue<Consumer<StreamObserver<Rollout>>> watches = new ArrayDeque<>();
+    private final Queue<Recovery> recoveries = new ArrayDeque<>();
     private Rollout rollout = Samples.started();
     private Optional<Rollout> controlled = Optional.empty();
     private Status status = Samples.status();
@@ -184,6 +187,17 @@ public final class FakeOperator extends RecordingOperator {
     public void stepDown(StepDownRequest request, StreamObserver<CoordinatorList> observer) {
         coordinators = afterStepDown;
         answer(request, coordinators, observer);
+    }
+
+    /** What {@code GetRecovery} answers, in turn. The last answer is repeated. */
+    public void recoveries(Recovery... answers) {
+        recoveries.clear();
+        recoveries.addAll(List.of(answers));
+    }
+
+    @Override
+    public void getRecovery(GetRecoveryRequest request, StreamObserver<Recovery> observer) {
+        answer(request, recoveries.size() > 1 ? recoveries.remove() : recoveries.element(), observer);
     }
 
     @Override

@@ -289,7 +289,9 @@ public final class Installation {
 
     /** Runs {@code rota}: in this JVM, unless it follows a rollout, names an image or belongs to another release. */
     public Processes.Outcome rota(String... words) throws IOException, InterruptedException {
-        if (Stream.of(words).anyMatch(NEED_PROCESS::contains) || !EmbeddedPrograms.areThoseOf(site.repository())) {
+        if (Stream.of(words).anyMatch(NEED_PROCESS::contains)
+                || Stream.of(words).limit(1).anyMatch(List.of("rollback", "recover")::contains)
+                || !EmbeddedPrograms.areThoseOf(site.repository())) {
             return rota(line -> {}, words);
         }
         List<String> addresses = new ArrayList<>();

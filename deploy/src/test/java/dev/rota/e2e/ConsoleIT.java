@@ -58,7 +58,7 @@ class ConsoleIT {
             anAnswerToAnotherHoldIsRefused();
             retryByKeyboard();
             followTheNewLeader();
-            aStoppedNodeLeavesTheBackups();
+            aRefusedRollbackOffersTheWayThatWorks();
             rollBackFromTheHistory();
             planARestart();
             theRecordsAreText();
@@ -67,7 +67,7 @@ class ConsoleIT {
     }
 
     @Test
-    void aRefusedRollbackOffersTheModeThatWorks(@TempDir Path directory)
+    void aHeldUpgradeIsRolledBackAfterAnApproval(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
         Chromium chromium = chromium();
         try (ConsoleScene cluster = new ConsoleScene(directory);
@@ -80,22 +80,32 @@ class ConsoleIT {
             readAndReviewTheNote(createPlan());
             approveAndApply();
             admin.awaitText("#state", "held");
-            scene.run("rollouts", "abort", "shop");
-            admin.awaitText("#state", "aborted");
             scene.product().fault("n2", FAULT, false);
-
-            scene.product().kill("n3");
-            assertThat(offersWithout("n3"))
-                    .as("the rollout left n3 without a backup")
-                    .isEmpty();
-            scene.product().startAgain("n3");
             scene.product().kill("n2");
-            assertThat(offersWithout("n2")).containsExactly("rota plan shop --rollback-of shop-1 --mode full-stop");
-            admin.follow("#plan-rollback-full-stop");
-            assertThat(admin.text("#summary")).contains("healthy for 0s");
-            approveAndApply();
+
+            admin.follow("#recover");
+            assertThat(admin.text("#trouble")).contains("2 of 3 nodes", "shop-1 is held");
+            assertSound(admin);
+            String choices = admin.url();
+            admin.follow("#do-downgrade");
+            assertSound(admin);
+            admin.follow("#confirm");
+            assertThat(Json.text(scene.rollout(), "state"))
+                    .as("until the rollback is approved")
+                    .isEqualTo("held");
+            approve();
+
+            admin.open(choices);
+            admin.follow("#do-downgrade");
+            admin.script("document.querySelector('[name=seen]').value = 'earlier'");
+            admin.follow("#confirm");
+            assertThat(admin.text("#refusal")).contains("NOT_NOW");
+            admin.open(choices);
+            admin.follow("#do-downgrade");
+            admin.follow("#confirm");
             admin.awaitText("#state", "succeeded");
             assertThat(scene.product().verify("1.0")).isEmpty();
+            assertThat(Files.readString(scene.notifications())).contains("remedy: ", "rota rollouts retry shop-1");
         }
     }
 
@@ -108,6 +118,12 @@ class ConsoleIT {
     }
 
     private void approveAndApply() throws IOException, InterruptedException {
+        admin.open(at("/plans/" + approve() + "/apply"));
+        admin.follow("#confirm");
+    }
+
+    /** Approves the plan that is shown, and returns its id. */
+    private String approve() throws IOException, InterruptedException {
         String plan = URI.create(admin.url()).getPath().substring("/plans/".length());
         scene.run(
                 "plan",
@@ -115,8 +131,7 @@ class ConsoleIT {
                 plan,
                 "--identity",
                 scene.directory().resolve("rota/" + OPERATOR).toString());
-        admin.open(at("/plans/" + plan + "/apply"));
-        admin.follow("#confirm");
+        return plan;
     }
 
     private void aLinkWorksOnce() throws IOException, InterruptedException {
@@ -351,29 +366,19 @@ class ConsoleIT {
     private void planARollbackFromTheHistory() {
         admin.follow("nav [href='/history']");
         admin.follow("[id^=undo-]");
-        assertThat(admin.count("#undo option"))
-                .as("the modes, with from-backups")
-                .isEqualTo(3);
         admin.type("#undo [name=stable]", "0s");
         assertSound(admin);
         admin.follow("#plan-rollback");
     }
 
-    /** Expects a refusal because of a stopped node, and returns the commands of the forms on its page. */
-    private List<String> offersWithout(String node) {
-        planARollbackFromTheHistory();
-        assertThat(admin.text("#refusal")).contains("the product on node " + node);
-        assertSound(admin);
-        return admin.texts("main form .command");
-    }
-
-    private void aStoppedNodeLeavesTheBackups() throws IOException, InterruptedException {
+    private void aRefusedRollbackOffersTheWayThatWorks() throws IOException, InterruptedException {
         scene.product().kill("n3");
-        assertThat(offersWithout("n3"))
-                .containsExactly("rota plan shop --rollback-of shop-1 --from-backups --accept-loss");
-        admin.click("[name=accept-loss]");
-        admin.follow("#plan-rollback-from-backups");
-        assertThat(admin.text("#summary")).contains("not all is kept");
+        planARollbackFromTheHistory();
+        assertThat(admin.text("#refusal")).contains("the product on node n3");
+        assertThat(admin.text("#instead .command")).startsWith("rota rollback shop");
+        assertSound(admin);
+        admin.follow("#instead a");
+        assertThat(admin.text("#remedy")).contains("roll back to 1.0");
         scene.product().startAgain("n3");
     }
 

@@ -111,10 +111,10 @@ class EjabberdReleasesIT {
                         .isEqualTo("false");
             }
             assertThat(cluster.rota("doctor", "chat").output()).doesNotContain("No problems found");
-            String recovery = "plan chat --rollback-of chat-1 --from-backups --accept-loss";
-            assertThat(cluster.why()).containsIgnoringWhitespaces("rota rollouts abort chat-1", recovery);
-            cluster.expect(Scene.ENDED_BADLY, operator.answer("abort"));
-            cluster.expect(Scene.DONE, operator.run(recovery.split(" ", -1)));
+            assertThat(cluster.why()).contains("rota rollback chat --accept-loss");
+            cluster.expect(Scene.REFUSED, cluster.rota("rollback", "chat", "--yes"));
+            assertThat(Json.text(cluster.rollout(), "state")).isEqualTo("held");
+            cluster.expect(Scene.DONE, cluster.rota("rollback", "chat", "--accept-loss", "--yes"));
             operator.assertIntact("24.12");
             assertThat(cluster.rota("doctor", "chat").orThrow("rota doctor")).doesNotContain("smoke test");
         }

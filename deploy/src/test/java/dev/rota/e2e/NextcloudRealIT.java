@@ -118,6 +118,23 @@ class NextcloudRealIT {
                         .contains("UNSUPPORTED_INSTALLATION", "(php8.2-fpm)"));
     }
 
+    @Test
+    void oneCommandUndoesAFailedMigration() throws IOException, InterruptedException {
+        join("apache_with_mariadb");
+        sh("break_migration");
+        String layout = sh("layout");
+        rota("apply --wait " + plan("--to " + target), HELD);
+        assertThat(Json.text(Json.parse(sh("rota why cloud --output json")), "phase"))
+                .isEqualTo("migrate");
+
+        assertThat(rota("rollback cloud --yes", Scene.REFUSED)).contains("DATA_LOST");
+        rota("rollback cloud --accept-loss --yes", DONE);
+
+        assertRuns(installed);
+        assertThat(sh("layout")).isEqualTo(layout);
+        rota("doctor", DONE);
+    }
+
     private void join(String stack) throws IOException, InterruptedException {
         Path deb = RotaPackages.deb();
         try {

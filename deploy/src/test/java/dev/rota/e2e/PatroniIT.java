@@ -94,6 +94,11 @@ class PatroniIT {
 
         assertRuns(old);
         assertThat(cluster.leader()).isEqualTo("n1");
+
+        rota(7, "upgrade db --yes --again held --to " + BROKEN + QUICKLY);
+        rota(0, "rollback db --yes");
+        assertRuns(old);
+        assertThat(cluster.leader()).isEqualTo("n1");
     }
 
     private void aLaggingReplicaHoldsTheUpgrade(String old, String next) throws IOException, InterruptedException {
@@ -130,11 +135,7 @@ class PatroniIT {
     }
 
     private void theRollbackKeepsTheData(String old) throws IOException, InterruptedException {
-        String plan = cluster.sh(
-                CLIENT, "rota plan db --rollback-of db-3 -o json" + QUICKLY + " | grep -om 1 '[0-9a-f]\\{64\\}'");
-
-        rota(0, "apply " + plan + " --wait");
-
+        rota(0, "rollback db --yes");
         assertRuns(old);
     }
 

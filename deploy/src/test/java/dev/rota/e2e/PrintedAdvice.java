@@ -50,11 +50,13 @@ record PrintedAdvice(CommandLine rota, String cluster) {
     /** Runs a command that must succeed. It confirms an upgrade and its manual steps, and gives a reason if Rota asks for one. */
     String run(String command) throws IOException, InterruptedException {
         boolean upgrade = command.startsWith("upgrade ");
-        Outcome outcome = rota.run((command + (upgrade ? " --yes --stable 0s" : "")).split(" ", -1));
+        boolean recovery = command.startsWith("recover ") || command.startsWith("rollback ");
+        Outcome outcome =
+                rota.run((command + (upgrade ? " --yes --stable 0s" : recovery ? " --yes" : "")).split(" ", -1));
         if (outcome.exit() == Scene.REFUSED && outcome.output().contains("--again") && !command.contains("--again")) {
             return run(command + " --again TEXT");
         }
-        while (upgrade && outcome.exit() == Scene.HELD) {
+        while ((upgrade || recovery) && outcome.exit() == Scene.HELD) {
             rota.run("rollouts", "confirm", cluster, "--all").orThrow(outcome.output());
             outcome = rota.run("rollouts", "watch", cluster);
         }

@@ -99,6 +99,13 @@ class RabbitIT {
 
             assertThat(product.disabledFlags()).isEmpty();
             checkNextSeries(stage, site).orThrow("the check of " + NEXT_SERIES);
+
+            Map<String, Long> finalized = processes(product, directory);
+            String last = Json.text(stage.rollout(), "id");
+            Processes.Outcome refused = stage.rota("rollback", product.cluster(), "--accept-loss", "--yes");
+            assertThat(stage.expect(Scene.REFUSED, refused).output()).contains("NO_WAY_BACK");
+            assertThat(processes(product, directory)).isEqualTo(finalized);
+            assertThat(Json.text(stage.rollout(), "id")).isEqualTo(last);
             LoadFigures load = product.stopLoad();
             assertThat(load.lostWrites()).isZero();
             assertThat(load.failedRequests()).isZero();

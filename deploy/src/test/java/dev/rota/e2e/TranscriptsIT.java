@@ -65,9 +65,7 @@ class TranscriptsIT {
             next(0);
             assertThat(next(0)).contains("rollout shop-2 succeeded");
 
-            String rollback = next(0);
-            assertShows(rollback);
-            run(0, find("(rota apply .*)\\z", rollback));
+            assertShows(next(0));
             assertShows(next(0));
             assertShows(next(0));
             assertThat(page).hasSize(1);
@@ -98,14 +96,14 @@ class TranscriptsIT {
         transcripts.assertThat(normalized(output)).contains(normalized(page.remove()));
     }
 
-    private static String find(String pattern, String text) {
+    static String find(String pattern, String text) {
         Matcher found = Pattern.compile(pattern).matcher(text);
         assertThat(found.find()).as("%s in%n%s", pattern, text).isTrue();
         return found.group(1);
     }
 
     /** Masks ids, times, durations, sizes and the number of requests, with the column widths that depend on them. */
-    private static String normalized(String text) {
+    static String normalized(String text) {
         return text.replace(", systemd units;", ";")
                 .replaceAll("\\b[0-9a-f]{12}\\b", "ID")
                 .replaceAll("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d(:\\d\\d)?Z?", "TIME")

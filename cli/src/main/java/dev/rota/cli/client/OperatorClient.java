@@ -7,6 +7,7 @@ import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
+import dev.rota.wire.operator.v1.GetRecoveryRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
@@ -22,6 +23,7 @@ import dev.rota.wire.operator.v1.OperatorGrpc.OperatorBlockingStub;
 import dev.rota.wire.operator.v1.OperatorGrpc.OperatorStub;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.ReadLogsRequest;
+import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import dev.rota.wire.operator.v1.RepairRequest;
@@ -128,6 +130,13 @@ public final class OperatorClient implements AutoCloseable {
     /** Lists the problems that need an operator. */
     public Diagnosis diagnose(DiagnoseRequest request) {
         return call(timeout.plus(CHECKS_RUN), stub -> stub.diagnose(request));
+    }
+
+    /** Surveys a cluster, and returns its checked ways out. */
+    public Recovery recovery(String cluster) {
+        GetRecoveryRequest request =
+                GetRecoveryRequest.newBuilder().setCluster(cluster).build();
+        return call(timeout.plus(AGENTS_ASKED.multipliedBy(2)), stub -> stub.getRecovery(request));
     }
 
     /** Undoes the leftovers of ended rollouts. */

@@ -44,6 +44,8 @@ import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
 import dev.rota.cli.command.plan.SelfUpgradeCommand;
 import dev.rota.cli.command.plan.UpgradeCommand;
+import dev.rota.cli.command.recovery.RecoverCommand;
+import dev.rota.cli.command.recovery.RollbackCommand;
 import dev.rota.cli.command.rehearsal.RehearseCommand;
 import dev.rota.cli.command.rollout.ControlCommands;
 import dev.rota.cli.command.rollout.FinalizeCommand;
@@ -81,6 +83,8 @@ public final class Rota {
             "hold",
             "run",
             "why",
+            "recover",
+            "rollback",
             "doctor",
             "notifications",
             "audit",
@@ -227,6 +231,8 @@ public final class Rota {
                         new RunCommand.Confirm(),
                         new RunCommand.Abort());
             case "why" -> new WhyCommand();
+            case "recover" -> new RecoverCommand();
+            case "rollback" -> new RollbackCommand();
             case "doctor" -> new DoctorCommand();
             case "notifications" ->
                 group(new NotificationsCommand(), new NotificationsCommand.List(), new NotificationsCommand.Test());

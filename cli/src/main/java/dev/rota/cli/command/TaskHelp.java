@@ -35,6 +35,8 @@ final class TaskHelp {
                     "run sunday.yaml --wait"),
             new Task(
                     "Follow and recover",
+                    "recover chat",
+                    "rollback chat",
                     "rollouts watch chat",
                     "why chat",
                     "logs chat --node n2",

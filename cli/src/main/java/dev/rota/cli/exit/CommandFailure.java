@@ -45,6 +45,11 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(exitCode, sentence, rotaCode, "", List.of(), false, cause);
     }
 
+    /** A refusal that follows from the coordinator's answer. */
+    public static CommandFailure refused(String rotaCode, String sentence) {
+        return new CommandFailure(ExitCode.REFUSED, sentence, rotaCode, "", List.of(), false, null);
+    }
+
     /** A transient connection failure. A retry, or another coordinator, may succeed. */
     public static CommandFailure passing(
             ExitCode exitCode, String sentence, String rotaCode, @Nullable Throwable cause) {

@@ -148,6 +148,7 @@ public final class CoordinatorApp implements AutoCloseable {
         coordinator.startScripts(operations);
         OperatorApi api = OperatorWiring.create(
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
+        coordinator.notifications().adviseWith(api.recovery()::remedy);
         BindableService operators = OperatorServices.operator(api);
         AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());

@@ -92,6 +92,7 @@ final class MetricsWiring {
     private static StatusViews statusViews(Coordinator c) {
         LiveRolloutViews rollouts = new LiveRolloutViews(
                 c.stateReader(),
+                c.config(),
                 c.agents(),
                 c.recipeAdoption(),
                 c.revisions(),

@@ -6,13 +6,16 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Self-contained sentences about plans and rollouts, for notifications and explanations. */
 public final class RolloutDescriptions {
@@ -70,7 +73,26 @@ public final class RolloutDescriptions {
                     .collect(Collectors.joining(", "));
             return what + " was rolled back (by " + b.by() + "): " + back + "; " + out(r);
         }
-        return what + " succeeded";
+        return what + " succeeded" + (skips(r).isEmpty() ? "" : ", but without " + NameLists.text(skips(r)));
+    }
+
+    /** What operators have skipped. A restore that was not allowed to keep the data is reported with the replaced data. */
+    public static List<String> skips(RolloutState r) {
+        return Stream.concat(
+                        r.skipped().stream()
+                                .filter(s -> s.turn() || (s.phase() != Phase.BACKUP && s.phase() != Phase.RESTORE))
+                                .map(s -> (s.turn()
+                                                ? "the turn"
+                                                : "the " + s.phase().label() + " step") + " of " + s.node()),
+                        r.history().stream()
+                                .filter(step -> step.facts().containsKey(TurnGates.SKIPPED))
+                                .map(step -> "the "
+                                        + step.gate()
+                                                .map(GatePurpose::label)
+                                                .orElse(step.phase().label())
+                                        + " gate of " + step.node()))
+                .distinct()
+                .toList();
     }
 
     private static String out(RolloutState r) {

@@ -48,6 +48,7 @@ public final class OperatorWiring {
         PlanTrials trials = new PlanTrials(state, config, operations, c.admission());
         LiveRolloutViews rollouts = new LiveRolloutViews(
                 state,
+                config,
                 c.agents(),
                 c.recipeAdoption(),
                 c.revisions(),

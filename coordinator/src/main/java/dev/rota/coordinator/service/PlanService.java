@@ -141,7 +141,8 @@ public final class PlanService {
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
-        b.addAllRequirements(RequirementViews.of(admission.of(plan)));
+        RequirementViews.of(admission.of(plan))
+                .forEach(r -> b.addRequirements(dryRun ? RequirementViews.unstored(r, plan.shortId()) : r));
         ReviewViews.add(
                 plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         RehearsalViews.add(state.get().registry().rehearsals(), plan, b);

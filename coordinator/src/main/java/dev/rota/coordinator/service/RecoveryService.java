@@ -2,6 +2,8 @@ package dev.rota.coordinator.service;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.notification.Notification;
+import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
@@ -10,6 +12,7 @@ import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.remedy.RemedyText;
 import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.recovery.AdviceCache;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Cluster;
@@ -80,11 +83,38 @@ public final class RecoveryService {
 
     /** Surveys a cluster, and returns its ways out. */
     public CompletableFuture<Recovery> get(Identity caller, GetRecoveryRequest q) {
-        return gate.read(caller, () -> config.cluster(q.getCluster())).thenCompose(advice::fresh);
+        return gate.read(caller, () -> config.cluster(q.getCluster()))
+                .thenCompose(advice::fresh)
+                .thenApply(found -> {
+                    Recovery.Builder b = found.toBuilder();
+                    // Otherwise an abort would be accepted, and the step after it denied.
+                    Stream.concat(b.getRemediesBuilderList().stream(), b.getRollbacksBuilderList().stream())
+                            .filter(r -> r.getNeedsAdmin()
+                                    && !(caller instanceof Identity.Operator o
+                                            && o.role().includes(Role.ADMIN)))
+                            .forEach(r -> r.getPreconditionBuilder()
+                                    .setCode(RefusalCode.NOT_NOW.name())
+                                    .setSentence("sign in as an admin")
+                                    .setBlocks(true));
+                    return b.build();
+                });
+    }
+
+    /** The best remedy for the trouble that a notification reports, as a sentence; empty if there is none, or the trouble has passed. */
+    public CompletableFuture<String> remedy(Notification n) {
+        boolean held = n.kind() == NotificationKind.HELD;
+        boolean applies = n.clusters().size() == 1
+                && !n.rollout().isEmpty()
+                && (held || (n.kind() == NotificationKind.FINISHED && !n.code().equals("succeeded")));
+        return recent(applies ? n.clusters().first() : "", EXPLAINING)
+                .thenApply(found -> found.filter(r -> r.getActiveRollout().equals(held ? n.rollout() : ""))
+                        .flatMap(r -> best(r.getRemediesList()))
+                        .map(RemedyText::sentence)
+                        .orElse(""));
     }
 
     /** Recent advice; empty if the cluster is in no trouble, or the advice is not ready in that time. The future does not fail. */
-    public CompletableFuture<Optional<Recovery>> recent(String cluster, Duration patience) {
+    private CompletableFuture<Optional<Recovery>> recent(String cluster, Duration patience) {
         return within(known(cluster).filter(advice::troubled), MAX_AGE, patience);
     }
 

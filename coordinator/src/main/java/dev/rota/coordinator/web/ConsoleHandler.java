@@ -53,6 +53,7 @@ public final class ConsoleHandler extends Handler.Abstract {
         this.signIn = new SignInRoutes(services);
         ClusterPages clusters = new ClusterPages(services);
         PlanPages plans = new PlanPages(services);
+        RecoveryPages recovery = new RecoveryPages(services);
         NotePages notes = new NotePages(services);
         RolloutPages rollouts = new RolloutPages(services);
         RecordPages records = new RecordPages(services);
@@ -61,6 +62,8 @@ public final class ConsoleHandler extends Handler.Abstract {
         routes.put("GET /clusters/*", clusters::cluster);
         routes.put("POST /clusters/*/plan", plans::create);
         routes.put("POST /clusters/*/restart", plans::createRestart);
+        routes.put("GET /clusters/*/recover", recovery::show);
+        routes.put("POST /clusters/*/recover", recovery::perform);
         routes.put("GET /plans/*", plans::show);
         routes.put("GET /plans/*/apply", plans::confirmApply);
         routes.put("POST /plans/*/apply", plans::apply);

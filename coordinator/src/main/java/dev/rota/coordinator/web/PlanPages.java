@@ -1,6 +1,5 @@
 package dev.rota.coordinator.web;
 
-import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.request.Requests;
@@ -9,7 +8,7 @@ import dev.rota.coordinator.web.view.Excerpts;
 import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.PlanActions;
 import dev.rota.coordinator.web.view.PlanDecision;
-import dev.rota.coordinator.web.view.RollbackOffer;
+import dev.rota.coordinator.web.view.RemedyActions;
 import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
@@ -22,7 +21,6 @@ import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +50,7 @@ final class PlanPages {
         q.setRequestId(Visit.requestId())
                 .setCluster(visit.segment(1))
                 .setTo(visit.field("to"))
+                .setMode(visit.field("mode"))
                 .setAllowDowngrade(visit.field("allow-downgrade").equals("on"))
                 .setRollbackOf(visit.field("rollback-of"))
                 .setAcceptLoss(visit.field("accept-loss").equals("on"))
@@ -71,40 +70,14 @@ final class PlanPages {
             q.setGateStableMs((int) Math.min(time.toMillis(), Integer.MAX_VALUE));
         }
         try {
-            CreatePlanRequest asked = inMode(q, visit.field("mode"));
             return Reply.redirect(Links.plan(
-                    visit.change("CreatePlan", api.plans()::create, asked).getId()));
+                    visit.change("CreatePlan", api.plans()::create, q.build()).getId()));
         } catch (Refusal no) {
-            // A dry run ignores a busy cluster.
-            if (q.getRollbackOf().isEmpty()
-                    || no.kind() != Refusal.Kind.REFUSED
-                    || RefusalCode.CLUSTER_BUSY.matches(no.code())) {
-                throw no;
-            }
-            return visit.page("refusal", Map.of("refusal", no, "posted", true, "offers", offers(visit, q, no)))
+            List<Action> offers =
+                    List.of(RemedyActions.offer(q.getCluster(), no.remedy().orElseThrow(() -> no)));
+            return visit.page("refusal", Map.of("refusal", no, "posted", true, "offers", offers))
                     .withStatus(HttpStatus.CONFLICT_409);
         }
-    }
-
-    /** Only the nodes' current state tells which mode can roll back, so the planner is asked about each. */
-    private List<RollbackOffer> offers(Visit visit, CreatePlanRequest.Builder q, Refusal refused) {
-        List<RollbackOffer> offers = new ArrayList<>();
-        for (String mode : RollbackOffer.MODES) {
-            try {
-                if (!mode.equals(visit.field("mode")) || RefusalCode.DATA_LOST.matches(refused.code())) {
-                    Plan plan = visit.read(api.plans()::create, inMode(q.setDryRun(true), mode));
-                    offers.add(new RollbackOffer(mode, plan, visit.field("stable")));
-                }
-            } catch (Refusal alsoRefused) {
-                // The page shows the first refusal.
-            }
-        }
-        return offers;
-    }
-
-    private static CreatePlanRequest inMode(CreatePlanRequest.Builder q, String mode) {
-        boolean backups = mode.equals(RollbackOffer.FROM_BACKUPS);
-        return q.setFromBackups(backups).setMode(backups ? "" : mode).build();
     }
 
     Reply show(Visit visit) throws Refusal {

@@ -130,6 +130,7 @@ class MissedHazardTest {
 
         var views = new LiveRolloutViews(
                 coordinator.stateReader(),
+                coordinator.config(),
                 coordinator.agents(),
                 coordinator.recipeAdoption(),
                 coordinator.revisions(),
@@ -137,7 +138,6 @@ class MissedHazardTest {
                 coordinator.waits()::of,
                 (r, outlook) -> outlook,
                 coordinator.clock());
-        assertThat(views.rollout(soft).getGoingBack()).contains("loses the data written since");
         assertThat(views.rollout(soft).getGoingBack()).contains("loses the data written since");
         assertThatThrownBy(() -> run(saved, "succeeded")).hasMessageContainingAll("is stale", "25.03 changes the keys");
         assertThatThrownBy(() -> rollback(false)).hasMessageContaining("--accept-loss");

@@ -126,6 +126,10 @@ class PlanPageTest {
 
     private static Message.Builder fill(Message.Builder b) {
         for (FieldDescriptor f : b.getDescriptorForType().getFields()) {
+            if (f.getName().equals("remedy")) {
+                // The answers for a plan have none.
+                continue;
+            }
             Object value = f.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                     ? fill(b.newBuilderForField(f)).build()
                     : other(f.getDefaultValue() instanceof List<?> ? zero(f) : f.getDefaultValue());

@@ -5,6 +5,7 @@ import dev.rota.cli.client.Pacer;
 import dev.rota.cli.client.Subscription;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.console.Interrupts;
+import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
@@ -16,6 +17,7 @@ import dev.rota.cli.view.rollout.RolloutChangeTracker;
 import dev.rota.cli.view.rollout.RolloutView;
 import dev.rota.wire.operator.v1.Barred;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,22 @@ public final class RolloutWatch extends Watch<Rollout> {
         return asksForPerson
                 ? Optional.of(ExitCode.HELD)
                 : ExitCode.ofRollout(rollout.getState(), rollout.hasEndedAt());
+    }
+
+    /** A stream does not wait for the adviser, so its holds have unchecked answers. */
+    @Override
+    Rollout completed(OperatorClient client, Rollout last) {
+        if (!last.getState().equals("held")) {
+            return last;
+        }
+        try {
+            Rollout advised = client.call(
+                    OperatorGrpc.getGetRolloutMethod(),
+                    GetRolloutRequest.newBuilder().setRollout(last.getId()).build());
+            return advised.getRevision() == last.getRevision() && advised.hasHold() ? advised : last;
+        } catch (CommandFailure unreachable) {
+            return last;
+        }
     }
 
     /** Whether the calendar wait would never end without an operator. */

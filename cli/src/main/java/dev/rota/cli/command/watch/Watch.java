@@ -42,6 +42,11 @@ public abstract class Watch<T extends Message> {
     /** The exit code; empty while the watch must continue. */
     abstract Optional<ExitCode> end(T now);
 
+    /** The last state, with whatever the stream leaves out. */
+    T completed(OperatorClient client, T last) {
+        return last;
+    }
+
     /** The message after Ctrl-C: the work continues, and how to watch it again. */
     abstract String detachMessage(T last, Page page);
 
@@ -54,19 +59,19 @@ public abstract class Watch<T extends Message> {
         return interrupts.guard(() -> {
             try (ReconnectingFeed<T> feed = new ReconnectingFeed<>(() -> subscribe(client, start), pacer);
                     WatchOutput<T> output = output()) {
-                return follow(feed, output, start);
+                return follow(client, feed, output, start);
             }
         });
     }
 
-    private ExitCode follow(ReconnectingFeed<T> feed, WatchOutput<T> output, T start) {
+    private ExitCode follow(OperatorClient client, ReconnectingFeed<T> feed, WatchOutput<T> output, T start) {
         T last = start;
         try {
             output.seen(last);
             while (end(last).isEmpty()) {
                 ReconnectingFeed.Event<T> event = feed.next(REDRAW);
                 if (event instanceof ReconnectingFeed.Seen<T> seen) {
-                    last = seen.now();
+                    last = end(seen.now()).isPresent() ? completed(client, seen.now()) : seen.now();
                     output.seen(last);
                 } else {
                     told(event, output);

@@ -14,6 +14,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.cli.view.rollout.RecoveryView;
 import dev.rota.cli.view.script.RunView;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Status;
@@ -78,6 +79,9 @@ public final class StatusView {
                                 .line(page.paint(Tone.BAD, TextWidth.printable(cluster.getName() + ": " + code(alarm))))
                                 .paragraph(2, rest(alarm))));
         status.getClustersList().forEach(cluster -> attention(cluster, text));
+        status.getClustersList().stream()
+                .filter(Cluster::hasRemedy)
+                .forEach(cluster -> RecoveryView.next(cluster.getName(), cluster.getRemedy(), text));
         status.getReleasesList().forEach(releases -> SourcesView.add(releases, text.line("")));
         RunView.unfinished(status.getRunsList(), text);
         return CoordinatorsView.problems(text, status.getCoordinatorsList()).toString();

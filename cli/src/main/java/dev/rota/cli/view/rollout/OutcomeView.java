@@ -6,10 +6,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.plan.Abbreviations;
-import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollout;
-import java.util.List;
-import java.util.Set;
 
 /** Renders what is still to do after a rollout has succeeded: the remaining nodes, or the finalize phase. */
 public final class OutcomeView {
@@ -31,7 +28,20 @@ public final class OutcomeView {
                 .toString();
     }
 
-    /** Adds one unwrapped line that ends with the next command; nothing if the rollout is complete or has not succeeded. */
+    /** The state, which is never a plain "succeeded" after a skip. */
+    static String state(Rollout rollout) {
+        return rollout.getState() + (succeededWithSkips(rollout) ? " with skips" : "");
+    }
+
+    static Tone tone(Rollout rollout) {
+        return succeededWithSkips(rollout) ? Tone.WARN : Tone.of(rollout.getState());
+    }
+
+    private static boolean succeededWithSkips(Rollout rollout) {
+        return rollout.getState().equals("succeeded") && rollout.getSkippedCount() > 0;
+    }
+
+    /** Adds one unwrapped line that ends with any next command; nothing if the rollout is complete or has not succeeded. */
     static void add(Rollout rollout, Text text) {
         boolean partial = rollout.getRemainingCount() > 0;
         if (!rollout.getState().equals("succeeded") || (!partial && !finalizePending(rollout))) {
@@ -41,35 +51,11 @@ public final class OutcomeView {
                 ? "Succeeded without " + Abbreviations.names(rollout.getRemainingList(), false)
                         + (finalizePending(rollout) ? "; not finalized." : ".")
                 : "Succeeded, but not finalized.";
-        String next = partial ? completion(rollout) : "rota rollouts finalize " + IdFormat.shown(rollout.getId());
+        String next = partial ? rollout.getCompletion() : "rota rollouts finalize " + IdFormat.shown(rollout.getId());
         text.line("")
-                .line(text.page().paint(Tone.WARN, TextWidth.printable(outcome)) + " Next: "
-                        + text.page().paint(Tone.STRONG, TextWidth.printable(next)));
-    }
-
-    private static String completion(Rollout rollout) {
-        String cluster = rollout.getCluster();
-        if (!rollout.getRollbackOf().isEmpty()) {
-            return "rota nodes " + cluster;
-        }
-        return switch (rollout.getOperation()) {
-            case "upgrade" -> "rota upgrade " + cluster + " --to " + rollout.getTo();
-            case "self-upgrade" -> "rota self-upgrade --to " + rollout.getTo();
-            case "reload" -> "rota reload " + cluster + " --from " + IdFormat.shown(rollout.getId());
-            case "restart", "patch" -> "rota " + rollout.getOperation() + " " + cluster + " " + selection(rollout);
-            default -> "rota nodes " + cluster;
-        };
-    }
-
-    /** The shorter of the two ways to select the remaining nodes. */
-    private static String selection(Rollout rollout) {
-        Set<String> remaining = Set.copyOf(rollout.getRemainingList());
-        List<String> done = rollout.getNodesList().stream()
-                .map(NodeProgress::getNode)
-                .filter(node -> !remaining.contains(node))
-                .toList();
-        return done.isEmpty() || remaining.size() <= done.size()
-                ? "--nodes " + String.join(",", rollout.getRemainingList())
-                : "--exclude " + String.join(",", done);
+                .line(text.page().paint(Tone.WARN, TextWidth.printable(outcome))
+                        + (next.isEmpty()
+                                ? ""
+                                : " Next: " + text.page().paint(Tone.STRONG, TextWidth.printable(next))));
     }
 }

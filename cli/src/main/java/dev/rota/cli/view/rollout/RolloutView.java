@@ -141,6 +141,7 @@ public final class RolloutView {
                 .field("overhead", share(rollout.getOverheadMs()))
                 .field("steps", rollout.getStepsDone() + " of " + rollout.getStepsTotal())
                 .field("left out", SafeguardsView.leftOut(rollout.getScope(), false))
+                .field("skipped", String.join(", ", rollout.getSkippedList()))
                 .field("rollback", rollout.getGoingBack())
                 .field("finalize", rollout.getFinalization());
         addAmendments(rollout, text);
@@ -200,7 +201,7 @@ public final class RolloutView {
     }
 
     private static String state(Rollout rollout, Page page) {
-        return page.paint(Tone.of(rollout.getState()), TextWidth.orDash(rollout.getState()));
+        return page.paint(OutcomeView.tone(rollout), TextWidth.orDash(OutcomeView.state(rollout)));
     }
 
     private static String started(Rollout rollout) {

@@ -35,7 +35,7 @@ public final class RolloutsView {
                         Cell.of(rollout.getCluster()),
                         Cell.of(rollout.getFrom() + " -> " + rollout.getTo()),
                         Cell.of(rollout.getMode()),
-                        Cell.state(rollout.getState()),
+                        Cell.of(OutcomeView.state(rollout), OutcomeView.tone(rollout)),
                         Cell.of(rollout.getStepsDone() + "/" + rollout.getStepsTotal()),
                         Cell.of(rollout.hasStartedAt() ? TimeFormat.full(rollout.getStartedAt()) : ""),
                         Cell.of(took(rollout, page))));

@@ -90,19 +90,25 @@ final class FinalizeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "upgrade, rota upgrade chat --to 24.02",
-        "restart, rota restart chat --nodes n3",
-        "reload, rota reload chat --from chat-7"
-    })
-    void theLastLineOfAPartialRolloutNamesTheRemainingNodes(String operation, String next) {
+    @CsvSource({"rota upgrade chat --to 24.02, ' Next: rota upgrade chat --to 24.02'", "'', ''"})
+    void theLastLineOfAPartialRolloutNamesTheRemainingNodes(String completion, String next) {
         rota.operator.rollout(PENDING.toBuilder()
                 .clearFinalization()
-                .setOperation(operation)
+                .setCompletion(completion)
                 .addRemaining("n3")
                 .build());
 
-        assertThat(rota.line("rollouts show chat").lines()).last().isEqualTo("Succeeded without n3. Next: " + next);
+        assertThat(rota.line("rollouts show chat").lines()).last().isEqualTo("Succeeded without n3." + next);
+    }
+
+    @Test
+    void aSuccessAfterASkipIsMarked() {
+        Rollout skipped = PENDING.toBuilder().addSkipped("the smoke gate of n3").build();
+        rota.operator.rollout(skipped);
+        rota.operator.rollouts(skipped);
+
+        assertThat(rota.line("rollouts list").out()).contains("succeeded with skips");
+        assertThat(rota.line("rollouts watch chat").out()).contains("succeeded with skips", "the smoke gate of n3");
     }
 
     @Test

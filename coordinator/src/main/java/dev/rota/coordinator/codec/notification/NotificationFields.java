@@ -21,6 +21,7 @@ public final class NotificationFields {
         all.put("sentence", n.sentence());
         all.put("at", n.at().toString());
         all.put("command", n.command());
+        all.put("remedy", n.remedy());
         all.put("link", n.link());
         all.put("text", n.text());
         return Collections.unmodifiableMap(all);

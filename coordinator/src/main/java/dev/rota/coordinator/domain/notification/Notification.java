@@ -16,6 +16,7 @@ import java.util.TreeSet;
  * @param node may be empty
  * @param sentence at most {@value #MAX_SENTENCE} characters
  * @param command a suggested next command; may be empty
+ * @param remedy the best checked way out, with its command; set only for a delivery, and may be empty
  * @param link the console's page about it; set only for a delivery, and empty without a console
  */
 public record Notification(
@@ -28,10 +29,12 @@ public record Notification(
         String sentence,
         Instant at,
         String command,
+        String remedy,
         String link) {
     /** Longer sentences are truncated: chat systems accept about 2000 characters, and escaping adds some. */
     public static final int MAX_SENTENCE = 1000;
 
+    private static final int MAX_REMEDY = 600;
     private static final int MAX_WORD = 300;
     private static final String NO_TEXT = "[\\p{Cntrl}\\u0080-\\u009f\\u2028\\u2029]+";
 
@@ -42,9 +45,11 @@ public record Notification(
         node = line(node, MAX_WORD);
         sentence = line(sentence, MAX_SENTENCE);
         command = line(command, MAX_WORD);
+        // A command that is cut short may do something else.
+        remedy = remedy.length() > MAX_REMEDY ? "" : line(remedy, MAX_REMEDY);
     }
 
-    /** Without a link. */
+    /** Without a remedy and a link. */
     public Notification(
             NotificationId id,
             NotificationKind kind,
@@ -55,11 +60,15 @@ public record Notification(
             String sentence,
             Instant at,
             String command) {
-        this(id, kind, code, clusters, rollout, node, sentence, at, command, "");
+        this(id, kind, code, clusters, rollout, node, sentence, at, command, "", "");
     }
 
     public Notification withLink(String url) {
-        return new Notification(id, kind, code, clusters, rollout, node, sentence, at, command, url);
+        return new Notification(id, kind, code, clusters, rollout, node, sentence, at, command, remedy, url);
+    }
+
+    public Notification withRemedy(String text) {
+        return new Notification(id, kind, code, clusters, rollout, node, sentence, at, command, text, link);
     }
 
     /** Creates a notification that tests delivery. */
@@ -70,7 +79,7 @@ public record Notification(
                 id, NotificationKind.TEST, "", new TreeSet<>(), "", "", sentence, at, "rota notifications");
     }
 
-    /** Formats the notification as two to four lines of plain text. */
+    /** Formats the notification as two to five lines of plain text. */
     public String text() {
         List<String> about = new ArrayList<>();
         if (!rollout.isEmpty()) {
@@ -82,6 +91,7 @@ public record Notification(
         about.add(Instant.ofEpochSecond(at.getEpochSecond()).toString());
         return "[" + kind.label() + "] " + sentence + "\n" + String.join(", ", about)
                 + (command.isEmpty() ? "" : "\nnext: " + command)
+                + (remedy.isEmpty() ? "" : "\nremedy: " + remedy)
                 + (link.isEmpty() ? "" : "\n" + link);
     }
 

@@ -8,7 +8,6 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
-import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.data.RecordedBackup;
@@ -75,12 +74,6 @@ public final class BackupRollbackPlanner {
     /** The plan, or a refusal that says what is missing. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
         return new BackupRollbackPlanner(in, request, past, loss).plan();
-    }
-
-    /** Whether a backup of the earlier release is recorded, and the recipe can restore it. A plan also depends on the nodes. */
-    public static boolean applies(Recipe recipe, ClusterData data, Plan undone) {
-        return recipe.rollback().containsKey(Phase.RESTORE)
-                && data.backups().stream().anyMatch(b -> b.release().equals(undone.from()));
     }
 
     /** Whether this planner made the plan. Stored plans tell that only by their reason. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class TurnGates {
     /** The fact of a failed gate that names who skipped it. */
-    static final String SKIPPED = "skipped";
+    public static final String SKIPPED = "skipped";
 
     /** The gate's position in its lane: after every step. */
     private static final int LAST = Integer.MAX_VALUE;

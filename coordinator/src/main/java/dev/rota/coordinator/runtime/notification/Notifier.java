@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,9 @@ public final class Notifier implements AutoCloseable {
 
     private volatile Predicate<Plan> needsApproval = plan -> false;
 
+    private volatile Function<Notification, CompletableFuture<String>> adviser =
+            notice -> CompletableFuture.completedFuture("");
+
     private final Clock clock;
     private boolean leads;
 
@@ -44,6 +48,11 @@ public final class Notifier implements AutoCloseable {
     /** Sets which new plans are announced as needing an approval. */
     public void announceApprovals(Predicate<Plan> required) {
         needsApproval = required;
+    }
+
+    /** Sets what finds a notification's remedy before each attempt to deliver it. It must answer within seconds. */
+    public void adviseWith(Function<Notification, CompletableFuture<String>> remedies) {
+        adviser = remedies;
     }
 
     /** Starts delivering to these targets. Call it before the coordinator starts. */
@@ -58,7 +67,13 @@ public final class Notifier implements AutoCloseable {
             NotificationTransport messenger,
             NotificationStore store,
             ScheduledExecutorService loop) {
-        senders = Optional.of(new NotificationSenders(targets, messenger, store, clock, loop));
+        NotificationTransport advising = (target, notice, answer) -> {
+            var unused = CompletableFuture.completedFuture(notice)
+                    .thenCompose(adviser)
+                    .exceptionally(unavailable -> "")
+                    .thenAccept(remedy -> messenger.send(target, notice.withRemedy(remedy), answer));
+        };
+        senders = Optional.of(new NotificationSenders(targets, advising, store, clock, loop));
     }
 
     /** Replaces the targets of a running coordinator. The transport and the store are used only if there have been no targets before. */

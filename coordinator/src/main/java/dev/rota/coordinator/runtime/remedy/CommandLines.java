@@ -64,6 +64,11 @@ public final class CommandLines {
         return line.toString();
     }
 
+    /** The command that makes an upgrade's plan and offers to apply it. With {@code --image} it would also add a release. */
+    static String upgrade(CreatePlanRequest q) {
+        return q.getImage().isEmpty() ? plan(q).replaceFirst("^rota plan", "rota upgrade") : plan(q);
+    }
+
     private static CommandLines operation(CreatePlanRequest q) {
         if (q.hasSelfUpgrade()) {
             return new CommandLines("self-upgrade")

@@ -5,14 +5,17 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.plan.data.DataQuestions;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.RemedyStep;
 import dev.rota.wire.operator.v1.RepairRequest;
 import dev.rota.wire.operator.v1.RolloutControl;
+import java.util.List;
 
 /** Builds the steps of remedies, each with its command line. */
 public final class Steps {
@@ -89,6 +92,40 @@ public final class Steps {
         return plan.operation() instanceof Operation.Finalize
                 ? finalizeUpgrade(plan.cluster())
                 : plan(OriginalRequest.of(plan, defaults).build());
+    }
+
+    /** The command for the nodes that a successful rollout has left out. A restart of named nodes leaves no work. */
+    public static String completion(RolloutState r, List<String> remaining, PlanDefaults defaults) {
+        Plan plan = r.plan();
+        boolean skipped = remaining.stream().anyMatch(r::leftOut);
+        if (plan.rollbackOf().isPresent()) {
+            return skipped ? "rota recover " + plan.cluster() : "";
+        }
+        CreatePlanRequest.Builder q = OriginalRequest.of(plan, defaults);
+        boolean named = q.getNodesCount() > 0;
+        q.clearNodes().clearExclude().clearCanaries().clearCanaryCount().clearPauseAfterCanary();
+        List<String> done = plan.members().stream()
+                .map(Plan.Member::node)
+                .filter(node -> !remaining.contains(node))
+                .toList();
+        return switch (plan.operation().kind()) {
+            case UPGRADE -> CommandLines.upgrade(q.build());
+            case SELF_UPGRADE -> CommandLines.plan(q.build());
+            case RELOAD ->
+                CommandLines.plan(q.setReload(ModuleChoice.newBuilder().setRollout(r.id()))
+                        .build());
+            case RESTART, PATCH -> {
+                if (named && q.getRestart()) {
+                    q.addAllNodes(remaining.stream().filter(r::leftOut).toList());
+                    yield skipped ? CommandLines.plan(q.build()) : "";
+                }
+                yield CommandLines.plan((done.isEmpty() || remaining.size() <= done.size()
+                                ? q.addAllNodes(remaining)
+                                : q.addAllExclude(done))
+                        .build());
+            }
+            case ROLLBACK, RESTORE, REPAIR, FINALIZE -> "";
+        };
     }
 
     private static RemedyStep.Builder step(String command) {

@@ -4,15 +4,15 @@ import com.google.common.collect.Lists;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.history.RemainingTime;
 import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.SourceText;
 import dev.rota.coordinator.plan.PlanBasis;
-import dev.rota.coordinator.plan.rollback.BackupRollbackPlanner;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -61,11 +61,12 @@ public final class ConsoleQueries {
             Optional<Duration> took) {
         /** The state of a plan that needs an approval and has none. */
         public static final String UNAPPROVED = "needs approval";
+
+        public static final String WITH_SKIPS = "succeeded with skips";
     }
 
     /** What a rollout's page needs beside the rollout. Only the newest plans are kept apart from their rollouts. */
-    public record RolloutContext(
-            dev.rota.wire.operator.v1.Plan plan, boolean planKept, Optional<Duration> timeLeft, boolean restorable) {}
+    public record RolloutContext(dev.rota.wire.operator.v1.Plan plan, boolean planKept, Optional<Duration> timeLeft) {}
 
     /** Completes if a majority confirms that this coordinator leads. */
     public CompletableFuture<Boolean> confirmLeadership(Identity caller) {
@@ -80,7 +81,10 @@ public final class ConsoleQueries {
                         .map(r -> summary(
                                 r.id(),
                                 r.plan(),
-                                r.status().label(),
+                                r.status() instanceof RolloutStatus.Succeeded
+                                                && !RolloutDescriptions.skips(r).isEmpty()
+                                        ? Summary.WITH_SKIPS
+                                        : r.status().label(),
                                 r.startedBy(),
                                 r.startedAt(),
                                 Optional.of(Duration.between(
@@ -135,15 +139,7 @@ public final class ConsoleQueries {
             return new RolloutContext(
                     PlanViews.plan(r.plan(), false),
                     state.get().plans().containsKey(r.plan().id()),
-                    RemainingTime.of(r, clock.now()),
-                    r.status().ended()
-                            && config.recipes()
-                                    .find(r.plan().product())
-                                    .filter(recipe -> BackupRollbackPlanner.applies(
-                                            recipe,
-                                            DataRecords.of(state.get(), r.plan().cluster()),
-                                            r.plan()))
-                                    .isPresent());
+                    RemainingTime.of(r, clock.now()));
         });
     }
 

@@ -186,6 +186,9 @@ public record Adviser(
             b.setDoubt("this has failed " + c.failures + " times");
         }
         b.setPartial(b.getPartial() || b.getStepsList().stream().anyMatch(RemedyStep::hasPrepare));
+        if (b.getPartial() && b.getDowntime().equals("none") && !s.nodes().allMatch(s::inService)) {
+            b.clearDowntime();
+        }
         return b.setCommand(CommandLines.remedy(s.name(), b.build(), rollbacks.indexOf(c) == 0))
                 .build();
     }

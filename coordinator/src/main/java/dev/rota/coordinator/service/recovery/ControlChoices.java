@@ -140,6 +140,9 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                 c.assuming(DiagnosticCode.MANUAL_STEP.name(), "make sure that the migration is complete")
                         .remedy
                         .setEffect("continue after " + migration(r) + "; Rota does not check it");
+            case CONFIRM ->
+                c.assuming(
+                        DiagnosticCode.MANUAL_STEP.name(), "do the manual steps that 'rota why " + r.id() + "' shows");
             case WAIVE_EVIDENCE -> c.partial(true).lastResort = true;
             case SKIP ->
                 c.partial(s.nodes().anyMatch(after::leftOut)).lastResort |= WindowCloseRules.stuck(r).values().stream()

@@ -17,8 +17,10 @@ import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
+import dev.rota.coordinator.runtime.remedy.Steps;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.LongWait;
 import dev.rota.wire.operator.v1.Rollout;
@@ -31,6 +33,7 @@ import java.util.function.Function;
 /** Describes a rollout together with what lies outside it: the agents' recipes and the cluster's later rollouts. Thread-safe. */
 public final class LiveRolloutViews {
     private final StateReader state;
+    private final ClusterConfig config;
     private final AgentRegistry agents;
     private final RecipeAdoption recipes;
     private final ClusterRecipes revisions;
@@ -41,6 +44,7 @@ public final class LiveRolloutViews {
 
     public LiveRolloutViews(
             StateReader state,
+            ClusterConfig config,
             AgentRegistry agents,
             RecipeAdoption recipes,
             ClusterRecipes revisions,
@@ -52,6 +56,7 @@ public final class LiveRolloutViews {
         this.causes = causes;
         this.journal = journal;
         this.state = state;
+        this.config = config;
         this.agents = agents;
         this.recipes = recipes;
         this.revisions = revisions;
@@ -75,6 +80,10 @@ public final class LiveRolloutViews {
                         finalization == Finalization.NONE
                                 ? ""
                                 : finalization.name().toLowerCase(Locale.ROOT));
+        if (s.status() instanceof RolloutStatus.Succeeded && b.getRemainingCount() > 0) {
+            b.setCompletion(Steps.completion(
+                    s, b.getRemainingList(), config.defaults(s.plan().cluster())));
+        }
         if (b.hasHold() && (!recipes.status(s).available() || s.rollbackBan().isPresent())) {
             WaitExplanation why = why(s);
             b.getHoldBuilder()

@@ -22,6 +22,17 @@ public final class RequirementViews {
                 .toList();
     }
 
+    /** Without the commands that name the plan, which a dry run does not keep. */
+    public static Requirement unstored(Requirement r, String plan) {
+        return r.toBuilder()
+                .setSentence(r.getSentence().replaceFirst("[:;] [^:;]*'rota [^']*" + plan + ".*", ""))
+                .clearAnswers()
+                .addAllAnswers(r.getAnswersList().stream()
+                        .filter(answer -> !answer.getCommand().contains(plan))
+                        .toList())
+                .build();
+    }
+
     private static String label(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -72,6 +73,7 @@ public final class RolloutViews {
                 .setRestores(PlanViews.restores(p))
                 .setScope(PlanViews.scope(p))
                 .addAllRemaining(PlanViews.remaining(p, s::leftOut))
+                .addAllSkipped(RolloutDescriptions.skips(s))
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));
         p.path().forEach(v -> b.addPath(v.text()));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web.view;
 
+import dev.rota.coordinator.runtime.remedy.RemedyText;
 import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Diagnosis;
@@ -90,6 +91,14 @@ public record Attention(String tone, String title, String text, String href, Str
                             : "",
                     Links.cluster(name),
                     "rota nodes " + name));
+        }
+        if (c.hasRemedy()) {
+            all.add(new Attention(
+                    "warn",
+                    "Recover " + name,
+                    Formats.sentence(RemedyText.effect(c.getRemedy())),
+                    Links.recovery(name, ""),
+                    c.getRemedy().getCommand()));
         }
         String pending = c.getFinalizePending();
         if (!pending.isEmpty()) {

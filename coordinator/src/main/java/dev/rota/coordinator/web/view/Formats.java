@@ -106,6 +106,7 @@ public final class Formats {
                     "interrupted",
                     "unknown",
                     "stopped",
+                    ConsoleQueries.Summary.WITH_SKIPS,
                     ConsoleQueries.Summary.UNAPPROVED -> "warn";
             case "waiting", "not reached", "left out", "planned", "applied" -> "idle";
             default -> "busy";

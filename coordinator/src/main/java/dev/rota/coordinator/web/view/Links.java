@@ -14,6 +14,11 @@ public final class Links {
         return "/clusters/" + encode(name);
     }
 
+    /** The cluster's remedies, or the confirmation of the one with that name. */
+    public static String recovery(String cluster, String remedy) {
+        return with(cluster(cluster) + "/recover", "choose", remedy);
+    }
+
     public static String plan(String id) {
         return "/plans/" + encode(id);
     }

@@ -80,11 +80,15 @@ public enum RolloutAction {
         }
         return Arrays.stream(values())
                 .filter(a -> a.answerName().equals(answer.getName()))
+                .filter(a -> !answer.hasRemedy() || answer.getCommand().startsWith("rota rollouts "))
                 .filter(a -> admin || !a.needsAdmin(rollout))
                 .findFirst()
                 .map(a -> new Action(
                         a.label, answer.getEffect(), answer.getCommand(), a.href(rollout), a.kind, holdId(rollout)))
-                .orElseGet(() -> Action.commandOnly(answer));
+                .orElseGet(() ->
+                        answer.hasRemedy() && (admin || !answer.getRemedy().getNeedsAdmin())
+                                ? RemedyActions.offer(rollout.getCluster(), answer.getRemedy())
+                                : Action.commandOnly(answer));
     }
 
     /** Differs from one hold to the next; empty without a hold. */

@@ -40,6 +40,7 @@ class NotificationTemplateTest {
                   "sentence": "start of n2 failed: \\"<!here> *x* @all #1\\" line 2",
                   "at": "2027-03-28T01:02:03.456Z",
                   "command": "rota why chat-7",
+                  "remedy": "",
                   "link": "",
                   "text": "[held] start of n2 failed: \\"<!here> *x* @all #1\\" line 2\\nrollout chat-7, node n2, 2027-03-28T01:02:03Z\\nnext: rota why chat-7"
                 }

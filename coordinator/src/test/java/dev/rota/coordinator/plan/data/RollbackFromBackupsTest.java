@@ -9,13 +9,10 @@ import static dev.rota.coordinator.plan.data.RecordedCluster.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.plan.rollback.BackupRollbackPlanner;
 import org.junit.jupiter.api.Test;
 
 /** {@code --from-backups} in the states that an ordinary rollback cannot handle. */
@@ -27,21 +24,6 @@ class RollbackFromBackupsTest {
     private static void assertRestored(RecordedCluster c) {
         assertThat(c.data().installed().values()).containsOnly(Version.parse(OLD));
         assertThat(c.data().nodes().values()).containsOnly(DataState.of(Version.parse(OLD)));
-    }
-
-    @Test
-    void itAppliesOnlyWithABackupThatTheRecipeCanRestore() {
-        RecordedCluster c = desk();
-        ClusterData before = c.data();
-        Plan upgrade = c.run(c.soft(NEW));
-        Recipe recipe = c.inputs().recipe();
-        Recipe withoutRestore =
-                new RecordedCluster("desk", t -> t, "n1").inputs().recipe();
-
-        assertThat(BackupRollbackPlanner.applies(recipe, c.data(), upgrade)).isTrue();
-        assertThat(BackupRollbackPlanner.applies(recipe, before, upgrade)).isFalse();
-        assertThat(BackupRollbackPlanner.applies(withoutRestore, c.data(), upgrade))
-                .isFalse();
     }
 
     @Test

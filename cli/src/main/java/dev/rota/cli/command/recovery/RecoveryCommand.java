@@ -1,0 +1,112 @@
+package dev.rota.cli.command.recovery;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.contract.RefusalCode;
+import dev.rota.wire.operator.v1.Recovery;
+import dev.rota.wire.operator.v1.Remedy;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options and checks that {@code rota rollback} and {@code rota recover} share. */
+abstract class RecoveryCommand extends RemoteCommand {
+    @Parameters(paramLabel = "CLUSTER", description = "The cluster.")
+    String cluster = "";
+
+    @Option(
+            names = "--yes",
+            description = "Do not ask. Required if standard input is not a terminal, and with --output json.")
+    boolean yes;
+
+    @Option(
+            names = "--accept-loss",
+            description = "Allow a restore, which takes the data written since the backups out of service.")
+    boolean acceptLoss;
+
+    /** Runs the dialogue. Ctrl-C interrupts it. */
+    abstract ExitCode converse(OperatorClient client) throws InterruptedException;
+
+    @Override
+    protected final ExitCode run(OperatorClient client) {
+        return context().session().interrupts().guard(() -> {
+            try {
+                return converse(client);
+            } catch (InterruptedException e) {
+                context().console().note("rota: interrupted; run the command again to continue");
+                return ExitCode.INTERRUPTED;
+            }
+        });
+    }
+
+    final boolean canAsk() {
+        return !context().json() && context().session().input().interactive();
+    }
+
+    /** With {@code --output json}, the advice is one line among those of the rollouts. */
+    final void show(Recovery advice, Function<Page, String> view) {
+        if (context().json()) {
+            context().console().line(advice);
+        } else {
+            context().console().print(view.apply(context().console().page()));
+        }
+    }
+
+    /** Refuses a remedy that is seen to be blocked, or whose loss was not accepted. */
+    final void requirePermitted(Remedy remedy) {
+        if (remedy.getPrecondition().getBlocks()) {
+            throw CommandFailure.refused(
+                    remedy.getPrecondition().getCode(),
+                    "first " + remedy.getPrecondition().getSentence());
+        }
+        if (!remedy.getLoses().isEmpty() && !acceptLoss) {
+            throw CommandFailure.refused(RefusalCode.DATA_LOST.name(), "this loses " + remedy.getLoses())
+                    .hint("to accept that, run: " + remedy.getCommand());
+        }
+    }
+
+    /** Asks, unless {@code --yes} was given. */
+    final void confirm(String question) throws InterruptedException {
+        if (yes) {
+            return;
+        }
+        if (!canAsk()) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    context().json()
+                            ? "--output json needs --yes"
+                            : "cannot ask for confirmation: standard input is not a terminal",
+                    "add --yes to continue without asking");
+        }
+        if (!context().console().confirm(question, context().session().input())) {
+            throw CommandFailure.of(ExitCode.REFUSED, "not confirmed");
+        }
+    }
+
+    /** A question can stay open for hours, and its answer must not apply to another situation. */
+    final void requireCurrent(OperatorClient client, Remedy remedy) {
+        if (named(client.recovery(cluster), remedy.getName())
+                .filter(now -> terms(now).equals(terms(remedy)))
+                .isEmpty()) {
+            throw CommandFailure.refused(
+                            RefusalCode.NOT_NOW.name(),
+                            cluster + " has changed since this was shown, so it was not done")
+                    .hint("run the command again");
+        }
+    }
+
+    private static Remedy terms(Remedy remedy) {
+        return remedy.toBuilder().clearWarnings().clearCommand().build();
+    }
+
+    static Optional<Remedy> named(Recovery advice, String name) {
+        return Stream.concat(advice.getRemediesList().stream(), advice.getRollbacksList().stream())
+                .filter(remedy -> remedy.getName().equals(name))
+                .findFirst();
+    }
+}

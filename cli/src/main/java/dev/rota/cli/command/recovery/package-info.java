@@ -1,0 +1,5 @@
+/** Commands that take the coordinator's checked remedies. */
+@NullMarked
+package dev.rota.cli.command.recovery;
+
+import org.jspecify.annotations.NullMarked;
