@@ -127,7 +127,6 @@ class PlanPageTest {
     private static Message.Builder fill(Message.Builder b) {
         for (FieldDescriptor f : b.getDescriptorForType().getFields()) {
             if (f.getName().equals("remedy")) {
-                // The answers for a plan have none.
                 continue;
             }
             Object value = f.getJavaType() == FieldDescriptor.JavaType.MESSAGE
@@ -163,7 +162,8 @@ class PlanPageTest {
     private static void variants(Message m, String prefix, BiConsumer<String, Message> to) {
         for (FieldDescriptor f : m.getDescriptorForType().getFields()) {
             String path = prefix + f.getName();
-            if (f.isRepeated() && m.getRepeatedFieldCount(f) == 0) {
+            // The answers for a plan have no remedy.
+            if (f.getName().equals("remedy") || (f.isRepeated() && m.getRepeatedFieldCount(f) == 0)) {
                 continue;
             }
             Object value = f.isRepeated() ? m.getRepeatedField(f, 0) : m.getField(f);

@@ -53,7 +53,6 @@ public final class RecoverCommand extends RecoveryCommand {
             if (chosen.isEmpty()) {
                 break;
             }
-            requirePermitted(chosen.get());
             if (take(client, chosen.get()) == ExitCode.INTERRUPTED) {
                 return ExitCode.INTERRUPTED;
             }
@@ -108,10 +107,7 @@ public final class RecoverCommand extends RecoveryCommand {
         if (remedy.getNeedsReason() && why.isBlank()) {
             throw CommandFailure.of(ExitCode.USAGE, "this choice needs a reason", "give it with --reason TEXT");
         }
-        if (!yes) {
-            requireCurrent(client, remedy);
-        }
-        return new RemedyRunner(context(), client, why).run(remedy);
+        return new RemedyRunner(context(), client, why).run(yes ? remedy : current(client, remedy));
     }
 
     private static ExitCode exitCode(Recovery advice) {

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.recovery;
 
+import java.util.List;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -66,7 +67,7 @@ abstract class RecoveryCommand extends RemoteCommand {
         }
         if (!remedy.getLoses().isEmpty() && !acceptLoss) {
             throw CommandFailure.refused(RefusalCode.DATA_LOST.name(), "this loses " + remedy.getLoses())
-                    .hint("to accept that, run: " + remedy.getCommand());
+                    .hint("to accept that, add --accept-loss");
         }
     }
 
@@ -88,20 +89,23 @@ abstract class RecoveryCommand extends RemoteCommand {
         }
     }
 
-    /** A question can stay open for hours, and its answer must not apply to another situation. */
-    final void requireCurrent(OperatorClient client, Remedy remedy) {
-        if (named(client.recovery(cluster), remedy.getName())
-                .filter(now -> terms(now).equals(terms(remedy)))
-                .isEmpty()) {
-            throw CommandFailure.refused(
-                            RefusalCode.NOT_NOW.name(),
-                            cluster + " has changed since this was shown, so it was not done")
-                    .hint("run the command again");
-        }
+    /** The remedy as it is now. A question can stay open for hours: its precondition may be met meanwhile, or its cost may change. */
+    final Remedy current(OperatorClient client, Remedy shown) {
+        Remedy now = named(client.recovery(cluster), shown.getName())
+                .filter(r -> terms(r).equals(terms(shown)))
+                .filter(r -> !r.hasPrecondition()
+                        || shown.getPrecondition().getBlocks()
+                        || r.getPrecondition().equals(shown.getPrecondition()))
+                .orElseThrow(() -> CommandFailure.refused(
+                                RefusalCode.NOT_NOW.name(),
+                                cluster + " has changed since this was shown, so it was not done")
+                        .hint("run the command again"));
+        requirePermitted(now);
+        return now;
     }
 
-    private static Remedy terms(Remedy remedy) {
-        return remedy.toBuilder().clearWarnings().clearCommand().build();
+    private static List<Object> terms(Remedy r) {
+        return List.of(r.getStepsList(), r.getLoses(), r.getDowntime().equals("full-stop"), r.getDoubt());
     }
 
     static Optional<Remedy> named(Recovery advice, String name) {

@@ -78,10 +78,7 @@ public final class RollbackCommand extends RecoveryCommand {
                         "see: rota recover " + cluster);
             }
             confirm("Roll back to " + advice.getPreviousRelease() + "?");
-            if (!yes) {
-                requireCurrent(client, best);
-            }
-            result = runner.run(best);
+            result = runner.run(yes ? best : current(client, best));
             if (result != ExitCode.DONE && result != ExitCode.HELD) {
                 return result;
             }

@@ -165,6 +165,22 @@ class RecoveryCommandsTest {
     }
 
     @Test
+    void aPreconditionCanBeMetWhileTheQuestionIsOpen() {
+        Remedy.Builder blocked = RETRY.toBuilder();
+        blocked.getPreconditionBuilder().setBlocks(true);
+        rota.operator.rollout(in("succeeded"));
+
+        rota.operator.recoveries(trouble(blocked.build()));
+        typing("1");
+        assertThat(rota.line("recover chat").exitCode()).isEqualTo(3);
+        rota.operator.recoveries(trouble(blocked.build()), trouble(RETRY), DONE);
+        typing("1");
+        assertThat(rota.line("recover chat").exitCode()).isZero();
+
+        assertThat(changes()).containsExactly("RETRY");
+    }
+
+    @Test
     void theChosenRemedyIsCarriedOutWithItsReason() {
         RemedyStep.Builder accept = control("ACCEPT_MIGRATION");
         accept.getControlBuilder().setReason("TEXT");
