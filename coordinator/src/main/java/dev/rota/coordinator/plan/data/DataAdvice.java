@@ -63,7 +63,22 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 .map(other -> new Refused(
                         RefusalCode.MIXED_VERSIONS,
                         node + " has " + release + ", which must not run beside " + other + "; "
-                                + reinstall(node, other)));
+                                + alignment(node, other)));
+    }
+
+    /** How a node gets the release of the others. Installing it helps only if the node's data fits. */
+    private String alignment(String node, Version other) {
+        if (new DataFit(recipe).misfit(data, node, other).isEmpty()) {
+            return reinstall(node, other);
+        }
+        return BatchLayout.joins(recipe) && !new DataFit(recipe).sharesData()
+                ? replacement(node, "nodes with " + other)
+                : "bring the nodes to one release with the product's own procedure";
+    }
+
+    private static String replacement(String node, String donors) {
+        return "if the " + donors + " serve all the data, set " + node + " up like them and run 'rota nodes replace "
+                + node + "'";
     }
 
     private static String reinstall(String node, Version release) {
@@ -92,8 +107,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 .map(other -> new Refused(
                         RefusalCode.MIXED_VERSIONS,
                         node + " has " + release + " and missed the full stop, so it must not run beside " + other
-                                + "; if the nodes with " + other + " serve all the data, set " + node
-                                + " up like them and run 'rota nodes replace " + node + "'"));
+                                + "; " + replacement(node, "nodes with " + other)));
     }
 
     /** {@code installed} means that the node already has the release. */
@@ -110,8 +124,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         boolean runsUnmigrated = running && misfit.problem() == DataFit.Problem.NOT_MIGRATED;
 
         if (BatchLayout.joins(recipe) && hasFitPeer(node) && !runsUnmigrated && !new DataFit(recipe).sharesData()) {
-            ways.add("if the other nodes serve all the data, set " + node + " up like them and run 'rota nodes replace "
-                    + node + "'");
+            ways.add(replacement(node, "other nodes"));
         }
         if (installed && state.unfinished().isEmpty()) {
             ways.add(reinstall(node, state.version()));
