@@ -153,9 +153,27 @@ class DatabasesIT {
             String socket = server.sql("mysql", "select @@socket").strip();
             ejabberd("mysql", upgrade, "cloud", "unix:" + socket, "0", MariaDb.USER, MariaDb.PASSWORD);
             assertThat(server.dump(both)).as("ejabberd").isEqualTo(before);
+            aViewOfAnotherAccountIsRestored(server);
         } finally {
             server.stop();
         }
+    }
+
+    private void aViewOfAnotherAccountIsRestored(MariaDb server) throws IOException, InterruptedException {
+        server.sql("mysql", "create database own; create user app@'127.0.0.1' identified by 'p'");
+        server.sql("own", "grant all on own.* to app@'127.0.0.1'; create table t (a text)");
+        server.sql("own", "insert into t values ('DEFINER=`a`@`b`'); create view report as select a from t");
+        server.sql("own", "create trigger keep before insert on t for each row set new.a = new.a");
+        Path options = directory.resolve("app.cnf");
+        Files.writeString(options, Files.readString(server.options()) + "user=app\npassword=p\n");
+        dumpsByFirstRelease = false;
+
+        backUpAndRestore(
+                Map.of("database_name", "own", "database_password", options.toString()),
+                () -> server.sql("own", "delete from t"));
+
+        assertThat(server.sql("own", "select a from report").strip()).isEqualTo("DEFINER=`a`@`b`");
+        assertThat(server.sql("own", "show triggers")).contains("keep");
     }
 
     @Test

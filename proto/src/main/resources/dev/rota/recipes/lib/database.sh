@@ -195,8 +195,25 @@ mysql_export() {
     --ignore-table="$database.rota_restore" "$@" -- "$database"
 }
 
-# Not atomic, but it can be repeated.
+# Not atomic, but it can be repeated. Only a privileged account may create a view or trigger for another, such as root.
 mysql_restore() {
+  mysql_load "$@" cat && return
+  case $problem in
+    *'ERROR 1227 '*)
+      if mysql_load "$@" mysql_without_definers; then
+        echo "warning: the views and triggers of other accounts in $(database_label) now belong to the product's account"
+        return
+      fi
+      ;;
+  esac
+  fail "the restore of $(database_label) is incomplete; remove the cause and retry: $(printf '%s\n' "$problem" | grep -a '^ERROR' || printf %s "$problem")"
+}
+
+# shellcheck disable=SC2016 # the backticks are MySQL's quotes
+mysql_without_definers() { LC_ALL=C sed -E '\#^(/\*!|CREATE )#s/DEFINER=`[^`]*`(@`[^`]*`)?//' "$1"; }
+
+# mysql_load FILE BEFORE AFTER READER: sets problem if it fails.
+mysql_load() {
   selected='' drops=''
   # A dump made with --add-drop-database needs no database, which an interrupted restore may have dropped.
   if ! head -n 50 "$1" | grep -aq '^CREATE DATABASE '; then
@@ -207,9 +224,9 @@ mysql_restore() {
   fi
   problem=$(
     exec 2>&1
-    { printf '%s\n' "$2" 'SET foreign_key_checks = 0;' "$drops" && cat "$1" && printf '%s\n' "$3" "SELECT 'restored';"; } |
+    { printf '%s\n' "$2" 'SET foreign_key_checks = 0;' "$drops" && "$4" "$1" && printf '%s\n' "$3" "SELECT 'restored';"; } |
       mysql_server_sql ${selected:+"$selected"} | grep -x restored >/dev/null
-  ) || fail "the restore of $(database_label) is incomplete; remove the cause and retry: $(printf '%s\n' "$problem" | grep -a '^ERROR' || printf %s "$problem")"
+  )
 }
 
 # SQLite
