@@ -73,6 +73,7 @@ final class RoleTableTest {
             Operator/FinalizeRollout         - x x - - -  audited
             Operator/GetCalendar             x x x - - -
             Operator/GetPlan                 x x x - - -
+            Operator/GetRecovery             x x x - - -
             Operator/GetRelease              x x x - - -
             Operator/GetRollout              x x x - - -
             Operator/GetRun                  x x x - - -

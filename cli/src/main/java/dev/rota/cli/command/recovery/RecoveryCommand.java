@@ -1,6 +1,5 @@
 package dev.rota.cli.command.recovery;
 
-import java.util.List;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -9,6 +8,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -105,7 +105,8 @@ abstract class RecoveryCommand extends RemoteCommand {
     }
 
     private static List<Object> terms(Remedy r) {
-        return List.of(r.getStepsList(), r.getLoses(), r.getDowntime().equals("full-stop"), r.getDoubt());
+        return List.of(
+                r.getStepsList(), r.getEffect(), r.getLoses(), r.getDowntime().equals("full-stop"), r.getDoubt());
     }
 
     static Optional<Remedy> named(Recovery advice, String name) {

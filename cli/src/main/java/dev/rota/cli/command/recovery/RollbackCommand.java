@@ -38,7 +38,7 @@ public final class RollbackCommand extends RecoveryCommand {
 
     @Override
     ExitCode converse(OperatorClient client) throws InterruptedException {
-        Recovery advice = client.recovery(cluster);
+        Recovery advice = acceptLoss ? client.recovery(cluster) : retryFirst(client.recovery(cluster));
         if (dryRun) {
             context().show(advice, RecoveryView::rollback);
             if (!advice.getRolledBack()) {
@@ -85,6 +85,21 @@ public final class RollbackCommand extends RecoveryCommand {
         }
         show(advice);
         return advice.getService().equals("down") ? ExitCode.HELD : ExitCode.DONE;
+    }
+
+    /** A held rollback may have failed for a cause that the operator has since fixed. Retrying it loses nothing, unlike a restore. */
+    private static Recovery retryFirst(Recovery advice) {
+        return advice.getRollbacksList().stream()
+                .filter(r -> r.getName().equals("retry")
+                        && r.getLoses().isEmpty()
+                        && !r.getPrecondition().getBlocks()
+                        && !advice.getRollbacks(0).getLoses().isEmpty())
+                .findFirst()
+                .map(retry -> advice.toBuilder()
+                        .clearObstacles()
+                        .addRollbacks(0, retry)
+                        .build())
+                .orElse(advice);
     }
 
     private void show(Recovery advice) {

@@ -131,6 +131,15 @@ class RecoveryCommandsTest {
     }
 
     @Test
+    void withoutConsentToALossAHeldRollbackIsRetried() {
+        rota.operator.recoveries(trouble(RESTORE, RETRY), DONE);
+        rota.operator.rollout(in("rolled-back"));
+
+        assertThat(rota.line("rollback chat --yes").exitCode()).isZero();
+        assertThat(changes()).containsExactly("RETRY");
+    }
+
+    @Test
     void yesConfirmsNoManualStep() {
         rota.operator.recoveries(trouble(remedy("confirm", "continue", control("CONFIRM"))
                 .setPrecondition(
@@ -156,11 +165,12 @@ class RecoveryCommandsTest {
 
     @Test
     void anAnswerDoesNotApplyToAnotherSituation() {
-        Remedy older = RESTORE.toBuilder().setLoses("more").build();
-        rota.operator.recoveries(trouble(RESTORE), trouble(older));
-        typing("y");
-
-        assertThat(rota.line("rollback chat --accept-loss").exitCode()).isEqualTo(3);
+        for (Remedy.Builder later : List.of(
+                RESTORE.toBuilder().setLoses("more"), RESTORE.toBuilder().setEffect("other nodes"))) {
+            rota.operator.recoveries(trouble(RESTORE), trouble(later.build()));
+            typing("y");
+            assertThat(rota.line("rollback chat --accept-loss").exitCode()).isEqualTo(3);
+        }
         assertThat(changes()).isEmpty();
     }
 

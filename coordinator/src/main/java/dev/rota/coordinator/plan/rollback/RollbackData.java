@@ -174,11 +174,12 @@ record RollbackData(PlanInputs in, Plan undone) {
                                 && voters.stream().allMatch(list -> list.contains(m.member()))));
         return mixed
                 ? Optional.empty()
-                : Optional.of(new Refused(
-                        RefusalCode.NO_WAY_BACK,
-                        hop.from()
-                                + " can run on the current data only while a member keeps that release, and no node is seen"
-                                + " to. If such a member is only stopped, start it and plan again"));
+                : Optional.of(
+                        new Refused(
+                                RefusalCode.NO_WAY_BACK,
+                                hop.from()
+                                        + " can run on the current data only while a member keeps that release, and no node is seen"
+                                        + " to. If such a member is only stopped, start it and enough others for a majority, and plan again"));
     }
 
     private boolean hasRelease(String node, Version release) {

@@ -47,6 +47,9 @@ import java.util.stream.Stream;
  * oldest backup matters and intermediate writes would be lost. Returns a plan or an actionable refusal.
  */
 public final class RollbackPlanner {
+    /** Ends the warning about nodes that another rollout has upgraded. */
+    public static final String STAYS = ", so that release stays there";
+
     private final PlanInputs in;
     private final PlanRequest request;
     private final RolloutSummary past;
@@ -400,8 +403,8 @@ public final class RollbackPlanner {
                 .filter(n -> !taking.contains(n))
                 .toList();
         if (!staying.isEmpty()) {
-            warnings.add("rollout " + past.id() + " did not install " + hop.to() + " on " + NameLists.text(staying)
-                    + ", so that release stays there");
+            warnings.add(
+                    "rollout " + past.id() + " did not install " + hop.to() + " on " + NameLists.text(staying) + STAYS);
         }
         RollbackSource takenBack = new RollbackSource(past.id(), done.id(), restored, outside);
         List<String> onOwnData =

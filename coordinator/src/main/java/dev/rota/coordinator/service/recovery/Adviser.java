@@ -15,6 +15,7 @@ import dev.rota.coordinator.ledger.Projection;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.doctor.Doctor;
@@ -147,9 +148,13 @@ public record Adviser(
                         .filter(u -> s.unsuccessful().stream().anyMatch(u::involves)
                                 || s.hazards().doubt(u.rollout()).isPresent())
                         .isPresent();
+        boolean onlyWaits = s.nodes().allMatch(s::works)
+                && s.active()
+                        .filter(r -> r.status() instanceof RolloutStatus.WaitingForCalendar)
+                        .isPresent();
         for (Choice c : rollbacks) {
             if (!all.contains(c)) {
-                c.unrelated = !suspected;
+                c.unrelated = !suspected || onlyWaits;
                 all.add(c);
             }
             if (!c.remedy.hasPrecondition()) {

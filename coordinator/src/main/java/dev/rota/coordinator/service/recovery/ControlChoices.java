@@ -276,6 +276,7 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                 .filter(f -> f.rollout().equals(r.id())
                         && !f.nodes().keySet().stream().allMatch(s::works))
                 .filter(f -> f.kind() != HopFailure.Kind.MIXED || r.rollbacks().isEmpty())
+                .filter(f -> f.kind() != HopFailure.Kind.DATA || f.waivedFor().isEmpty())
                 .map(HopFailure::sentence)
                 .findFirst()
                 .or(() -> FailedRollback.advice(r, h.node()).filter(why -> c.failures > 1))

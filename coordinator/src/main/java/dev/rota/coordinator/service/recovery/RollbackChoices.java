@@ -6,6 +6,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -13,6 +14,9 @@ import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.history.LastUpgrade;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.EvidenceLedger;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeRollback;
@@ -162,10 +166,12 @@ final class RollbackChoices {
                     && (r.plan().returnsToOlder() || (r.plan().operation().keepsReleaseAndData() && undone()));
         }
         boolean all = r.rollbacks().values().stream().anyMatch(NodeRollback::all);
+        // A retry that succeeds removes the evidence that its failure has left.
+        RolloutState cleared = c.remedy.getDoubt().isEmpty() ? r : EvidenceLedger.preview(r, Optional.empty());
         Set<String> returned = new TreeSet<>(r.rollbacks().keySet());
         r.facts().upgraded().stream()
                 .filter(node -> (all || TurnGates.rejected(r, node))
-                        && NodeRollbackSteps.obstacle(r, node).isEmpty())
+                        && NodeRollbackSteps.obstacle(cleared, node).isEmpty())
                 .forEach(returned::add);
         return r.id().equals(upgrade.rollout().id())
                 && r.hop().from().equals(previous)
@@ -228,6 +234,9 @@ final class RollbackChoices {
                     || !completes(c.partial(false), part, PlanTrials.nodes(plan, Phase.INSTALL))) {
                 return Optional.empty();
             }
+            if (c.remedy.getPartial()) {
+                inParts(c, plan);
+            }
             if (restores && !q.getFromBackups()) {
                 obstacle(
                         RefusalCode.DATA_LOST.name(),
@@ -248,6 +257,19 @@ final class RollbackChoices {
             }
             return Optional.empty();
         }
+    }
+
+    /** The plan's warning about the other nodes does not apply, because further plans return them. */
+    private static void inParts(Choice c, Plan first) {
+        List<String> warnings = c.remedy.getWarningsList().stream()
+                .filter(warning -> !warning.endsWith(RollbackPlanner.STAYS))
+                .toList();
+        c.remedy
+                .clearWarnings()
+                .addAllWarnings(warnings)
+                .setEffect(c.remedy.getEffect() + ", first on "
+                        + NameLists.text(PlanTrials.nodes(first, Phase.INSTALL))
+                        + " and then on the nodes that were upgraded earlier");
     }
 
     /** Whether the nodes that a choice leaves on a newer release can follow, each with the part of the upgrade that changed it. */
@@ -311,6 +333,14 @@ final class RollbackChoices {
                                 && c.remedy.getSteps(0).hasControl()
                                 && (s.down() || c.remedy.getDowntime().equals("none")))
                         .isPresent();
+        if (!abort && ours && endsInTurn(r)) {
+            obstacles.clear();
+            obstacle(
+                    RefusalCode.NO_WAY_BACK.name(),
+                    r.id() + " can stop only at its next safe point, and by then " + previous
+                            + " can no longer run on the data; the recipe cannot restore backups");
+            return Optional.empty();
+        }
         boolean follow = !abort && r.status().asked().isPresent();
         Choice c = new Choice(
                         "halt",
@@ -336,6 +366,21 @@ final class RollbackChoices {
             c.remedy.setDowntime(Mode.FULL_STOP.label());
         });
         return Optional.of(c);
+    }
+
+    /** Whether the work that a pause cannot stop makes a rollback impossible. */
+    private boolean endsInTurn(RolloutState r) {
+        List<Plan.Batch> batches = r.plan().batches();
+        int last = r.batch();
+        while (last + 1 < batches.size() && !batches.get(last + 1).safePoint()) {
+            last++;
+        }
+        return last >= 0
+                && last < batches.size()
+                && r.rollbacks().isEmpty()
+                && !s.recipe().rollback().containsKey(Phase.RESTORE)
+                && r.hop().rollbackPath().obstacle().isEmpty()
+                && RollbackFeasibility.afterEachBatch(r.plan()).get(last) == Reversibility.IRREVERSIBLE;
     }
 
     /** Whether a node has failed to come up for so long that an abort would end the wait. */

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.remedy.Steps;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +42,40 @@ class AdviserTest {
             assertThat(advice.getService()).isEqualTo(service);
             assertThat(advice.getRemediesList().stream().map(Remedy::getName).collect(Collectors.joining(" ")))
                     .isEqualTo(names);
+        });
+    }
+
+    @Test
+    void aRolloutThatOnlyWaitsForTheCalendarShouldContinue() {
+        after(
+                "downgrade",
+                "up; until start; rota hold --all; settle",
+                s -> assertThat(s.session().advice().getRemedies(0).getName()).isEqualTo("follow"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            up --exclude n3 --defer-finalize | rota upgrade shop --to 2.0 --defer-finalize
+            rota patch shop --reboot never --nodes n1,n2 --apply | rota patch shop --reboot never --nodes n3
+            rota restart shop --exclude n3 --apply | rota restart shop --nodes n3
+            rota restart shop --nodes n1 --apply | ''
+            """)
+    void theRestOfAPartialRolloutKeepsItsOptions(String command, String completion) {
+        after("downgrade finalize", command + "; settle", s -> {
+            RolloutState r = s.world().committed().inOrder().get(0);
+            List<String> remaining =
+                    Stream.of("n1", "n2", "n3").filter(r::passedOver).toList();
+            assertThat(Steps.completion(r, remaining, PlanDefaults.NONE)).isEqualTo(completion);
+        });
+    }
+
+    @Test
+    void aSkipIsPartOfTheResult() {
+        after("downgrade", "fail backup FAILS_BEFORE_EFFECT; up; settle; rota rollouts skip shop; settle", s -> {
+            RolloutState r = s.world().committed().inOrder().get(0);
+            assertThat(RolloutDescriptions.skips(r)).hasSize(1);
+            assertThat(RolloutDescriptions.finished(r))
+                    .endsWith(RolloutDescriptions.skips(r).get(0));
         });
     }
 

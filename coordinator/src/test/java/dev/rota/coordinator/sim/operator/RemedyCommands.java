@@ -74,7 +74,18 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
                         .orElseThrow(() -> new Breach("a rollback is refused without a reason", first.toString()));
                 throw Refusal.of(new PlanResult.Refused(why.getCode(), why.getSentence()));
             }
-            Remedy best = permitted(advice.getRollbacks(0), a);
+            boolean retries = round == 0
+                    && !a.has("--accept-loss")
+                    && !advice.getRollbacks(0).getLoses().isEmpty();
+            Remedy best = permitted(
+                    advice.getRollbacksList().stream()
+                            .filter(r -> retries
+                                    && r.getName().equals("retry")
+                                    && r.getLoses().isEmpty())
+                            .filter(r -> !r.getPrecondition().getBlocks())
+                            .findFirst()
+                            .orElse(advice.getRollbacks(0)),
+                    a);
             if (round == ROUNDS
                     || (round > 0 && best.hasPrecondition())
                     || !advice.getUpgrade().equals(first.getUpgrade())) {

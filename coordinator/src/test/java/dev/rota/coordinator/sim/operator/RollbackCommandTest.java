@@ -3,6 +3,7 @@ package dev.rota.coordinator.sim.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,34 @@ class RollbackCommandTest {
                 "downgrade restore",
                 "up; settle; " + fault + "; rota upgrade shop --to 3.0; settle",
                 s -> assertReturns(s, ROLLBACK, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"settle", "rota rollouts dismiss-evidence shop-1 --rollback-only --reason TEXT"})
+    void aPassingFailureOfTheOldReleaseCostsNoData(String answer) {
+        String fail = "fail start FAILS_BEFORE_EFFECT; ";
+        after(
+                "join restore",
+                "up; until undrain; " + fail + "settle; " + fail + "rota rollouts rollback shop --all; settle; "
+                        + answer,
+                s -> assertReturns(s, ROLLBACK, 1));
+    }
+
+    @Test
+    void aRunningUpgradeIsNotPausedPastItsLastRollback() {
+        after("full-stop migrate", "up; until stop", s -> {
+            assertRefused(s, ROLLBACK, "NO_WAY_BACK");
+            assertThat(s.world().active().orElseThrow().status().asked()).isEmpty();
+        });
+    }
+
+    @Test
+    void aRollbackInPartsDoesNotSayThatNodesStay() {
+        after(
+                "join restore",
+                "up --nodes n1; settle; up; settle",
+                s -> assertThat(s.session().advice().getRollbacks(0).getWarningsList())
+                        .noneMatch(warning -> warning.endsWith(RollbackPlanner.STAYS)));
     }
 
     @Test
