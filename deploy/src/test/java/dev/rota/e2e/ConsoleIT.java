@@ -363,17 +363,19 @@ class ConsoleIT {
         assertThat(URI.create(admin.url())).hasHost(before.getHost()).hasPath(before.getPath());
     }
 
-    private void planARollbackFromTheHistory() {
+    private void openTheRollbackForm() {
         admin.follow("nav [href='/history']");
         admin.follow("[id^=undo-]");
         admin.type("#undo [name=stable]", "0s");
         assertSound(admin);
-        admin.follow("#plan-rollback");
     }
 
     private void aRefusedRollbackOffersTheWayThatWorks() throws IOException, InterruptedException {
+        openTheRollbackForm();
+        // A refresh would remove the form once the node is seen to be down.
+        admin.script("document.getElementById('undo').outerHTML = document.getElementById('undo').innerHTML");
         scene.product().kill("n3");
-        planARollbackFromTheHistory();
+        admin.follow("#plan-rollback");
         assertThat(admin.text("#refusal")).contains("the product on node n3");
         assertThat(admin.text("#instead .command")).startsWith("rota rollback shop");
         assertSound(admin);
@@ -383,7 +385,8 @@ class ConsoleIT {
     }
 
     private void rollBackFromTheHistory() throws IOException, InterruptedException {
-        planARollbackFromTheHistory();
+        openTheRollbackForm();
+        admin.follow("#plan-rollback");
         assertThat(admin.text(".subtitle")).as(admin.text("main")).contains("roll back shop-1: 1.1 → 1.0");
         other.signIn(scene.link(OPERATOR));
         other.open(admin.url());

@@ -32,7 +32,7 @@ class RestoreIT {
             assertThat(other.exit()).isEqualTo(Scene.REFUSED);
             assertThat(other.output()).contains("NO_BACKUP", "shop-1.1 (1.0,");
             Outcome older = scene.rota().rota("nodes", "restore", "n2", "--backup", "shop-1.1", "--accept-loss");
-            assertThat(older.output()).contains("BACKUP_OF_OTHER_RELEASE", "rota plan shop --rollback-of shop-1");
+            assertThat(older.output()).contains("BACKUP_OF_OTHER_RELEASE", "rota rollback shop");
 
             scene.apply(made(scene, "plan", "shop", "--rollback-of", "shop-1"), Scene.DONE);
             put(scene, "late", "written after the backup");

@@ -117,24 +117,23 @@ public final class DoctorService {
         List<Inventory.Cluster> clusters = Futures.unchecked(() -> clusters(cluster));
         List<CompletableFuture<ServiceDoctor.Result>> surveys =
                 clusters.stream().map(c -> service.examine(c, callerWaits)).toList();
-        return gate.respond(CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new)), done -> {
+        CompletableFuture<Diagnosis.Builder> found =
+                gate.respond(CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new)), done -> {
                     Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
                     surveys.stream().map(CompletableFuture::join).forEach(result -> {
                         result.findings().forEach(f -> b.addProblems(problem(f)));
                         b.addAllWarnings(result.warnings());
                     });
-                    CompletableFuture<Diagnosis.Builder> advised = CompletableFuture.completedFuture(b);
-                    for (int i = 0; i < clusters.size(); i++) {
-                        Inventory.Cluster c = clusters.get(i);
-                        var survey = surveys.get(i).join().survey();
-                        if (survey.isPresent()) {
-                            advised = advised.thenCompose(found -> recovery.advised(found, c, survey.get()));
-                        }
-                    }
-                    return advised;
-                })
-                .thenCompose(advised -> advised)
-                .thenApply(Diagnosis.Builder::build);
+                    return b;
+                });
+        for (int i = 0; i < clusters.size(); i++) {
+            Inventory.Cluster c = clusters.get(i);
+            CompletableFuture<ServiceDoctor.Result> examined = surveys.get(i);
+            found = found.thenCompose(b -> examined.join().survey().isPresent()
+                    ? recovery.advised(b, c, examined.join().survey().orElseThrow())
+                    : CompletableFuture.completedFuture(b));
+        }
+        return found.thenApply(Diagnosis.Builder::build);
     }
 
     private Diagnosis diagnose(String cluster) throws Refusal {

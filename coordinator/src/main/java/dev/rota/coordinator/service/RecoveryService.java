@@ -228,6 +228,13 @@ public final class RecoveryService {
         return remedies.stream().findFirst().filter(r -> r.getStepsCount() > 0);
     }
 
+    /** Programs run the command of an answer such as "rollback", so it stays the one that asks no question. */
+    private static String command(Remedy remedy) {
+        return remedy.getStepsCount() == 1 && ControlCommand.of(remedy.getName()).isPresent()
+                ? remedy.getSteps(0).getCommand()
+                : remedy.getCommand();
+    }
+
     /** The remedies, then the hints. Controls that the adviser has not accepted are left out. */
     private static List<Answer> answers(Recovery r, List<Answer> unchecked) {
         if (best(r.getRemediesList()).isEmpty()) {
@@ -241,7 +248,7 @@ public final class RecoveryService {
                         Answer.newBuilder()
                                 .setName(remedy.getName())
                                 .setEffect(RemedyText.effect(remedy))
-                                .setCommand(remedy.getCommand())
+                                .setCommand(command(remedy))
                                 .setRemedy(remedy)
                                 .build()));
         return Stream.concat(

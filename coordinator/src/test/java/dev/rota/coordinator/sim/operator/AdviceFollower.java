@@ -69,7 +69,7 @@ final class AdviceFollower {
             commands.remedies().rollback(command);
         } catch (Refusal no) {
             if (no.code().isEmpty()) {
-                throw new Breach("a step of a rollback is refused", no.getMessage());
+                throw new Breach("a step of a rollback is refused", String.valueOf(no.getMessage()));
             }
             taken.add("=" + no.code());
             return;
@@ -138,8 +138,8 @@ final class AdviceFollower {
             } catch (Refusal no) {
                 // A script or a policy may have started a rollout meanwhile.
                 if (rollouts.equals(world.committed().rolloutOrder())
-                        && !no.getMessage().startsWith("the operator ")) {
-                    throw new Breach("a remedy is refused", remedy.getName() + ": " + no.getMessage());
+                        && !String.valueOf(no.getMessage()).startsWith("the operator ")) {
+                    throw new Breach("a remedy is refused", remedy.getName() + ": " + String.valueOf(no.getMessage()));
                 }
             }
             taken.add(remedy.getName());

@@ -39,7 +39,7 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
                             .collect(Collectors.joining()));
             return r;
         } catch (Refusal no) {
-            throw new Breach("the adviser gives no answer", no.getMessage());
+            throw new Breach("the adviser gives no answer", String.valueOf(no.getMessage()));
         }
     }
 
