@@ -42,7 +42,10 @@ public record HoldRemedy(String first, String then) {
                 new HoldRemedy("check the disk and the backup's permissions on " + h.node(), "retry");
             case BACKUP_MISSING -> new HoldRemedy("copy the backup to " + h.node(), "retry");
             case BACKUP_CHANGED ->
-                new HoldRemedy("replace the backup on " + h.node() + " with an intact copy", "retry");
+                new HoldRemedy(
+                        "replace the backup on " + h.node()
+                                + " with an intact copy (without one, move it away, and 'rota rollback' looks for another)",
+                        "retry");
             case AGENT_SILENT -> silent(s, h);
             case JOB_LOST ->
                 new HoldRemedy(

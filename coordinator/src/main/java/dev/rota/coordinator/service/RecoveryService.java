@@ -41,6 +41,10 @@ public final class RecoveryService {
     private static final Duration EXPLAINING = Duration.ofSeconds(8);
 
     private static final Duration OVERVIEW = Duration.ofSeconds(2);
+
+    /** The console marks a page as stale, and disables its buttons, if it takes five seconds. */
+    private static final Duration PAGE = Duration.ofMillis(500);
+
     private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
     /** The refusals that a cluster's trouble causes, rather than the request. */
@@ -115,7 +119,7 @@ public final class RecoveryService {
 
     /** Recent advice; empty if the cluster is in no trouble, or the advice is not ready in that time. The future does not fail. */
     private CompletableFuture<Optional<Recovery>> recent(String cluster, Duration patience) {
-        return within(known(cluster).filter(advice::troubled), MAX_AGE, patience);
+        return within(known(cluster).filter(advice::troubled), c -> advice.latest(c, MAX_AGE), patience);
     }
 
     private Optional<Inventory.Cluster> known(String cluster) {
@@ -125,9 +129,11 @@ public final class RecoveryService {
     }
 
     private CompletableFuture<Optional<Recovery>> within(
-            Optional<Inventory.Cluster> cluster, Duration age, Duration patience) {
+            Optional<Inventory.Cluster> cluster,
+            Function<Inventory.Cluster, CompletableFuture<Recovery>> source,
+            Duration patience) {
         return cluster.map(c -> gate.respond(
-                        advice.recent(c, age)
+                        source.apply(c)
                                 .handle((found, failure) -> Optional.ofNullable(found))
                                 .applyToEither(
                                         timer.apply(patience).thenApply(late -> Optional.<Recovery>empty()),
@@ -136,8 +142,13 @@ public final class RecoveryService {
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
-    CompletableFuture<Explanation> advised(Explanation why, String cluster) {
-        return within(known(cluster).filter(advice::troubled), OVERVIEW, EXPLAINING)
+    private CompletableFuture<Optional<Recovery>> current(Optional<Inventory.Cluster> cluster) {
+        return within(cluster, c -> advice.recent(c, OVERVIEW), EXPLAINING);
+    }
+
+    /** An explanation that is {@code polled} neither waits for a survey nor causes one each time. */
+    CompletableFuture<Explanation> advised(Explanation why, String cluster, boolean polled) {
+        return (polled ? recent(cluster, PAGE) : current(known(cluster).filter(advice::troubled)))
                 .thenApply(found -> found.map(r -> why.toBuilder()
                                 .clearAnswers()
                                 .addAllAnswers(answers(r, why.getAnswersList()))
@@ -212,7 +223,7 @@ public final class RecoveryService {
             return CompletableFuture.failedFuture(failure);
         }
         Optional<Inventory.Cluster> subject = known(cluster).filter(c -> rollback || advice.troubled(c));
-        return within(subject, OVERVIEW, EXPLAINING).thenCompose(found -> {
+        return current(subject).thenCompose(found -> {
             Optional<Remedy> remedy = found.flatMap(
                     r -> best(rollback && r.getRollbacksCount() > 0 ? r.getRollbacksList() : r.getRemediesList()));
             return CompletableFuture.failedFuture(remedy.map(r -> no.with("Instead, " + RemedyText.sentence(r), remedy))
@@ -230,7 +241,8 @@ public final class RecoveryService {
 
     /** Programs run the command of an answer such as "rollback", so it stays the one that asks no question. */
     private static String command(Remedy remedy) {
-        return remedy.getStepsCount() == 1 && ControlCommand.of(remedy.getName()).isPresent()
+        return remedy.getStepsCount() == 1
+                        && ControlCommand.of(remedy.getName()).isPresent()
                 ? remedy.getSteps(0).getCommand()
                 : remedy.getCommand();
     }

@@ -92,7 +92,12 @@ public final class RolloutService {
 
     /** Shows a rollout, given its id, a unique prefix or its cluster. */
     public CompletableFuture<Rollout> get(Identity caller, GetRolloutRequest q) {
-        return gate.read(caller, () -> view(state.rollout(q.getRollout()))).thenCompose(recovery::advised);
+        return getAtOnce(caller, q).thenCompose(recovery::advised);
+    }
+
+    /** The same without waiting for the adviser, so the answers to a hold are unchecked. */
+    public CompletableFuture<Rollout> getAtOnce(Identity caller, GetRolloutRequest q) {
+        return gate.read(caller, () -> view(state.rollout(q.getRollout())));
     }
 
     /** Pauses, resumes, aborts, retries, rolls back, skips, confirms or accepts a migration. Only an admin may force an abort. */

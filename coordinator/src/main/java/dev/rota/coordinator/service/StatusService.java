@@ -52,7 +52,16 @@ public final class StatusService {
 
     /** Explains the state of a node, cluster, plan, rollout or run. */
     public CompletableFuture<Explanation> explain(Identity caller, ExplainRequest q) {
+        return explain(caller, q, false);
+    }
+
+    /** The same for a page that refreshes itself. It has the remedies once they are known. */
+    public CompletableFuture<Explanation> explainAtOnce(Identity caller, ExplainRequest q) {
+        return explain(caller, q, true);
+    }
+
+    private CompletableFuture<Explanation> explain(Identity caller, ExplainRequest q, boolean polled) {
         return gate.read(caller, () -> explanations.of(q.getSubject()))
-                .thenCompose(why -> recovery.advised(why, explanations.cluster(why)));
+                .thenCompose(why -> recovery.advised(why, explanations.cluster(why), polled));
     }
 }

@@ -47,7 +47,7 @@ final class ClusterPages {
                 waits.put(
                         cluster.getName(),
                         visit.read(
-                                api.status()::explain,
+                                api.status()::explainAtOnce,
                                 ExplainRequest.newBuilder()
                                         .setSubject(cluster.getActiveRollout())
                                         .build()));

@@ -88,7 +88,7 @@ final class PlanPages {
         Excerpts notes = new Excerpts(
                 plan.getProduct(), visit.read(caller -> services.queries().notes(caller, plan.getProduct(), files)));
         Explanation why = visit.read(
-                api.status()::explain,
+                api.status()::explainAtOnce,
                 ExplainRequest.newBuilder().setSubject(plan.getId()).build());
         boolean rehearsable = visit.read(services.queries()::rehearsable, plan);
         PlanActions next =

@@ -92,7 +92,7 @@ final class RecordPages {
                     && checked.merge(row.cluster(), 1, Integer::sum) <= UNDOABLE_CHECKED) {
                 GetRolloutRequest q =
                         GetRolloutRequest.newBuilder().setRollout(row.id()).build();
-                if (visit.read(services.api().rollouts()::get, q).getRollbackPlannable()) {
+                if (visit.read(services.api().rollouts()::getAtOnce, q).getRollbackPlannable()) {
                     ids.add(row.id());
                 }
             }

@@ -161,13 +161,13 @@ final class RolloutPages {
 
     private Rollout rollout(Visit visit) throws Refusal {
         return visit.read(
-                api.rollouts()::get,
+                api.rollouts()::getAtOnce,
                 GetRolloutRequest.newBuilder().setRollout(visit.segment(1)).build());
     }
 
     private Explanation why(Visit visit) throws Refusal {
         return visit.read(
-                api.status()::explain,
+                api.status()::explainAtOnce,
                 ExplainRequest.newBuilder().setSubject(visit.segment(1)).build());
     }
 

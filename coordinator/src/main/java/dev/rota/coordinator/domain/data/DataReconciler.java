@@ -254,6 +254,15 @@ public final class DataReconciler {
                     release(node).filter(release -> fit.sharesData() && release.compareTo(format) < 0);
             nodes.putIfAbsent(node, DataState.of(format));
             update(node, s -> behind.map(release -> s.at(release).confirmed()).orElseGet(() -> declared.apply(s)));
+            if (!fit.migrates()
+                    && !fit.sharesData()
+                    && release(node)
+                            .filter(r ->
+                                    r.compareTo(format) < 0 && !fit.recipe().downgradeAllowed(r, format))
+                            .isPresent()) {
+                // No start of the newer release is on record, which would have set this.
+                update(node, s -> s.withFloor(format));
+            }
         }
         updateShared(declared);
         finalization = finalization.flatMap(f -> {

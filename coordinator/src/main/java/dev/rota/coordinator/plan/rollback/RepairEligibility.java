@@ -47,7 +47,7 @@ final class RepairEligibility {
         if (o.version().isEmpty()) {
             Optional<String> obstacle = left
                     ? Optional.of("rule 4: " + node
-                            + " is outside the cluster and not running: start the product, join it through a serving node, then try again"
+                            + " is outside the cluster and does not answer: start the product, join it through a serving node, then try again"
                             + joinCommands(in, node, o))
                     : startObstacle(in, node, o);
             return Optional.ofNullable(in.failedRollbacks().get(node))

@@ -149,7 +149,8 @@ public final class RestorePlanner {
         return new Refused(
                 RefusalCode.BACKUP_OF_OTHER_RELEASE,
                 "backup " + s.hop() + " of " + node + " is from version " + s.version() + ", and the installed "
-                        + version + " may not run on it; see 'rota rollback " + in.cluster().name() + "'");
+                        + version + " may not run on it; see 'rota rollback "
+                        + in.cluster().name() + "'");
     }
 
     /** Explains that there is no backup to restore. */

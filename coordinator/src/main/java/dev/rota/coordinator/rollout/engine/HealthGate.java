@@ -574,7 +574,7 @@ final class HealthGate {
     }
 
     private void silent(String n) {
-        add(HoldCode.AGENT_SILENT, "the agent of " + n + " is not responding", n);
+        add(HoldCode.AGENT_SILENT, "no answer from " + n + ": its agent is not responding, or its product hangs", n);
     }
 
     private static String shortDigest(String sha256) {

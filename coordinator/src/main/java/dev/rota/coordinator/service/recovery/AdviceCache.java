@@ -23,6 +23,7 @@ public final class AdviceCache {
     private static final Logger LOG = LoggerFactory.getLogger(AdviceCache.class);
 
     private final Map<String, Cached> cached = new ConcurrentHashMap<>();
+    private final Map<String, Cached> completed = new ConcurrentHashMap<>();
     private final Adviser adviser;
     private final ClusterObserver observer;
     private final AgentRegistry agents;
@@ -58,7 +59,9 @@ public final class AdviceCache {
                         LOG.error("cannot advise on cluster {}", cluster.name(), failure);
                     }
                 });
-        cached.put(cluster.name(), new Cached(basis(cluster), adviser.clock().now(), advice));
+        Cached entry = new Cached(basis(cluster), adviser.clock().now(), advice);
+        cached.put(cluster.name(), entry);
+        var unused = advice.thenRun(() -> completed.put(cluster.name(), entry));
         return advice;
     }
 
@@ -68,13 +71,25 @@ public final class AdviceCache {
         return last != null
                         && last.basis().equals(basis(cluster))
                         && !last.advice().isCompletedExceptionally()
-                        && (!last.advice().isDone()
-                                || Duration.between(last.at(), adviser.clock().now())
-                                                .abs()
-                                                .compareTo(age)
-                                        < 0)
+                        && (!last.advice().isDone() || younger(last, age))
                 ? last.advice()
                 : fresh(cluster);
+    }
+
+    /** The same for a view that is polled: while the advice is renewed, the previous one stands in for up to three times that age. */
+    public CompletableFuture<Recovery> latest(Inventory.Cluster cluster, Duration age) {
+        CompletableFuture<Recovery> renewed = recent(cluster, age);
+        Cached last = completed.get(cluster.name());
+        return !renewed.isDone()
+                        && last != null
+                        && last.basis().equals(basis(cluster))
+                        && younger(last, age.multipliedBy(3))
+                ? last.advice()
+                : renewed;
+    }
+
+    private boolean younger(Cached entry, Duration age) {
+        return Duration.between(entry.at(), adviser.clock().now()).abs().compareTo(age) < 0;
     }
 
     /** Whether the cluster is held, or is idle with a problem that is known without a survey. */

@@ -56,7 +56,8 @@ public record Adviser(
         CoordinatorState now = state.get();
         Instant at = clock.now();
         CoordinatorState idle = state.assuming(
-                Projection.aborted(now, cluster.name(), at), () -> data.corrected(cluster, survey.nodes()));
+                Projection.aborted(now, cluster.name(), abortTime(cluster, survey, at)),
+                () -> data.corrected(cluster, survey.nodes()));
         List<Doctor.Finding> findings = state.assuming(
                 idle,
                 () -> Stream.concat(doctor.cluster(cluster).stream(), service.findings(cluster, survey).stream())
@@ -71,6 +72,19 @@ public record Adviser(
                 findings,
                 at);
         return repairs.ofModules(s).thenApply(reloads -> advise(s, reloads));
+    }
+
+    /** An observation shows drift only from an older record, so a waiting rollout is taken to end before the survey. */
+    private Instant abortTime(Inventory.Cluster cluster, ClusterObserver.Report survey, Instant now) {
+        Optional<Instant> waiting = trials.state()
+                .get()
+                .active(cluster.name())
+                .flatMap(r -> r.status().waitsSince());
+        return survey.nodes().values().stream()
+                .map(o -> o.at().minusMillis(1))
+                .min(Comparator.naturalOrder())
+                .filter(before -> waiting.filter(before::isAfter).isPresent())
+                .orElse(now);
     }
 
     private Recovery advise(Situation s, List<Choice> reloads) {

@@ -16,6 +16,7 @@ import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -108,6 +109,9 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
         choice.verified = nodes(plan, Phase.VERIFY);
         choice.partial(s.nodes().anyMatch(node -> !s.inService(node) && !choice.verified.contains(node)))
                 .restores(s, plan);
+        if (!choice.loses()) {
+            unfinishedRestore(s, plan).ifPresent(earlier -> choice.restores(s, earlier));
+        }
         choice.remedy
                 .setDowntime(plan.mode() == Mode.FULL_STOP ? plan.mode().label() : "none")
                 .addAllWarnings(plan.evidence().warnings());
@@ -137,6 +141,18 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
                                 "check that " + node + " still has the data, which leaving the cluster can wipe")
                         .lastResort = true);
         return unmet.stream().anyMatch(PlanTrials::awaitsOthers);
+    }
+
+    /** A restore that broke off has left newer writes on the nodes that it did not reach. They lose them when they join. */
+    private static Optional<Plan> unfinishedRestore(Situation s, Plan plan) {
+        Set<String> joining = nodes(plan, Phase.JOIN);
+        return s.unsuccessful().stream()
+                .filter(r -> r.plan().restoresBackups()
+                        && s.nodes().anyMatch(node -> r.attempts(node, Phase.RESTORE) > 0)
+                        && joining.stream()
+                                .anyMatch(node -> r.attempts(node, Phase.RESTORE) + r.attempts(node, Phase.JOIN) == 0))
+                .map(RolloutState::plan)
+                .findFirst();
     }
 
     /** Applies the stored plan that does the same, or else only stores one. The active rollout stays until that plan may start. */

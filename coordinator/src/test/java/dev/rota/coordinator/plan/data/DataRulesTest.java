@@ -13,6 +13,8 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.data.DataFit;
+import dev.rota.coordinator.domain.data.DataReconciler;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.data.RecordedBackup;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
@@ -27,6 +29,7 @@ import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +57,19 @@ class DataRulesTest {
 
     private static RecordedCluster desk(UnaryOperator<String> edit) {
         return new RecordedCluster("desk", edit, "n1", "n2", "n3");
+    }
+
+    @Test
+    void aStatementOfNewerDataCountsWithoutARecordedStart() {
+        RecordedCluster c = new RecordedCluster("sample", t -> t, "n1", "n2");
+        PlanInputs in = c.inputs();
+        var record = new DataReconciler(in.recipe(), List.of("n1", "n2"), c.data(), in.observations());
+
+        record.declare(List.of("n1"), Version.parse(NEW), false);
+
+        assertThat(new DataFit(in.recipe()).misfit(record.result(Instant.EPOCH), "n1", Version.parse(OLD)))
+                .map(DataFit.Misfit::problem)
+                .contains(DataFit.Problem.TOO_NEW);
     }
 
     @Test

@@ -231,7 +231,8 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n1")).isInstanceOfSatisfying(Gating.class, g -> {
             assertThat(g.passingSince()).isEmpty();
-            assertThat(g.evidence()).containsExactly("the agent of n3 is not responding");
+            assertThat(g.evidence())
+                    .containsExactly("no answer from n3: its agent is not responding, or its product hangs");
         });
     }
 

@@ -169,7 +169,8 @@ class ParallelTurnRulesTest {
         assertThat(d.rollout().node("n3"))
                 .isInstanceOfSatisfying(
                         Gating.class,
-                        open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
+                        open -> assertThat(open.evidence())
+                                .contains("no answer from n1: its agent is not responding, or its product hangs"));
     }
 
     private static SortedMap<String, NodeObservation> without(SortedMap<String, NodeObservation> view, String node) {
@@ -186,7 +187,8 @@ class ParallelTurnRulesTest {
         assertThat(d.rollout().node("n1"))
                 .isInstanceOfSatisfying(
                         Gating.class,
-                        open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
+                        open -> assertThat(open.evidence())
+                                .contains("no answer from n1: its agent is not responding, or its product hangs"));
     }
 
     @Test

@@ -47,7 +47,8 @@ final class AdviceFollower {
             world.await(120_000, this::connected);
             if (!replaceDestroyed()
                     && !act(ShopRecipe.NAME)
-                    && (world.depot().members().isEmpty() || !act(Depot.NAME))) {
+                    && (world.depot().members().isEmpty() || !act(Depot.NAME))
+                    && (!shop.has(Trait.STAGING) || !act(Staging.NAME))) {
                 if (!tried.add(situation())) {
                     throw new Breach("no remedy is possible", situation());
                 }

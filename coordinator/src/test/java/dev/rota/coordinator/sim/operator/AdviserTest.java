@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.RollbackCommandTest.after;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -10,8 +11,10 @@ import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.remedy.Steps;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyStep;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -76,6 +79,41 @@ class AdviserTest {
             assertThat(RolloutDescriptions.skips(r)).hasSize(1);
             assertThat(RolloutDescriptions.finished(r))
                     .endsWith(RolloutDescriptions.skips(r).get(0));
+        });
+    }
+
+    @Test
+    void theFirstRemedyAllowsForTheDriftThatAnAbortWouldShow() {
+        String lines =
+                "up --canary 1 --pause-after-canary; settle; install n1 1.0; sleep 20; rota rollouts resume shop; settle";
+        after(
+                "downgrade",
+                lines,
+                s -> assertThat(s.session().advice().getRemediesList())
+                        .noneMatch(r -> r.getStepsList().stream().anyMatch(RemedyStep::hasPlan)));
+    }
+
+    @Test
+    void joiningNodesToARestoredOneIsALoss() {
+        String restore = "rota plan shop --rollback-of shop-1 --from-backups --accept-loss --apply; settle";
+        after(
+                "join shrink restore",
+                "up; settle; fail start FAILS_BEFORE_EFFECT; " + restore,
+                s -> assertThat(s.session().advice().getRollbacksList())
+                        .isNotEmpty()
+                        .noneMatch(r -> r.getLoses().isEmpty()));
+    }
+
+    @Test
+    void aPageThatRefreshesItselfDoesNotWaitForASurvey() {
+        after("downgrade", "fail start FAILS_BEFORE_EFFECT; up; settle; mute n3", s -> {
+            long before = s.world().schedule().nowMs();
+            ExplainRequest q = ExplainRequest.newBuilder().setSubject("shop").build();
+            assertThatNoException()
+                    .isThrownBy(() -> s.session()
+                            .client()
+                            .call("Explain", (c, id) -> c.api().status().explainAtOnce(Client.ADMIN, q)));
+            assertThat(s.world().schedule().nowMs() - before).as("simulated ms").isLessThan(2_000);
         });
     }
 

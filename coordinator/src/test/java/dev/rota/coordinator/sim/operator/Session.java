@@ -167,6 +167,10 @@ final class Session {
         return commands.remedies().advice(ShopRecipe.NAME);
     }
 
+    Client client() {
+        return client;
+    }
+
     OperatorWorld world() {
         return world;
     }
