@@ -160,8 +160,11 @@ class DatabasesIT {
     }
 
     private void aViewOfAnotherAccountIsRestored(MariaDb server) throws IOException, InterruptedException {
-        server.sql("mysql", "create database own; create user app@'127.0.0.1' identified by 'p'");
-        server.sql("own", "grant all on own.* to app@'127.0.0.1'; create table t (a text)");
+        server.tryRoot(
+                        "create database own; create user app@localhost identified by 'p', app@'127.0.0.1' identified by 'p';"
+                                + " grant all on own.* to app@localhost, app@'127.0.0.1'")
+                .orThrow("making an account without global privileges");
+        server.sql("own", "create table t (a text)");
         server.sql("own", "insert into t values ('DEFINER=`a`@`b`'); create view report as select a from t");
         server.sql("own", "create trigger keep before insert on t for each row set new.a = new.a");
         Path options = directory.resolve("app.cnf");
@@ -317,6 +320,7 @@ class DatabasesIT {
         values.put("root", root.toString());
         values.put("reloads", directory.resolve("reloads").toString());
         carryOut("nextcloud", false, "dump the database", values);
+        run(List.of("rm", "-rf", directory.resolve("reloads/restored").toString()));
         Path restored = Files.createDirectories(directory.resolve("reloads/restored"));
         run(List.of("cp", "-a", directory.resolve("reloads/rota-dump").toString(), restored.toString()));
         for (String saved : List.of("config", "themes", "apps", "data")) {

@@ -147,7 +147,7 @@ public final class MariaDb {
         return home.resolve("sock");
     }
 
-    private Processes.Outcome tryRoot(String statements) throws IOException, InterruptedException {
+    public Processes.Outcome tryRoot(String statements) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(tools.command("mariadb"));
         command.addAll(List.of("--no-defaults", "-uroot", "-S", socket().toString(), "-e", statements));
         return site.processes().run(command, Map.of(), home, WITHIN, line -> {});

@@ -209,6 +209,16 @@ keep_hard_links() {
   done' "$1" "$2" {} +
 }
 
+# copy_saved OPTION SAVED COPY: without the lost+found of a file system, which only root can read.
+copy_saved() {
+  if [ -d "$2/lost+found" ] && [ ! -r "$2/lost+found" ]; then
+    mkdir "$3" && find "$2/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec cp -a "$1" -t "$3/" {} + &&
+      chmod --reference="$2" "$3" && touch -r "$2" "$3"
+  else
+    cp -a "$@"
+  fi
+}
+
 # replace_path SAVED TARGET: follows both if they are links. Of a directory only the content is replaced, as it may be mounted.
 replace_path() (
   saved=$(readlink -e "$1") || { echo "error: $(id -un) cannot read the unpacked backup $1" && exit 1; }
@@ -222,7 +232,7 @@ replace_path() (
   trap 'discard "$work"; [ -n "${ROTA_REPLACED_DIR:-}" ] || rmdir "$store" 2>/dev/null || true' EXIT
   new=$work/new/${target##*/}
   discard "$work" && mkdir -p "$work/new" || exit 1
-  cp -al "$saved" "$new" 2>/dev/null || { discard "$new" && cp -a --reflink=auto "$saved" "$new"; } || exit 1
+  copy_saved -l "$saved" "$new" 2>/dev/null || { discard "$new" && copy_saved --reflink=auto "$saved" "$new"; } || exit 1
 
   mounted=$(mount_points r | existing_within "$target")
   pinned=$mounted$newline$(printf '%s\n' "${replace_pinned:-}" | existing_within "$target")
