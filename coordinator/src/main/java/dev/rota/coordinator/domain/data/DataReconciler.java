@@ -88,7 +88,7 @@ public final class DataReconciler {
             updateShared(s -> s.contradicted(new Contradiction(
                     Kind.RELEASE, "a node has " + releases.get(releases.size() - 1) + ", which Rota did not install")));
         }
-        sightings.forEach(this::releaseChanged);
+        sightings.forEach(this::applySighting);
         Set<String> changed = new TreeSet<>(differing);
         changed.addAll(sightings.keySet());
         sightings.clear();
@@ -103,6 +103,18 @@ public final class DataReconciler {
         seen(node).ifPresent(release -> sightings.putIfAbsent(node, release));
     }
 
+    /** A failed installation leaves no release on record to compare with, and an operator who completes it may migrate too. */
+    private void applySighting(String node, Version release) {
+        if (installed.containsKey(node) || !fit.migrates()) {
+            releaseChanged(node, release);
+            return;
+        }
+        installed.put(node, release);
+        Contradiction seen =
+                new Contradiction(Kind.RELEASE, node + " has started " + release + " without Rota", List.of(release));
+        compare(node, s -> s.version().compareTo(release) < 0 ? s.contradicted(seen) : s);
+    }
+
     private void releaseChanged(String node, Version release) {
         Version left = installed.put(node, release);
         if (left == null || left.equals(release)) {
@@ -112,7 +124,10 @@ public final class DataReconciler {
                 Kind.RELEASE,
                 node + " has changed from " + left + " to " + release + " without Rota",
                 List.of(left, release));
-        UnaryOperator<DataState> compared = s -> leavesOpen(s, left, release) ? s.contradicted(seen) : s;
+        compare(node, s -> leavesOpen(s, left, release) ? s.contradicted(seen) : s);
+    }
+
+    private void compare(String node, UnaryOperator<DataState> compared) {
         if (!fit.migratesOnce()) {
             update(node, compared);
         }

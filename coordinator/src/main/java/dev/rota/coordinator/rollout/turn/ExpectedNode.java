@@ -114,7 +114,9 @@ public final class ExpectedNode {
     }
 
     public boolean runsOtherRelease(NodeObservation o) {
-        return o.version().filter(v -> !unverified && !expects(v)).isPresent();
+        return o.version()
+                .filter(v -> !unverified && (!expects(v) || installedManually(v)))
+                .isPresent();
     }
 
     /** Reports a release on the node's disk that the rollout has not left there. */

@@ -4,6 +4,8 @@ import com.google.common.collect.Lists;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -63,7 +65,35 @@ record FinishChoice(PlanTrials trials, Situation s) {
             }
             relaxing(q.setCluster(s.name()).setTo(target.text()).clearAgain()).ifPresent(found::add);
         }
+        if (s.releases().size() > 1 && found.stream().allMatch(Choice::blocked)) {
+            catchUp(last).ifPresent(found::add);
+        }
         return found.stream().min(Choice.ranking(s));
+    }
+
+    /** The oldest nodes may have to pass a release on the way to the newest one. */
+    private Optional<Choice> catchUp(Optional<RolloutState> last) {
+        Version oldest = s.releases().get(s.releases().size() - 1);
+        List<String> behind = s.nodes()
+                .filter(node -> s.release(node).equals(Optional.of(oldest)))
+                .toList();
+        for (Release next : s.idle().releasesOf(s.recipe().name())) {
+            Version to = next.version();
+            if (to.compareTo(oldest) > 0 && to.compareTo(s.releases().get(0)) < 0) {
+                CreatePlanRequest.Builder q = last.map(r -> OriginalRequest.gates(r.plan()))
+                        .orElseGet(CreatePlanRequest::newBuilder)
+                        .setCluster(s.name())
+                        .setTo(to.text())
+                        .addAllNodes(behind);
+                Choice c = new Choice("finish", Choice.CONTINUE, "upgrade " + NameLists.text(behind) + " to " + to);
+                try {
+                    return Optional.of(trials.check(s, c, q).partial(true));
+                } catch (Refusal refused) {
+                    // A later release may be the one on the path.
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Choice> relaxing(CreatePlanRequest.Builder q) {

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  */
 final class AdviceFollower {
     private static final int ROUNDS = 25;
+    private static final Pattern ABORT_RUN = Pattern.compile("rota run abort [\\w-]+");
 
     private final OperatorWorld world;
     private final Shop shop;
@@ -92,11 +95,13 @@ final class AdviceFollower {
     }
 
     private boolean replaceDestroyed() {
-        return List.copyOf(shop.servers()).stream()
-                .anyMatch(s -> s.destroyed
-                        && !commands.run("rota nodes " + (shop.donor(s.name).isPresent() ? "replace " : "remove ")
-                                        + s.name)
-                                .refused());
+        return List.copyOf(shop.servers()).stream().filter(s -> s.destroyed).anyMatch(s -> {
+            Commands.Output output =
+                    commands.run("rota nodes " + (shop.donor(s.name).isPresent() ? "replace " : "remove ") + s.name);
+            Matcher run = ABORT_RUN.matcher(output.text());
+            return !output.refused()
+                    || (run.find() && !commands.run(run.group()).refused());
+        });
     }
 
     private boolean act(String cluster) {
