@@ -156,7 +156,11 @@ final class AdviceFollower {
 
     /** A product may serve on data that was not migrated, and Rota may still have a question. */
     private boolean dataIsSound() {
-        boolean asks = commands.run("rota doctor").text().contains(Commands.QUESTION);
+        // A script run that has stopped quotes the question even after it was answered.
+        boolean asks = commands.run("rota doctor")
+                .text()
+                .lines()
+                .anyMatch(line -> line.contains(Commands.QUESTION) && !line.startsWith("run "));
         return !asks && shop.running().stream().allMatch(s -> s.store.version >= s.running);
     }
 
