@@ -444,7 +444,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <argLine>-XX:+UseSerialGC ${test.jit}</argLine>
+          <!-- The JDK reads this property once. WebClient sets it too late if an earlier test in the same JVM has used an HTTP client. -->
+          <argLine>-XX:+UseSerialGC ${test.jit} -Djdk.httpclient.allowRestrictedHeaders=connection,host</argLine>
         </configuration>
       </plugin>
     </plugins>
