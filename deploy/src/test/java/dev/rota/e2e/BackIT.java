@@ -48,7 +48,7 @@ class BackIT {
         Outcome dry =
                 scene.rota().rota("plan", scene.cluster(), "--rollback-of", scene.cluster(), "--dry-run", "--explain");
         assertThat(dry.output())
-                .contains("1.1 -> 1.0", ">> TAKES_BACK", "the current data is kept; nothing is lost", "roll back n3");
+                .contains("1.1 -> 1.0", ">> TAKES_BACK", "stays in place; it is unproven that 1.0", "roll back n3");
         scene.apply(back(), Scene.DONE);
         scene.assertNobodyNoticed();
         scene.assertRuns("1.0");

@@ -29,12 +29,12 @@ class EvidenceIT {
             Path rewrite = Files.writeString(faults.resolve("rewrite"), "1.1");
             assertThat(RehearsalReports.stale(scene.rota(), scene.plan("1.1")))
                     .contains("needs the backup: rows were rewritten");
-            assertThat(shown(scene)).doesNotContain("keeps the data");
+            assertThat(shown(scene)).doesNotContain("without a restore");
             Files.delete(rewrite);
 
             assertThat(RehearsalReports.passed(scene.rota(), scene.plan("1.1")))
                     .contains("nodes work together", "no row was rewritten");
-            assertThat(shown(scene)).contains("soft mode is rehearsed", "rollback with the data is rehearsed");
+            assertThat(shown(scene)).contains("soft mode is rehearsed", "keeps the data that a rehearsal");
 
             Files.writeString(faults.resolve("unreadable"), "1.1");
             scene.apply(scene.plan("1.1"), Scene.HELD);

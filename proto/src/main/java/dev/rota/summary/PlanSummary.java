@@ -208,34 +208,39 @@ public final class PlanSummary {
         return c.getFile() + ":" + c.getFirstLine() + (c.getLastLine() > c.getFirstLine() ? "-" + c.getLastLine() : "");
     }
 
-    /** What the plan's mode and rollback rest on: of several hops, the weakest evidence. Empty if it promises neither. */
+    /** What the plan's soft mode rests on; empty if it has no soft upgrade. */
     public static String evidence(Plan plan) {
-        return Stream.concat(
-                        weakest(plan, Hop::getSoftEvidence).map(e -> "soft mode is " + e),
-                        weakest(plan, Hop::getRollbackEvidence).map(e -> "rollback with the data is " + e))
-                .collect(Collectors.joining("; "));
+        return weakest(plan, Hop::getSoftEvidence)
+                .map(source -> "soft mode is "
+                        + switch (source) {
+                            case "promised" -> "promised by the vendor";
+                            case "tested" -> "tested on these releases";
+                            case "rehearsed" -> "rehearsed on this cluster";
+                            default -> source;
+                        })
+                .orElse("");
     }
 
-    private static Stream<String> weakest(Plan plan, Function<Hop, String> source) {
-        return Stream.of(
-                        Map.entry("unproven", "unproven"),
-                        Map.entry("promised", "promised by the vendor"),
-                        Map.entry("tested", "tested on these releases"),
-                        Map.entry("rehearsed", "rehearsed on this cluster"))
-                .filter(words -> hops(plan).stream().map(source).anyMatch(words.getKey()::equals))
-                .map(Map.Entry::getValue)
-                .limit(1);
+    /** The weakest evidence among the plan's hops. */
+    static Optional<String> weakest(Plan plan, Function<Hop, String> source) {
+        return Stream.of("unproven", "promised", "tested", "rehearsed")
+                .filter(label -> hops(plan).stream().map(source).anyMatch(label::equals))
+                .findFirst();
     }
 
-    /** Which smoke tests run, and when; empty if none does. */
+    /** Which smoke tests run, and when, and which are off; empty if none runs. */
     public static String smokeTests(Plan plan) {
         List<String> tests = plan.getOversight().getSmokeTestsList();
         boolean turns = !RollbackStatement.recovers(plan)
                 && hops(plan).stream().anyMatch(hop -> hop.getMode().equals("soft"));
+        String off = plan.getOversight().getSmokeTestsOffList().stream()
+                .map(test -> "; '" + test.getName() + "' is off until the agents set "
+                        + String.join(" and ", test.getParametersList()))
+                .collect(Collectors.joining());
         return tests.isEmpty()
                 ? ""
                 : String.join(", ", tests) + "; on every serving node "
-                        + (turns ? "after each turn" : "once all serve again");
+                        + (turns ? "after each turn" : "once all serve again") + off;
     }
 
     /** A metric gate's limits, and when it is evaluated. */

@@ -1,7 +1,9 @@
 package dev.rota.summary;
 
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.RollbackClaim;
 import dev.rota.wire.operator.v1.Batch;
+import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Undo;
 import java.util.List;
@@ -23,7 +25,10 @@ public final class RollbackStatement {
                 .toList();
         boolean lossless = notes.stream().allMatch(Undo::getPossible);
         if (recovers(plan)) {
-            return notes.isEmpty() ? "" : lossless ? "kept" : "not all is kept; see the warnings";
+            String kept = evidence(plan)
+                    .map(source -> "stays in place; " + RollbackClaim.of(source, plan.getTo()))
+                    .orElse("kept");
+            return notes.isEmpty() ? "" : lossless ? kept : "not all is kept; see the warnings";
         }
         return switch (OperationKind.of(plan.getOperation()).orElse(OperationKind.UPGRADE)) {
             case UPGRADE -> ofUpgrade(plan);
@@ -53,15 +58,18 @@ public final class RollbackStatement {
         if (first(plan, "").isPresent()) {
             return "unknown: the coordinator does not report it";
         }
+        String limit = finalizes || !plan.getFinalization().isEmpty() ? ", until finalize begins" : "";
         String statement = first(plan, "with-restore").isPresent()
-                ? "possible only from the backup, which loses the data written since"
-                : "possible, and keeps the data";
-        if (finalizes || !plan.getFinalization().isEmpty()) {
-            statement += ", until finalize begins";
-        }
+                ? "possible only from the backup, which loses the data written since" + limit
+                : "possible without a restore" + limit + "; "
+                        + RollbackClaim.of(evidence(plan).orElse("unproven"), plan.getFrom());
         return plan.getFromInCatalogue()
                 ? statement
                 : statement + "; it needs " + plan.getFrom() + " on the nodes' disks or added to the catalogue";
+    }
+
+    private static Optional<String> evidence(Plan plan) {
+        return PlanSummary.weakest(plan, Hop::getRollbackEvidence);
     }
 
     private static Optional<Batch> first(Plan plan, String reversibility) {

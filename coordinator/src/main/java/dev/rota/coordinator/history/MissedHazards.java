@@ -16,6 +16,7 @@ import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.FactValues;
 import dev.rota.coordinator.plan.mode.SchemaHazards;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackPaths;
@@ -72,6 +73,13 @@ public final class MissedHazards {
     /** The evidence from production against a hop, newest first. */
     public Stream<HopFailure> failures(Plan plan, PlannedHop hop) {
         return state.registry().hopFailures().stream().filter(f -> f.hop().equals(hop.key(plan.product())));
+    }
+
+    /** The evidence for rolling back a hop without a restore. A failure in production outweighs all other. */
+    public PlanEvidence.Source rollbackEvidence(Plan plan, PlannedHop hop) {
+        return failures(plan, hop).findAny().isPresent()
+                ? PlanEvidence.Source.UNPROVEN
+                : new PlanEvidence(plan, recipe, rehearsals).rollback(hop);
     }
 
     /** The evidence against rolling back a rollout with its data, whether waived or not. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.history;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.RollbackClaim;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
@@ -22,6 +23,7 @@ import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
+import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.rollback.SavedBackup;
 import dev.rota.coordinator.plan.upgrade.HopProgress;
@@ -522,21 +524,33 @@ public final class RolloutHistory {
                         ? "unproven: " + f.sentence()
                         : verdict.code() == RefusalCode.NO_BACKUP
                                 ? "not possible with the current data: " + f.sentence()
-                                : describe(state, hops, verdict) + "; " + f.sentence())
-                .orElseGet(() -> describe(state, hops, verdict));
+                                : possibility(state, hops, verdict, missed) + "; " + f.sentence())
+                .orElseGet(() -> possibility(state, hops, verdict, missed));
     }
 
-    private static String describe(RolloutState state, List<RolloutSummary.Done> hops, Verdict verdict) {
+    /** The weakest evidence that the old release can use the data; empty if no node has started with another release. */
+    public static Optional<String> evidence(RolloutState state, MissedHazards missed) {
+        return evidence(state, new RolloutHistory(state).hops(missed), missed);
+    }
+
+    private static Optional<String> evidence(RolloutState state, List<RolloutSummary.Done> hops, MissedHazards missed) {
+        return hops.stream()
+                .filter(done -> done.phases().contains(Phase.START))
+                .map(done -> missed.rollbackEvidence(state.plan(), done.hop()))
+                .max(Comparator.naturalOrder())
+                .map(PlanEvidence.Source::label);
+    }
+
+    private static String possibility(
+            RolloutState state, List<RolloutSummary.Done> hops, Verdict verdict, MissedHazards missed) {
+        String from = state.plan().from().toString();
+        String limit =
+                hops.stream().anyMatch(d -> d.hop().rollbackPath().needsMix()) ? ", while a member keeps " + from : "";
         return switch (verdict.reversibility()) {
             case REVERSIBLE ->
-                hops.stream().noneMatch(d -> d.phases().contains(Phase.START))
-                        ? "possible: no node has started with another release yet"
-                        : "possible: " + state.plan().from() + " can run on the current data"
-                                + (hops.stream()
-                                                .anyMatch(d ->
-                                                        d.hop().rollbackPath().needsMix())
-                                        ? ", but only while a member keeps that release"
-                                        : "");
+                evidence(state, hops, missed)
+                        .map(source -> "possible without a restore" + limit + "; " + RollbackClaim.of(source, from))
+                        .orElse("possible: no node has started with another release yet");
             case WITH_RESTORE ->
                 "possible if the backups are intact"
                         + hops.stream()

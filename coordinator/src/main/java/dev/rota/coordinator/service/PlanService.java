@@ -6,9 +6,11 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MeasuredDurations.Took;
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
@@ -30,6 +32,7 @@ import dev.rota.coordinator.service.request.PlanRequests;
 import dev.rota.coordinator.service.view.ApprovalViews;
 import dev.rota.coordinator.service.view.DefaultsViews;
 import dev.rota.coordinator.service.view.LimitViews;
+import dev.rota.coordinator.service.view.MonitoringViews;
 import dev.rota.coordinator.service.view.PlanViews;
 import dev.rota.coordinator.service.view.RehearsalViews;
 import dev.rota.coordinator.service.view.RequirementViews;
@@ -37,6 +40,7 @@ import dev.rota.coordinator.service.view.ReviewViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.Undo;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -150,6 +154,14 @@ public final class PlanService {
                 new PlanEvidence(plan, recipe, state.get().registry().rehearsals()),
                 revisions.hazards(plan, state.get()),
                 b);
+        plan.rollbackOf()
+                .flatMap(state.get()::rollout)
+                .filter(origin -> origin.plan().operation() instanceof Operation.Upgrade)
+                .flatMap(origin -> RolloutHistory.evidence(origin, revisions.hazards(origin.plan(), state.get())))
+                .ifPresent(source -> b.getHopsBuilderList().stream()
+                        .filter(hop -> hop.getUndoList().stream().allMatch(Undo::getPossible))
+                        .forEach(hop -> hop.setRollbackEvidence(source)));
+        recipe.ifPresent(r -> MonitoringViews.addTestsOff(plan, r, b));
         ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {
             ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);

@@ -149,7 +149,8 @@ class RollbackChainTest {
         drive.untilWorking("n3", Phase.BACKUP).answer("n3", Outcome.FAILED).control(Control.SKIP);
         finish();
 
-        assertThat(rollbackOf("r1")).startsWith("possible: 23.01 can run on the current data");
+        assertThat(rollbackOf("r1"))
+                .startsWith("possible without a restore; it is unproven that 23.01 can use the changed data");
     }
 
     @Test

@@ -51,8 +51,8 @@ class PlanViewTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            reversible   | true  | possible, and keeps the data
-            reversible   | false | possible, and keeps the data; it needs 1.0 on the nodes' disks or added to the catalogue
+            reversible   | true  | possible without a restore; it is unproven that 1.0 can use the changed data
+            reversible   | false | possible without a restore; it is unproven that 1.0 can use the changed data; it needs 1.0 on the nodes' disks or added to the catalogue
             with-restore | true  | possible only from the backup, which loses the data written since
             irreversible | true  | not possible with Rota once the batch 'start' starts
             ''           | true  | unknown: the coordinator does not report it
@@ -66,6 +66,32 @@ class PlanViewTest {
                 .addBatches(batch("n1", 1, "cleanup"));
 
         assertThat(summary(plan).lines()).contains("  rollback     " + statement);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rehearsed | it keeps the data that a rehearsal on this cluster checked
+            tested    | it keeps the data that tests of these releases checked
+            promised  | the vendor promises that 1.0 can use the changed data
+            unproven  | it is unproven that 1.0 can use the changed data
+            """)
+    void theWeakestEvidenceIsInTheOnlyClaimAboutTheRollback(String evidence, String claim) {
+        Plan.Builder plan = Plan.newBuilder()
+                .setFrom("1.0")
+                .setFromInCatalogue(true)
+                .addHops(Hop.newBuilder().setRollbackEvidence("rehearsed").setSoftEvidence("tested"))
+                .addHops(Hop.newBuilder()
+                        .setRollbackEvidence(evidence)
+                        .addUndo(Undo.newBuilder().setPossible(true)))
+                .addBatches(batch("n1", 1, "start"));
+
+        assertThat(summary(plan).lines())
+                .contains(
+                        "  rollback     possible without a restore; " + claim,
+                        "  evidence     soft mode is tested on these releases");
+        assertThat(summary(plan.setRollbackOf("shop-1").setFrom("1.1").setTo("1.0"))
+                        .lines())
+                .contains("  data         stays in place; " + claim);
     }
 
     @Test

@@ -218,7 +218,7 @@ final class RecoveryPlanBuilder {
         all.add(new RollbackNote(
                 restored.isEmpty(),
                 restored.isEmpty()
-                        ? "the current data is kept; nothing is lost"
+                        ? "the current data stays in place; no backup is restored"
                         : "configuration and files that are not in the backup are not restored",
                 Optional.empty()));
         return all;

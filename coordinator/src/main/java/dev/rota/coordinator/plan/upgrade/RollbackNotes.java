@@ -108,7 +108,7 @@ final class RollbackNotes {
             can(
                     recipe.downgradeAllowed(hop.from(), hop.to())
                             ? recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade"
-                            : "a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
+                            : "a plan with --rollback-of returns to " + hop.from() + " without a restore");
         } else if (planned.phases().contains(Phase.CONTRACT)) {
             cannot(
                     "after the contract SQL, " + hop.from()

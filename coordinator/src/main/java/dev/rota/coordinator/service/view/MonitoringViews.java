@@ -28,7 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Builds the responses that describe external monitoring and its findings. */
-final class MonitoringViews {
+public final class MonitoringViews {
 
     /** How far the committed probe results may lag while the rollout is running. */
     private static final Duration UNCOMMITTED = Duration.ofMinutes(1);
@@ -190,5 +190,29 @@ final class MonitoringViews {
                 .setSource(source)
                 .setThen(then)
                 .build();
+    }
+
+    /** Adds the recipe's smoke tests that no node had because a parameter is empty. */
+    public static void addTestsOff(Plan plan, Recipe recipe, dev.rota.wire.operator.v1.Plan.Builder to) {
+        List<String> running = plan.oversight().smokeTests();
+        if (running.isEmpty() || !recipe.digest().equals(plan.recipeDigest())) {
+            return;
+        }
+        List<Recipe.SmokeTest> all = recipe.watching().smoke();
+        for (Recipe.SmokeTest test : all) {
+            List<String> unset = test.when().keySet().stream()
+                    .filter(name -> all.stream()
+                            .noneMatch(other -> running.contains(other.name())
+                                    && other.when().containsKey(name)))
+                    .toList();
+            if (!unset.isEmpty()
+                    && recipe.parameters().keySet().containsAll(unset)
+                    && test.when().values().stream().allMatch(".+"::equals)) {
+                to.getOversightBuilder()
+                        .addSmokeTestsOffBuilder()
+                        .setName(test.name())
+                        .addAllParameters(unset);
+            }
+        }
     }
 }

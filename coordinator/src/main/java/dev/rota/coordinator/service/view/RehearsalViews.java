@@ -18,7 +18,6 @@ import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rehearsal.RehearsedDurations;
 import dev.rota.wire.operator.v1.PlanRehearsal;
 import dev.rota.wire.operator.v1.RehearsalHopReport;
-import java.util.List;
 
 /** Builds the responses that describe rehearsals. */
 public final class RehearsalViews {
@@ -43,11 +42,9 @@ public final class RehearsalViews {
         Plan plan = evidence.plan();
         for (int i = 0; i < to.getHopsCount() && plan.operation() instanceof Operation.Upgrade; i++) {
             PlannedHop hop = plan.hops().get(i);
-            List<HopFailure.Kind> failed =
-                    missed.failures(plan, hop).map(HopFailure::kind).toList();
             if (hop.mode() == Mode.SOFT) {
                 to.getHopsBuilder(i)
-                        .setSoftEvidence((failed.contains(HopFailure.Kind.MIXED)
+                        .setSoftEvidence((missed.failures(plan, hop).anyMatch(f -> f.kind() == HopFailure.Kind.MIXED)
                                         ? PlanEvidence.Source.UNPROVEN
                                         : evidence.soft(hop))
                                 .label())
@@ -57,8 +54,7 @@ public final class RehearsalViews {
             if (to.getBatchesList().subList(hop.firstBatch(), end).stream()
                     .allMatch(b -> b.getReversibility().equals(Reversibility.REVERSIBLE.label()))) {
                 to.getHopsBuilder(i)
-                        .setRollbackEvidence(
-                                (failed.isEmpty() ? evidence.rollback(hop) : PlanEvidence.Source.UNPROVEN).label());
+                        .setRollbackEvidence(missed.rollbackEvidence(plan, hop).label());
             }
         }
     }

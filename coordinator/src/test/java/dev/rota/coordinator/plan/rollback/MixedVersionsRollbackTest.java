@@ -88,6 +88,6 @@ class MixedVersionsRollbackTest {
     void theHistoryStatesTheCondition() {
         assertThat(RolloutHistory.outlook(drive.state(), drive.rollout(), MissedHazards.NONE)
                         .sentence())
-                .startsWith("possible: 1.0 can run on the current data, but only while a member keeps that release");
+                .startsWith("possible without a restore, while a member keeps 1.0; it is unproven");
     }
 }

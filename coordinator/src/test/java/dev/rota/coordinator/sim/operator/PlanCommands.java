@@ -76,7 +76,7 @@ final class PlanCommands {
         var q = GetRolloutRequest.newBuilder().setRollout(rollout).build();
         Rollout shown = client.call("GetRollout", (s, id) -> s.api().rollouts().get(ADMIN, q));
         return shown.getReversibility().equals("reversible")
-                && shown.getGoingBack().startsWith("possible:");
+                && shown.getGoingBack().matches("(?s)possible(:| without a restore).*");
     }
 
     private void checkMasterIsLast(Plan plan, String master) {

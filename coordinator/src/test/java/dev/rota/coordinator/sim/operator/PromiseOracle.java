@@ -41,7 +41,7 @@ final class PromiseOracle {
                 .forEach(this::planned);
         world.committed().inOrder().forEach(this::progressed);
         corrected |= line.equals("config corrected-recipe");
-        if (line.equals("settle") && keepingDataIsWrong() && outlook().contains("can run on the current data")) {
+        if (line.equals("settle") && keepingDataIsWrong() && outlook().contains("possible without a restore")) {
             throw new Breach("the status repeats a promise that is " + source(), line);
         }
     }
