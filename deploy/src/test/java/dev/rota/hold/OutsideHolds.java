@@ -1,5 +1,6 @@
 package dev.rota.hold;
 
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
@@ -54,7 +55,24 @@ final class OutsideHolds {
             });
         }
         all.put("smoke-failed", Holds.why(tested));
+        all.put("census-differs", Holds.why(lostModule()));
         return all;
+    }
+
+    private static Drive lostModule() {
+        Drive d = Watched.drive(Holds.chat(), Holds.chat().plan().oversight().withCensus(List.of("ejabberd")));
+        for (GatePurpose purpose : List.of(GatePurpose.TAKE_OUT, GatePurpose.SMOKE, GatePurpose.SMOKE)) {
+            d.until(r -> r.node("n1") instanceof Gating g && g.purpose() == purpose)
+                    .wait(Duration.ofSeconds(40))
+                    .look("n1", view -> {
+                        view.replaceAll((node, o) -> Observations.tested(o)
+                                .withCensus(CensusBaseline.parse(Map.of(
+                                        "ejabberd",
+                                        node.equals("n1") && purpose == GatePurpose.SMOKE ? "" : "module mod_mam"))));
+                        return view;
+                    });
+        }
+        return d;
     }
 
     private static Drive drive() {

@@ -514,8 +514,14 @@ public record Recipe(
      * @param betweenStable how long the whole cluster must stay healthy before the next node is taken out of service
      * @param smoke what must keep working on every serving node
      * @param doctor the actions of the phase {@code check} that may run at any time
+     * @param census what lists the things that a node must not lose
      */
-    public record Watching(Duration betweenStable, List<SmokeTest> smoke, List<Action> doctor) {
+    public record Watching(Duration betweenStable, List<SmokeTest> smoke, List<Action> doctor, List<CensusQuery> census) {
+        /** Without a census. */
+        public Watching(Duration betweenStable, List<SmokeTest> smoke, List<Action> doctor) {
+            this(betweenStable, smoke, doctor, List.of());
+        }
+
         /** Without smoke tests. */
         public Watching(Duration betweenStable) {
             this(betweenStable, List.of(), List.of());
@@ -541,16 +547,28 @@ public record Recipe(
                 .smokeTests(list, watching.smoke());
     }
 
+    /** Reads further census queries, like {@link #readSmokeTests}. */
+    public List<CensusQuery> readCensus(YamlNode node) {
+        return CensusQuery.read(node, TemplateCheck.of(parameters.keySet(), Set.of()), "local", watching.census());
+    }
+
     /** A copy with these smoke tests appended and the same digest. */
     public Recipe withSmokeTests(List<SmokeTest> more) {
-        List<SmokeTest> tests =
-                Stream.concat(watching.smoke().stream(), more.stream()).toList();
+        return withChecks(more, List.of());
+    }
+
+    /** A copy with these smoke tests and census queries appended, and the same digest. */
+    public Recipe withChecks(List<SmokeTest> tests, List<CensusQuery> queries) {
         return copy(
                 hazards,
                 parameters,
                 phases,
                 availability,
-                new Watching(watching.betweenStable(), tests, watching.doctor()),
+                new Watching(
+                        watching.betweenStable(),
+                        Stream.concat(watching.smoke().stream(), tests.stream()).toList(),
+                        watching.doctor(),
+                        Stream.concat(watching.census().stream(), queries.stream()).toList()),
                 Optional.empty());
     }
 

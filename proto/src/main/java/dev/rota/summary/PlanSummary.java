@@ -243,6 +243,12 @@ public final class PlanSummary {
                         + (turns ? "after each turn" : "once all serve again") + off;
     }
 
+    /** Which census queries are compared; empty if none is. */
+    public static String census(Plan plan) {
+        List<String> queries = plan.getOversight().getCensusList();
+        return queries.isEmpty() ? "" : String.join(", ", queries) + "; what a node had before must be there afterwards";
+    }
+
     /** A metric gate's limits, and when it is evaluated. */
     public static String metricGate(Plan plan, MetricGate gate) {
         return gate.getName() + ": " + gate.getLimits() + "; evaluated " + Durations.setting(gate.getObserveMs())

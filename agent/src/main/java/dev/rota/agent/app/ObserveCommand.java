@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.action.observe.CensusRun;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.ProductQueries;
@@ -33,7 +34,7 @@ final class ObserveCommand implements Callable<Integer> {
     @Option(names = "--replicas", description = "Also run the recipe's replica query.")
     private boolean replicas;
 
-    @Option(names = "--smoke", description = "Also run the smoke tests, and exit with 1 if one fails.")
+    @Option(names = "--smoke", description = "Also run the smoke tests and print the census. Exit with 1 if either fails.")
     private boolean smoke;
 
     @Spec
@@ -91,7 +92,11 @@ final class ObserveCommand implements Callable<Integer> {
                                 : String.join(", ", run.tests())
                                         + (run.failures().isEmpty() ? "; all pass" : "")));
                 run.failures().forEach((test, cause) -> out.println("failed " + test + ": " + cause));
-                if (!run.failures().isEmpty()) {
+                CensusRun.Result census = new CensusRun(contexts.observation(), pool).await();
+                census.found()
+                        .forEach((title, found) -> found.text().lines().forEach(line -> out.println("census " + title + ": " + line)));
+                census.failures().forEach((title, cause) -> out.println("failed census " + title + ": " + cause));
+                if (!run.failures().isEmpty() || !census.failures().isEmpty()) {
                     return ExitCode.INTERNAL.code();
                 }
             }

@@ -1,5 +1,6 @@
 package dev.rota.agent.config;
 
+import dev.rota.contract.CensusQuery;
 import dev.rota.agent.config.Settings.Handling;
 import dev.rota.agent.config.Settings.Limits;
 import dev.rota.agent.config.Settings.Tls;
@@ -83,6 +84,7 @@ public final class SettingsLoader {
                 "limits",
                 "backups",
                 "smoke",
+                "census",
                 "rehearsal");
         String node = node(map.require("node"));
         List<String> coordinators = coordinators(map.require("coordinators"));
@@ -98,7 +100,8 @@ public final class SettingsLoader {
         Optional<Recipe> named = recipes.flatMap(all -> recipe(all, map));
         List<Recipe.SmokeTest> smoke =
                 named.flatMap(r -> map.get("smoke").map(r::readSmokeTests)).orElse(List.of());
-        Optional<Recipe> recipe = named.map(r -> own.mark(r).withSmokeTests(smoke));
+        List<CensusQuery> census = named.flatMap(r -> map.get("census").map(r::readCensus)).orElse(List.of());
+        Optional<Recipe> recipe = named.map(r -> own.mark(r).withChecks(smoke, census));
         Map<String, String> parameters =
                 recipe.map(r -> resolve(r, node, own, "parameters", map)).orElse(Map.of());
         boolean onlySystem = named.isPresent() && named.equals(recipes.map(Recipes::system));
@@ -115,7 +118,7 @@ public final class SettingsLoader {
         Map<String, String> configured = configured(recipe.orElseThrow(), node, own, "parameters", map);
         List<Handling> earlier =
                 earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured);
-        earlier.replaceAll(h -> new Handling(h.recipe().withSmokeTests(smoke), h.parameters()));
+        earlier.replaceAll(h -> new Handling(h.recipe().withChecks(smoke, census), h.parameters()));
         if (!recipe.orElseThrow().name().equals(Recipes.SYSTEM)) {
             earlier.addAll(earlier(
                     recipes.orElseThrow(),

@@ -42,6 +42,15 @@ public final class CommandRunner {
      * @throws IOException if it cannot be started
      */
     public static Result run(CommandLine command, Duration limit) throws IOException, InterruptedException {
+        return run(command, limit, true);
+    }
+
+    /** Like {@link #run}, for output in which every line counts. Standard error replaces it if the command fails, and is dropped otherwise. */
+    public static Result list(CommandLine command, Duration limit) throws IOException, InterruptedException {
+        return run(command, limit, false);
+    }
+
+    private static Result run(CommandLine command, Duration limit, boolean interleaved) throws IOException, InterruptedException {
         byte[] input = command.stdin().orElse("").getBytes(StandardCharsets.UTF_8);
         if (input.length > MAX_STDIN_BYTES) {
             throw new IOException("its standard input has more than " + MAX_STDIN_BYTES + " bytes; use a file");
@@ -50,7 +59,7 @@ public final class CommandRunner {
         argv.addAll(command.user().wrap(command.argv()));
         ProcessBuilder builder = new ProcessBuilder(argv)
                 .directory(new File(command.workingDirectory()))
-                .redirectErrorStream(true);
+                .redirectErrorStream(interleaved);
         if (command.stdin().isEmpty()) {
             builder.redirectInput(new File("/dev/null"));
         }
@@ -77,19 +86,22 @@ public final class CommandRunner {
 
     private static Result await(Process process, Duration limit) throws IOException, InterruptedException {
         ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
         InputStream output = process.getInputStream();
         long end = System.nanoTime() + limit.toNanos();
         boolean ended = false;
         while (!ended) {
             ended = process.waitFor(POLL_MS, TimeUnit.MILLISECONDS);
             drain(output, kept);
+            drain(process.getErrorStream(), errors);
             if (!ended && System.nanoTime() - end >= 0) {
                 Signals.endGroup(process.pid(), GRACE);
                 drain(output, kept);
                 return new Result(-1, text(kept), true, kept.size() == MAX_OUTPUT_BYTES);
             }
         }
-        return new Result(process.exitValue(), text(kept), false, kept.size() == MAX_OUTPUT_BYTES);
+        int exit = process.exitValue();
+        return new Result(exit, text(exit != 0 && errors.size() > 0 ? errors : kept), false, kept.size() == MAX_OUTPUT_BYTES);
     }
 
     private static void drain(InputStream in, ByteArrayOutputStream kept) throws IOException {

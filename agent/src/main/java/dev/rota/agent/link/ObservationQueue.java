@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.agent.action.observe.CensusRun;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
@@ -174,11 +175,23 @@ final class ObservationQueue {
         } else if (b.getExited() && also.getMaster()) {
             b.addAllLog(ProductLog.tail(context));
         }
+        boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
+        Optional<CensusRun> counting =
+                also.getCensus() && answers ? Optional.of(new CensusRun(context, pool)) : Optional.empty();
         if (also.getSmoke()) {
-            boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
-            String version = b.getRunningVersion();
             SmokeRun smoke = SmokeRun.of(context, pool, answers);
             b.getSmokeBuilder().addAllTests(smoke.tests()).putAllFailures(smoke.failures());
+        }
+        if (counting.isPresent()) {
+            CensusRun.Result census = counting.get().await();
+            census.found().forEach((title, found) -> b.putCensus(title, found.text()));
+            if (also.getSmoke()) {
+                census.failures()
+                        .forEach((title, cause) -> b.getSmokeBuilder().putFailures("census " + title + "/no result", cause));
+            }
+        }
+        if (also.getSmoke()) {
+            String version = b.getRunningVersion();
             // Beside the smoke tests, their load could make those miss their shorter limit.
             if (also.getChecks() && !version.isEmpty()) {
                 b.getSmokeBuilder()

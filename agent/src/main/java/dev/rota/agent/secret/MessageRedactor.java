@@ -1,5 +1,7 @@
 package dev.rota.agent.secret;
 
+import dev.rota.internal.census.CensusItem;
+import dev.rota.internal.census.Census;
 import dev.rota.secret.Redactor;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Backup;
@@ -142,6 +144,13 @@ public final class MessageRedactor {
                     .clearFailures()
                     .putAllFailures(entries(o.getSmoke().getFailuresMap(), (test, cause) -> secrets.text(cause)));
         }
+        b.clearCensus();
+        o.getCensusMap().forEach((title, lines) -> {
+            Census census = Census.parse(lines);
+            b.putCensus(
+                    secrets.name(title),
+                    census.with(census.stream().map(i -> new CensusItem(secrets.name(i.name()), i.marks(), i.value()))).text());
+        });
         if (o.hasBackups()) {
             b.getBackupsBuilder()
                     .getMountsBuilderList()

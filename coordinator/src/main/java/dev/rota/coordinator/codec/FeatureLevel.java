@@ -41,6 +41,9 @@ public final class FeatureLevel {
     /** The first level that stores vetoes on releases, the times of trials, and replaced files. */
     public static final int RELEASE_RECORDS = 9;
 
+    /** The first level that stores the census. */
+    public static final int CENSUS = 9;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = GUARDED_RESTORES;
 

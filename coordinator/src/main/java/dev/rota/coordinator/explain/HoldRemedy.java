@@ -79,6 +79,7 @@ public record HoldRemedy(String first, String then) {
             case METRICS_FAILED -> new HoldRemedy("check the service and Prometheus", "observe and evaluate again");
             case SMOKE_FAILED ->
                 new HoldRemedy("fix the cause (see 'rota doctor " + s.plan().cluster() + "')", "test again");
+            case CENSUS_DIFFERS -> new HoldRemedy("bring back or create what is missing", "compare again");
             case SAFETY_RULE -> new HoldRemedy("remove the cause", "retry; otherwise roll back or abort");
             case BUDGET_EXCEEDED ->
                 new HoldRemedy("review 'rota rollouts report " + s.id() + "'", "continue with a fresh budget");

@@ -210,7 +210,7 @@ final class FailureEvidence {
     private Stream<BaselineProblem> failedTests(NodeObservation o) {
         return BaselineProblem.smoke(o).stream()
                 .filter(p -> o.smoke().isPresent()
-                        && !SmokeReport.timedOut(p.test())
+                        && !SmokeReport.inconclusive(p.test())
                         && !SmokeEvaluation.tolerated(rollout).test(p));
     }
 

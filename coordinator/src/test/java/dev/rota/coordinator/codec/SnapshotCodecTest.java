@@ -186,7 +186,7 @@ class SnapshotCodecTest {
                 r.admission(),
                 r.closing(),
                 r.amendments(),
-                r.rollbackBan());
+                r.rollbackBan(), r.census());
     }
 
     @Test

@@ -231,7 +231,7 @@ final class States {
                 status instanceof RolloutStatus.WaitingForCalendar ? CalendarSamples.closed() : CalendarSamples.open(),
                 mixed ? "" : "the window has closed",
                 List.of(),
-                Optional.empty());
+                Optional.empty(), new TreeMap<>());
     }
 
     private static MonitoringState overseen(RolloutStatus status) {

@@ -198,7 +198,7 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                 r.admission(),
                 r.closing(),
                 r.amendments(),
-                r.rollbackBan());
+                r.rollbackBan(), r.census());
     }
 
     private static CoordinatorState with(CoordinatorState s, RolloutState r) {

@@ -65,6 +65,6 @@ final class TamperedRecord {
                 r.admission(),
                 r.closing(),
                 r.amendments(),
-                r.rollbackBan());
+                r.rollbackBan(), r.census());
     }
 }

@@ -38,10 +38,14 @@ public final class SystemdUnits {
         this.systemctl = systemctl;
     }
 
+    static boolean booted() {
+        return Files.isDirectory(BOOTED);
+    }
+
     /** Whether the host runs systemd, or the agent reaches one from a container. */
     boolean present() throws InterruptedException {
         try {
-            return Files.isDirectory(BOOTED)
+            return booted()
                     || Files.exists(record)
                     || !list("running").isEmpty();
         } catch (IOException noSystemd) {
@@ -76,16 +80,25 @@ public final class SystemdUnits {
     }
 
     private List<String> list(String states) throws IOException, InterruptedException {
-        List<String> command = List.of(
-                systemctl, "list-units", "--type=service", "--plain", "--full", "--no-legend", "--state=" + states);
-        CommandRunner.Result result = CommandRunner.run(
+        return list(systemctl, states);
+    }
+
+    static List<String> list(String systemctl, String states) throws IOException, InterruptedException {
+        String output = output(List.of(
+                systemctl, "list-units", "--type=service", "--plain", "--full", "--no-legend", "--state=" + states));
+        return SERVICE.matcher(output).results().map(m -> m.group(1)).toList();
+    }
+
+    /** Runs a query about the host as the agent's own user. */
+    static String output(List<String> command) throws IOException, InterruptedException {
+        String name = Path.of(command.get(0)).getFileName() + " " + command.get(1);
+        CommandRunner.Result result = CommandRunner.list(
                 new CommandLine(command, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()), LIMIT);
         if (result.timedOut()) {
-            throw new InterruptedIOException("systemctl list-units timed out");
+            throw new InterruptedIOException(name + " timed out");
         } else if (result.truncated() || result.exit() != 0) {
-            throw new IOException(
-                    "systemctl list-units failed: " + result.output().strip());
+            throw new IOException(name + " failed: " + result.output().strip());
         }
-        return SERVICE.matcher(result.output()).results().map(m -> m.group(1)).toList();
+        return result.output();
     }
 }

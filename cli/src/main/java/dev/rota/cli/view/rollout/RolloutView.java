@@ -142,7 +142,8 @@ public final class RolloutView {
                 .field("steps", rollout.getStepsDone() + " of " + rollout.getStepsTotal())
                 .field("left out", SafeguardsView.leftOut(rollout.getScope(), false))
                 .field("skipped", String.join(", ", rollout.getSkippedList()))
-                .field("rollback", rollout.getGoingBack())
+                .field("census", TextWidth.printable(rollout.getCensus()))
+.field("rollback", rollout.getGoingBack())
                 .field("finalize", rollout.getFinalization());
         addAmendments(rollout, text);
         addAcceptedMigrations(rollout, text);
@@ -270,6 +271,10 @@ public final class RolloutView {
         if (!accepted.isEmpty()) {
             text.heading("Failed smoke tests");
             accepted.forEach(failure -> text.item(TextWidth.printable(failure)));
+        }
+        if (rollout.getAcceptedDifferencesCount() > 0) {
+            text.heading("Differences in the census");
+            rollout.getAcceptedDifferencesList().forEach(difference -> text.item(TextWidth.printable(difference)));
         }
     }
 }

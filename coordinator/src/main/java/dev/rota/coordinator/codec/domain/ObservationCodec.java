@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
@@ -74,7 +75,8 @@ public final class ObservationCodec {
                 o.getExited(),
                 List.copyOf(o.getLogList()),
                 Version.tryParse(o.getInstalledVersion()),
-                Optional.of(Duration.ofMillis(o.getUptimeMs())).filter(any -> o.hasUptimeMs()));
+                Optional.of(Duration.ofMillis(o.getUptimeMs())).filter(any -> o.hasUptimeMs()),
+ CensusBaseline.parse(o.getCensusMap()));
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.rollout;
 
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.codec.domain.CalendarCodec;
 import dev.rota.coordinator.codec.domain.EvidenceCodec;
 import dev.rota.coordinator.codec.domain.ObservationCodec;
@@ -54,7 +55,8 @@ public final class RolloutCodec {
                         b.addAttempts(AttemptsRecord.newBuilder().setStep(step).setCount(count)));
         s.history().forEach(step -> b.addHistory(encode(step)));
         s.rollbackBan().ifPresent(ban -> b.setRollbackBan(ban.why()).setRollbackBanWaivable(ban.waivable()));
-        s.mixedSince().ifPresent(t -> b.setMixedSinceUs(TimeCodec.micros(t)));
+        s.census().forEach((node, baseline) -> b.addCensusBuilder().setNode(node).setBatch(baseline.batch()).putAllQueries(baseline.lines()));
+ s.mixedSince().ifPresent(t -> b.setMixedSinceUs(TimeCodec.micros(t)));
         s.added().forEach(step -> b.addAdded(EvidenceCodec.encode(step)));
         MonitoringStateCodec.encode(s.monitoring()).ifPresent(b::setOverseen);
         s.rollbacks().forEach((node, t) -> b.addBack(NodeRollbackCodec.encode(node, t)));
@@ -84,6 +86,8 @@ public final class RolloutCodec {
         r.getBackList().forEach(t -> back.put(t.getNode(), NodeRollbackCodec.decode(t)));
         SortedMap<String, Integer> attempts = new TreeMap<>();
         r.getAttemptsList().forEach(a -> attempts.put(a.getStep(), a.getCount()));
+        SortedMap<String, CensusBaseline> census = new TreeMap<>();
+        r.getCensusList().forEach(c -> census.put(c.getNode(), new CensusBaseline(c.getBatch(), new TreeMap<>(c.getQueriesMap()))));
         return new RolloutState(
                 r.getId(),
                 r.hasAmendedPlan() ? PlanCodec.decode(r.getAmendedPlan()) : plans.get(r.getPlan()),
@@ -108,7 +112,7 @@ public final class RolloutCodec {
                 r.getAmendmentsList().stream().map(RolloutCodec::decode).toList(),
                 Optional.of(r.getRollbackBan())
                         .filter(why -> !why.isEmpty())
-                        .map(why -> new NodeRollback.Ban(why, r.getRollbackBanWaivable())));
+                        .map(why -> new NodeRollback.Ban(why, r.getRollbackBanWaivable())), census);
     }
 
     /** A rollout's record that also holds its plan. */

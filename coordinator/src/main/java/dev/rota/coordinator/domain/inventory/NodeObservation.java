@@ -1,5 +1,7 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.Collections;
+import dev.rota.internal.census.Census;
 import dev.rota.contract.Version;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +32,7 @@ import org.immutables.value.Value;
  * @param log the product's last log lines, if the agent sent any; not stored in the journal
  * @param installed the release on the node's disk, if the agent reported it; not stored in the journal
  * @param uptime since the host's boot, if it was requested; not stored in the journal
+ * @param census the queries that succeeded, by title, if they were requested; not stored in the journal
  */
 @Value.Builder
 public record NodeObservation(
@@ -56,7 +59,8 @@ public record NodeObservation(
         boolean exited,
         List<String> log,
         Optional<Version> installed,
-        Optional<Duration> uptime)
+        Optional<Duration> uptime,
+        SortedMap<String, Census> census)
         implements WithNodeObservation {
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -102,7 +106,8 @@ public record NodeObservation(
                 false,
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+ Collections.emptySortedMap());
     }
 
     /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */

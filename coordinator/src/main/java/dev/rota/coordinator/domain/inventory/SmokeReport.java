@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -13,20 +14,42 @@ public record SmokeReport(List<String> tests, SortedMap<String, String> failures
     /** The item under which agents report that a test ran out of time. */
     private static final String TIME_LIMIT = "/time limit";
 
+    /** The item under which they report a census query that failed. */
+    private static final String NO_RESULT = "/no result";
+
     /** Whether a failure only says that the test has no result. */
-    public static boolean timedOut(String failure) {
-        return failure.endsWith(TIME_LIMIT);
+    public static boolean inconclusive(String failure) {
+        return failure.endsWith(TIME_LIMIT) || failure.endsWith(NO_RESULT);
     }
 
-    /** The name of the test that {@linkplain #timedOut timed out}. */
-    public static String untested(String failure) {
-        return failure.substring(0, failure.length() - TIME_LIMIT.length());
+    /** The name of an {@linkplain #inconclusive inconclusive} test. */
+    private static String untested(String failure) {
+        return failure.substring(0, failure.lastIndexOf('/'));
+    }
+
+    private static String censusTitle(String failure) {
+        return untested(failure).replaceFirst("^census ", "");
+    }
+
+    /** The titles of the census queries that failed. */
+    public Stream<String> failedCensus() {
+        return failures.keySet().stream().filter(f -> f.endsWith(NO_RESULT)).map(SmokeReport::censusTitle);
+    }
+
+    /** Describes a failure of a node's test. */
+    public static String sentence(String node, String failure, String cause) {
+        if (failure.endsWith(TIME_LIMIT)) {
+            return node + " is not tested: the smoke test '" + untested(failure) + "' ran out of time";
+        }
+        return failure.endsWith(NO_RESULT)
+                ? node + " has no result for the census '" + censusTitle(failure) + "': " + cause
+                : node + " fails the smoke test '" + failure + "': " + cause;
     }
 
     /** Whether an earlier failure is proven to be gone. */
     public boolean passes(String failure) {
         return !failures.containsKey(failure)
                 && failures.keySet().stream()
-                        .noneMatch(f -> timedOut(f) && (failure + "/").startsWith(untested(f) + "/"));
+                        .noneMatch(f -> inconclusive(f) && (failure + "/").startsWith(untested(f) + "/"));
     }
 }

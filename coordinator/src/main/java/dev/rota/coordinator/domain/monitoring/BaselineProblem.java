@@ -43,11 +43,8 @@ public record BaselineProblem(String node, String code, String sentence, String 
                         .map(e -> new BaselineProblem(
                                 node,
                                 SMOKE_FAILED,
-                                SmokeReport.timedOut(e.getKey())
-                                        ? oneLine(node + " is not tested: the smoke test '"
-                                                + SmokeReport.untested(e.getKey()) + "' ran out of time")
-                                        : oneLine(node + " fails the smoke test '" + e.getKey() + "': " + e.getValue()),
-                                e.getKey()))
+                                oneLine(SmokeReport.sentence(node, e.getKey(), e.getValue())),
+e.getKey()))
                         .toList())
                 .orElseGet(() -> List.of(new BaselineProblem(
                         node, SMOKE_FAILED, "the agent of " + node + " is too old to run smoke tests", "*")));

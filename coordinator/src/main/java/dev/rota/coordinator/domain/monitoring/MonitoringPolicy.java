@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  *     value in a request, and no wait in a plan
  * @param known the problems that existed when the plan was made
  * @param metrics the metric gates, if any
- * @param smokeTests the names of the nodes' tests at planning; without any, the rollout has no smoke gates
+ * @param smokeTests the names of the nodes' tests at planning
+ * @param census the titles of their census queries; without those or tests, the rollout has no smoke gates
  */
 public record MonitoringPolicy(
         Optional<ProbePlan> probe,
@@ -26,7 +27,8 @@ public record MonitoringPolicy(
         Optional<Duration> between,
         List<BaselineProblem> known,
         Optional<MetricPolicy> metrics,
-        List<String> smokeTests) {
+        List<String> smokeTests,
+        List<String> census) {
     /** The default for {@code blockedLimit}. */
     public static final Duration BLOCKED_LIMIT = Duration.ofHours(1);
 
@@ -34,6 +36,7 @@ public record MonitoringPolicy(
         blockers = List.copyOf(blockers);
         known = List.copyOf(known);
         smokeTests = List.copyOf(smokeTests);
+        census = List.copyOf(census);
     }
 
     public MonitoringPolicy(
@@ -43,22 +46,30 @@ public record MonitoringPolicy(
             Duration blockedLimit,
             Optional<Duration> between,
             List<BaselineProblem> known) {
-        this(probe, budget, blockers, blockedLimit, between, known, Optional.empty(), List.of());
+        this(probe, budget, blockers, blockedLimit, between, known, Optional.empty(), List.of(), List.of());
     }
 
     public MonitoringPolicy withMetrics(Optional<MetricPolicy> gates) {
-        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, gates, smokeTests);
+        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, gates, smokeTests, census);
     }
 
     /** Adds smoke gates for these tests, and records those that already fail. */
     public MonitoringPolicy withSmokeTests(List<String> tests, List<BaselineProblem> failing) {
         List<BaselineProblem> all =
                 Stream.concat(known.stream(), failing.stream()).toList();
-        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, all, metrics, tests);
+        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, all, metrics, tests, census);
+    }
+
+    public MonitoringPolicy withCensus(List<String> titles) {
+        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, metrics, smokeTests, titles);
+    }
+
+    public boolean takesCensus() {
+        return !census.isEmpty();
     }
 
     public boolean runsSmokeTests() {
-        return !smokeTests.isEmpty();
+        return !smokeTests.isEmpty() || takesCensus();
     }
 
     /** How long the whole cluster must stay healthy between two turns. */

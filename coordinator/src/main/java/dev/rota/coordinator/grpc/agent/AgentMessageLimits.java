@@ -91,7 +91,9 @@ final class AgentMessageLimits {
         texts("observation.not_stopped", List.of(o.getNotStopped()), 1, 2_000);
         texts("observation.smoke.tests", o.getSmoke().getTestsList(), 64, NAME);
         texts("observation.smoke.failed_checks", o.getSmoke().getFailedChecksList(), 32, VALUE);
-        entries("observation.smoke.failures", o.getSmoke().getFailuresMap(), 200);
+        entries("observation.smoke.failures", o.getSmoke().getFailuresMap(), 210);
+        texts("observation.census", List.copyOf(o.getCensusMap().keySet()), 9, NAME);
+        texts("observation.census", List.copyOf(o.getCensusMap().values()), 9, 200_000);
         texts("observation.installed_version", List.of(o.getInstalledVersion()), 1, 255);
         texts("observation.log", o.getLogList(), 10, VALUE);
         texts("observation.problems", o.getProblemsList(), 20, 500);

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
@@ -94,6 +96,14 @@ public final class PatchPlanner {
         warnings.computeIfAbsent(warning, w -> new ArrayList<>()).add(node);
     }
 
+    private void warnOfReboot(String node, SharedHosts hosts) {
+        Set<String> recipes = Stream.concat(Stream.of(in), hosts.on(node).values().stream())
+                .map(cluster -> cluster.recipe().name())
+                .collect(Collectors.toSet());
+        Optional.ofNullable(in.observations().get(node))
+                .ifPresent(o -> RebootRisks.of(o, recipes).forEach(warning -> warn(warning, node)));
+    }
+
     /**
      * Plans the patch.
      *
@@ -121,6 +131,9 @@ public final class PatchPlanner {
         Optional<Refused> unchecked = planner.unchecked(nodes).or(() -> hosts.refusal(in, selection, nodes));
         if (unchecked.isPresent()) {
             return unchecked.get();
+        }
+        if (choice.reboot() != Reboot.NEVER) {
+            nodes.forEach(n -> planner.warnOfReboot(n.name(), hosts));
         }
         List<Neighbour> neighbours = hosts.neighbours(nodes);
         Optional<Refused> unavailable =

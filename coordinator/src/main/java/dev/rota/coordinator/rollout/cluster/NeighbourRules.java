@@ -105,7 +105,7 @@ public final class NeighbourRules {
                                 .flatMap(NodeObservation::smoke)
                                 .stream()
                                 .flatMap(report -> report.failures().keySet().stream())
-                                .allMatch(test -> SmokeReport.timedOut(test)
+                                .allMatch(test -> SmokeReport.inconclusive(test)
                                         || n.failingTests().contains(test)));
     }
 

@@ -92,7 +92,7 @@ public sealed interface GateStrategy permits StepGate, TurnGate {
     }
 
     /** Whether the observations must include the smoke tests, if the plan has any. */
-    default boolean runsSmokeTests(RolloutState s, Gating gate) {
+    default boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
         return false;
     }
 

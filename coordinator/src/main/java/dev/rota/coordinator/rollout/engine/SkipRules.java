@@ -164,7 +164,7 @@ public final class SkipRules {
         return WITHOUT_BEARING.contains(stuck.phase())
                 || drainsBrokenNode(s, node, stuck)
                 || TurnGates.holds(stuck)
-                || SmokeEvaluation.keepsInService(s, node)
+                || SmokeEvaluation.acceptable(s, node)
                 || stuck.phase().runsSql()
                 || PendingEffects.undoes(s, node, stuck.step());
     }
@@ -175,7 +175,7 @@ public final class SkipRules {
         if (TurnGates.holds(stuck)) {
             return TurnGates.skip(state, node, by);
         }
-        if (SmokeEvaluation.keepsInService(state, node)) {
+        if (SmokeEvaluation.acceptable(state, node)) {
             return SmokeEvaluation.accept(state, node, by).with(node, stuck.retry());
         }
         RolloutState s = state;
@@ -193,8 +193,12 @@ public final class SkipRules {
 
     /** Describes the effect of a skip to an operator. */
     public static String effect(RolloutState s, String node, Stuck stuck) {
-        if (stuck.gate().equals(Optional.of(GatePurpose.SMOKE)) || SmokeEvaluation.keepsInService(s, node)) {
-            return "accept these failures for the rest of the rollout; other failures still hold it";
+        if (stuck.gate().equals(Optional.of(GatePurpose.SMOKE)) || SmokeEvaluation.acceptable(s, node)) {
+            return s.status() instanceof Held h && h.is(HoldCode.CENSUS_DIFFERS)
+                    ? "accept these differences and continue"
+                            + (stuck.gate().equals(Optional.of(GatePurpose.VERIFY)) ? ", so that the other nodes may lose the same" : "")
+                            + "; the result records them"
+                    : "accept these failures for the rest of the rollout; other failures still hold it";
         }
         if (TurnGates.holds(stuck)) {
             return "accept these metrics and continue; later turns are still checked";

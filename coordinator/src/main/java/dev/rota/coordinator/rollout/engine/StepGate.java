@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.turn.CensusComparison;
+import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
@@ -41,17 +43,23 @@ enum StepGate implements GateStrategy {
                 return deferred.get();
             }
             List<GateProblem> own = problems(s, g, e);
+            boolean tested = own.isEmpty() && s.plan().oversight().runsSmokeTests() && runsSmokeTests(s, e.node(), g);
+            RolloutState counted = tested ? CensusBaselines.atTakeOut(s, e.node(), e.view()) : s;
             Optional<SmokeEvaluation> smoke =
-                    own.isEmpty() && s.plan().oversight().runsSmokeTests() && runsSmokeTests(s, g)
-                            ? Optional.of(SmokeEvaluation.beforeTurn(s, e.view()))
-                            : Optional.empty();
+                    tested ? Optional.of(SmokeEvaluation.beforeTurn(counted, e.node(), e.view())) : Optional.empty();
             List<GateProblem> problems = smoke.map(SmokeEvaluation::problems).orElse(own);
             if (held
                     || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at())
                             .isPresent()) {
                 return s.with(e.node(), problems.isEmpty() ? g.passing(e.at()) : g.failing(e.at(), problems));
             }
-            return judged(s, g, e, problems, smoke);
+            if (tested && problems.isEmpty() && CensusBaselines.unconfirmed(counted, e.node(), g, e.at())) {
+                return counted.with(e.node(), g.passing(e.at()));
+            }
+            RolloutState next = judged(counted, g, e, problems, smoke);
+            // A gate that only waits would write a baseline to the journal with every observation.
+            boolean waits = next.history().size() == s.history().size() && !CensusBaselines.uneven(counted, e.node());
+            return waits ? next.withCensus(s.census()) : next;
         }
 
         @Override
@@ -111,8 +119,8 @@ enum StepGate implements GateStrategy {
         }
 
         @Override
-        public boolean runsSmokeTests(RolloutState s, Gating gate) {
-            return SmokeEvaluation.dueBeforeTurn(s, gate);
+        public boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
+            return SmokeEvaluation.dueBeforeTurn(s, node, gate);
         }
     },
 
@@ -160,12 +168,29 @@ enum StepGate implements GateStrategy {
         }
 
         @Override
-        public boolean runsSmokeTests(RolloutState s, Gating gate) {
+        public boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
             return true;
         }
     },
 
     VERIFY("failed its health check") {
+        /** The others copy from the node that starts first in a full stop, so its census is compared here. */
+        @Override
+        public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
+            if (!CensusComparison.startsFirst(s, e.node()) || !problems(s, g, e).isEmpty()) {
+                return super.observed(s, g, e);
+            }
+            CensusComparison census = CensusComparison.ofFirst(s, e.view(), e.node());
+            RolloutState next = judged(s, g, e, census.problems(), Optional.empty());
+            if (next.history().size() == s.history().size()) {
+                return next;
+            }
+            StepRecord record = next.history().get(s.history().size());
+            SortedMap<String, String> facts = census.facts();
+            facts.putAll(record.facts());
+            return next.withStep(record, record.withFacts(facts));
+        }
+
         @Override
         void check(HealthGate health) {
             health.verify();
@@ -197,7 +222,7 @@ enum StepGate implements GateStrategy {
         /** The node's own turn has failed, so the failure policy applies. */
         @Override
         RolloutState failed(RolloutState s, Gating g, Held held, Event.GateObserved e) {
-            if (held.is(HoldCode.SMOKE_FAILED) && NeighbourRules.untested(s, e)) {
+            if (held.is(HoldCode.CENSUS_DIFFERS) || (held.is(HoldCode.SMOKE_FAILED) && NeighbourRules.untested(s, e))) {
                 return super.failed(s, g, held, e);
             }
             Held quoted = held;
@@ -214,6 +239,8 @@ enum StepGate implements GateStrategy {
                 Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
             return (HealthGate.exited(e)
                             && !e.at().isBefore(failing.lastChange().plus(EXIT_CONFIRMED)))
+                    || (problems.get(0).code() == HoldCode.CENSUS_DIFFERS
+                            && !e.at().isBefore(failing.lastChange().plus(Engine.PERMIT_RETRY)))
                     || super.failsTooLong(plan, failing, problems, e, since);
         }
 
@@ -343,7 +370,9 @@ enum StepGate implements GateStrategy {
     private Held hold(RolloutState s, String node, Gating g, List<GateProblem> problems, Instant now) {
         GateProblem first = problems.get(0);
         boolean rollback = PendingEffects.rollsBack(s, node, g.step());
-        String sentence = FailureText.gate(node, this, g.phase(), rollback, first.sentence())
+        String sentence = (first.code() == HoldCode.CENSUS_DIFFERS
+                        ? "before the other nodes start: " + first.sentence()
+                        : FailureText.gate(node, this, g.phase(), rollback, first.sentence()))
                 + (g.trace().flaps()
                         ? "; the gate switched between passing and failing "
                                 + g.trace().flips() + " times"

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.NodeState;
@@ -25,7 +26,8 @@ enum TurnGate implements GateStrategy {
         public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
             SmokeEvaluation result = new SmokeEvaluation(s, e.view());
             if (result.problems().isEmpty()) {
-                return result.recorded(e.node(), g.passing(e.at()), e.at()).with(e.node(), new NodeState.Waiting());
+                return CensusBaselines.afterTurn(result.recorded(e.node(), g.passing(e.at()), e.at()), e.view())
+                        .with(e.node(), new NodeState.Waiting());
             }
             Gating failing = g.failing(e.at(), result.problems());
             if (e.at().isBefore(failing.trace().sickSince().orElseThrow().plus(longestFailure(s.plan())))) {
@@ -44,7 +46,7 @@ enum TurnGate implements GateStrategy {
         }
 
         @Override
-        public boolean runsSmokeTests(RolloutState s, Gating gate) {
+        public boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
             return true;
         }
     },

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.state;
 
+import java.util.Map;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -114,10 +116,12 @@ public sealed interface Event {
      *
      * @param problems why the node must not proceed
      * @param recovered the problems of the baseline that are gone
+     * @param census the baselines that were taken, by node
      */
-    record Rechecked(String node, List<GateProblem> problems, List<BaselineProblem> recovered, Instant at)
+    record Rechecked(String node, List<GateProblem> problems, List<BaselineProblem> recovered, Map<String, CensusBaseline> census, Instant at)
             implements Event {
         public Rechecked {
+            census = Map.copyOf(census);
             problems = List.copyOf(problems);
             recovered = List.copyOf(recovered);
         }

@@ -29,6 +29,7 @@ public enum HoldCode {
     BLOCKED,
     METRICS_FAILED,
     SMOKE_FAILED,
+    CENSUS_DIFFERS,
 
     // The cluster has changed outside the rollout.
     NODE_RESTARTED,

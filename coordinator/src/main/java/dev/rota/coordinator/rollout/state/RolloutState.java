@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.state;
 
+import java.util.Map;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
@@ -41,6 +43,7 @@ import org.immutables.value.Value;
  * @param closing the reason turns must end after their current step; empty if they continue
  * @param amendments the changes that {@code plan} has had since it was applied, oldest first
  * @param rollbackBan what has become known since planning against rolling back a node that ran the new release
+ * @param census what each node had before its turn
  */
 @Value.Builder
 public record RolloutState(
@@ -65,7 +68,8 @@ public record RolloutState(
         CalendarAdmission admission,
         String closing,
         List<Amendment> amendments,
-        Optional<NodeRollback.Ban> rollbackBan)
+        Optional<NodeRollback.Ban> rollbackBan,
+ SortedMap<String, CensusBaseline> census)
         implements WithRolloutState {
     /** Phases that change a node's state. */
     private static final Set<Phase> EFFECTS = EnumSet.of(
@@ -90,6 +94,7 @@ public record RolloutState(
         skipped = List.copyOf(skipped);
         compensations = List.copyOf(compensations);
         amendments = List.copyOf(amendments);
+ census = ImmutableSorted.copyOf(census);
     }
 
     /** A rollout before its first event. */
@@ -127,7 +132,7 @@ public record RolloutState(
                 CalendarAdmission.FREE,
                 "",
                 List.of(),
-                Optional.empty());
+                Optional.empty(), new TreeMap<>());
     }
 
     /** The hop the current batch belongs to; the last one after the last batch. */
@@ -266,8 +271,13 @@ public record RolloutState(
 
     /** Adds a fact to a step of the history. */
     public RolloutState withFact(StepRecord step, String name, String value) {
+        return withStep(step, step.withFact(name, value));
+    }
+
+    /** Replaces a step of the history. */
+    public RolloutState withStep(StepRecord step, StepRecord replacement) {
         List<StepRecord> changed = new ArrayList<>(history);
-        changed.set(history.lastIndexOf(step), step.withFact(name, value));
+        changed.set(history.lastIndexOf(step), replacement);
         return withHistory(changed);
     }
 
@@ -297,6 +307,11 @@ public record RolloutState(
 
     public RolloutState with(CalendarAdmission a) {
         return withAdmission(a);
+    }
+
+    /** Replaces the baselines of these nodes. */
+    public RolloutState counted(Map<String, CensusBaseline> baselines) {
+        return baselines.isEmpty() ? this : withCensus(ImmutableSorted.copyOf(census).plusAll(baselines));
     }
 
     public RolloutState closing(String why) {

@@ -35,7 +35,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Safety rule 24: compares the smoke tests of all serving nodes with the rollout's baseline. */
+/** Safety rule 24: compares the smoke tests of all serving nodes with the rollout's baseline, and adds the {@link CensusComparison}. */
 public final class SmokeEvaluation {
     /** The prefix of the facts that record failures. */
     private static final String FACT = "smoke.";
@@ -51,6 +51,7 @@ public final class SmokeEvaluation {
     private final List<BaselineProblem> failures = new ArrayList<>();
     private final List<GateProblem> unavailable = new ArrayList<>();
     private final List<GateProblem> wrongVersions;
+    private final CensusComparison census;
 
     /** Evaluates observations for which the smoke tests were requested. */
     public SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view) {
@@ -60,6 +61,7 @@ public final class SmokeEvaluation {
     private SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view, List<String> judged) {
         this.state = state;
         this.view = view;
+        this.census = CensusComparison.afterTurn(state, view, state.currentBatch().isPresent() ? judged : List.of());
         Predicate<BaselineProblem> tolerated = tolerated(state);
         // No take-out gate follows that would notice a finished node's failure.
         boolean last = !judged.isEmpty() && state.laterBatches().noneMatch(later -> later.has(Phase.VERIFY));
@@ -88,11 +90,11 @@ public final class SmokeEvaluation {
     }
 
     /** Whether a take-out gate needs the tests. It does unless it follows the last verdict, or the baseline, without a wait. */
-    public static boolean dueBeforeTurn(RolloutState s, Gating gate) {
+    public static boolean dueBeforeTurn(RolloutState s, String node, Gating gate) {
         if (s.plan().operation().recovers() || !s.rollbacks().isEmpty()) {
             return false;
         }
-        return outdated(s, gate.since()) || !gate.trace().changes().stream().allMatch(GateTrace.Change::holds);
+        return outdated(s, gate.since()) || CensusBaselines.dueAtTakeOut(s, node) || !gate.trace().changes().stream().allMatch(GateTrace.Change::holds);
     }
 
     /** Whether the last verdict, or the baseline, is too old, or was followed by anything but steps. */
@@ -116,22 +118,23 @@ public final class SmokeEvaluation {
     }
 
     /** For a take-out gate, which has its own rules for nodes that do not answer. */
-    public static SmokeEvaluation beforeTurn(RolloutState state, Map<String, NodeObservation> view) {
+    public static SmokeEvaluation beforeTurn(RolloutState state, String node, Map<String, NodeObservation> view) {
         SmokeEvaluation result = new SmokeEvaluation(state, view, List.of());
         result.unavailable.clear();
+        result.census.beforeHandover(node);
         return result;
     }
 
-    /** Whether the node is stuck at a take-out gate because tests have failed. */
-    public static boolean keepsInService(RolloutState s, String node) {
+    /** Whether the node is stuck at the gate of a step because of tests or a census, which an operator can accept. */
+    public static boolean acceptable(RolloutState s, String node) {
         return s.node(node) instanceof NodeState.Stuck stuck
-                && stuck.gate().equals(Optional.of(GatePurpose.TAKE_OUT))
+                && stuck.gate().filter(gate -> gate == GatePurpose.TAKE_OUT || gate == GatePurpose.VERIFY).isPresent()
                 && lastRecord(s, node)
-                        .filter(r -> r.facts().keySet().stream().anyMatch(fact -> fact.startsWith(FACT)))
+                        .filter(r -> r.facts().keySet().stream().anyMatch(fact -> fact.startsWith(FACT) || fact.startsWith(CensusComparison.FACT)))
                         .isPresent();
     }
 
-    /** Tolerates the failures that {@linkplain #keepsInService keep the node in service} from now on. */
+    /** Tolerates the {@linkplain #acceptable acceptable} failures from now on. */
     public static RolloutState accept(RolloutState s, String node, String by) {
         return s.withFact(lastRecord(s, node).orElseThrow(), TurnGates.SKIPPED, by);
     }
@@ -220,19 +223,20 @@ public final class SmokeEvaluation {
                 || (expected && (o == null || !o.healthy()));
     }
 
-    /** The wrong versions, the new failures, then the nodes that are silent or not serving. Empty if the gate passes. */
+    /** The wrong versions, the new failures, the nodes that are silent or not serving, then the census. Empty if the gate passes. */
     public List<GateProblem> problems() {
         List<GateProblem> all = new ArrayList<>(wrongVersions);
         failures.stream()
-                .sorted(Comparator.comparing(f -> SmokeReport.timedOut(f.test())))
+                .sorted(Comparator.comparing(f -> SmokeReport.inconclusive(f.test())))
                 .forEach(f -> all.add(new GateProblem(HoldCode.SMOKE_FAILED, f.sentence(), f.node())));
         all.addAll(unavailable);
+        all.addAll(census.problems());
         return all;
     }
 
     /** Whether a test has failed. A node that could not be tested is no reason to roll another one back. */
     public boolean failed() {
-        return failures.stream().anyMatch(f -> !SmokeReport.timedOut(f.test()));
+        return failures.stream().anyMatch(f -> !SmokeReport.inconclusive(f.test()));
     }
 
     /** The hold for a gate that is failing with these problems. */
@@ -242,7 +246,7 @@ public final class SmokeEvaluation {
         boolean oldNodesFail = state.plan().operation() instanceof Operation.Upgrade
                 && !state.untouched()
                 && failures.stream()
-                        .anyMatch(f -> !SmokeReport.timedOut(f.test())
+                        .anyMatch(f -> !SmokeReport.inconclusive(f.test())
                                 && !state.changed(f.node())
                                 && !state.versionBefore(f.node())
                                         .equals(state.hop().to()));
@@ -274,14 +278,17 @@ public final class SmokeEvaluation {
 
     /** The failures, as facts of a gate's record. */
     public SortedMap<String, String> facts() {
-        SortedMap<String, String> facts = new TreeMap<>();
+        SortedMap<String, String> facts = census.facts();
         failures.forEach(f -> facts.put(key(f), f.sentence()));
         return facts;
     }
 
     /** Adds a record for each judged node. Only the holder's has the failures. */
     public RolloutState recorded(String holder, Gating gate, Instant now) {
-        SortedMap<String, String> facts = problems().isEmpty() ? passingFacts(state, gate, view) : facts();
+        SortedMap<String, String> facts = facts();
+        if (problems().isEmpty()) {
+            facts.putAll(passingFacts(state, gate, view));
+        }
         Outcome outcome = problems().isEmpty() ? Outcome.DONE : Outcome.FAILED;
         long productMs = view.values().stream()
                 .mapToLong(NodeObservation::productMs)

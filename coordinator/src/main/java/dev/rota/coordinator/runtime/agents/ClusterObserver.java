@@ -1,5 +1,9 @@
 package dev.rota.coordinator.runtime.agents;
 
+import java.util.TreeMap;
+import java.util.Set;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
+import dev.rota.internal.census.CensusItem.Mark;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
@@ -58,11 +62,39 @@ public final class ClusterObserver {
     public CompletableFuture<Report> survey(Inventory.Cluster cluster, Observe also) {
         CompletableFuture<Report> result = new CompletableFuture<>();
         Consumer<Optional<String>> survey = failure ->
-                looks.survey(cluster.nodeNames(), also, nodes -> result.complete(new Report(nodes, failure)));
+                looks.survey(cluster.nodeNames(), also, nodes -> compareMembers(nodes, nodes, List.of(Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE), compared -> result.complete(new Report(compared, failure))));
         var record = recorder.surveyBegins(cluster.name());
         return CompletableFuture.runAsync(() -> probe(cluster, survey), loop)
                 .thenCompose(started -> result)
                 .thenCompose(record);
+    }
+
+    /**
+     * Marks the items in which the surveyed members differ, and repeats the census while a difference is unconfirmed.
+     *
+     * @param survey has the marks of the previous observation
+     * @param pending the marks that call for another observation after this one, and after the next
+     */
+    private void compareMembers(
+            SortedMap<String, NodeObservation> survey,
+            SortedMap<String, NodeObservation> latest,
+            List<Mark> pending,
+            Consumer<SortedMap<String, NodeObservation>> done) {
+        MemberDifferences members = new MemberDifferences(latest.values());
+        SortedMap<String, NodeObservation> marked = new TreeMap<>(survey);
+        marked.replaceAll((node, o) -> Optional.ofNullable(latest.get(node))
+                .filter(own -> own.healthy() && own.census().keySet().equals(o.census().keySet()))
+                .map(own -> o.withCensus(members.marked(own, o.census())))
+                .orElse(o));
+        if (!pending.isEmpty() && marked.values().stream().anyMatch(o -> MemberDifferences.any(o.census(), pending.get(0)))) {
+            looks.start(
+                    survey.keySet(),
+                    Observe.newBuilder().setCensus(true),
+                    Set.of(),
+                    again -> compareMembers(marked, again, pending.subList(1, pending.size()), done));
+        } else {
+            done.accept(marked);
+        }
     }
 
     /** Tries a plan's metric gates and returns the warnings; see {@link MetricQueries#trial}. A plan whose gates have changed is stale, and is not tried. */

@@ -90,7 +90,7 @@ public final class ObservationRounds {
         start(nodes, Observe.newBuilder().setReplicas(replicas).setMaster(true), Set.of(), done);
     }
 
-    /** Observes the nodes with the queries in {@code what}. The nodes {@code stopping} are also asked whether they may stop. */
+    /** Observes the nodes with the queries in {@code what}; smoke tests include the census. The nodes {@code stopping} are also asked whether they may stop. */
     public void start(
             Collection<String> nodes,
             Observe.Builder what,
@@ -98,10 +98,11 @@ public final class ObservationRounds {
             Consumer<SortedMap<String, NodeObservation>> done) {
         long id = ++lastRequest;
         nodes.stream().findFirst().map(revision).ifPresent(what::setRecipeDigest);
+        what.setCensus(what.getCensus() || what.getSmoke());
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
                 .setObserve(what.setRequestId(id))
                 .build();
-        Duration limit = what.getSurvey() || what.getSmoke()
+        Duration limit = what.getSurvey() || what.getCensus()
                 ? SURVEY_TIMEOUT.plusMinutes(what.getExtraMinutes())
                 : ANSWER_TIMEOUT;
         ScheduledFuture<?> timeout = loop.schedule(() -> finish(id), limit.toMillis(), TimeUnit.MILLISECONDS);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import dev.rota.coordinator.rollout.turn.CensusComparison;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -664,6 +665,7 @@ public final class Dispatcher {
                         || look.purpose() == GatePurpose.VERIFY
                         || look.purpose() == GatePurpose.STOP)
                 .setSmoke(look.smoke())
+.setCensus(look.purpose() == GatePurpose.VERIFY && CensusComparison.startsFirst(rollout, look.node()))
                 .setPatches(rollout.plan().patch().isPresent())
                 .setInstalls(!rollout.plan().operation().keepsReleaseAndData())
                 .setVoters(rollout.plan().safeguards().votersListed());

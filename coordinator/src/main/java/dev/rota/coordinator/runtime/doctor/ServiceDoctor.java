@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -109,6 +110,7 @@ public final class ServiceDoctor {
                     .forEach(c -> inService.remove(c.node()));
             inService.forEach(this::node);
             mixed(cluster, report).ifPresent(warnings::add);
+            warnings.addAll(new MemberDifferences(report.nodes().values()).warnings());
             if (inService.size() == cluster.nodes().size()) {
                 MembershipCheck.disagreements(cluster, report.nodes()).stream()
                         .limit(1)

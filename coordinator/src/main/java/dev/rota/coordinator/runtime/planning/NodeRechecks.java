@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
+import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.data.DataFit;
@@ -99,6 +101,7 @@ public final class NodeRechecks implements StepAdmission {
         private final List<GateProblem> found = new ArrayList<>();
         private Map<String, NodeObservation> view = Map.of();
         private boolean running = true;
+        private boolean counted = true;
 
         Round(RolloutState asked) {
             this.asked = asked;
@@ -212,8 +215,9 @@ public final class NodeRechecks implements StepAdmission {
 
     private boolean admits(RolloutState r, String node, Phase phase, Predicate<String> underWay) {
         Round round = rounds.get(r.id());
+        boolean counts = r.node(node) instanceof NodeState.Working && CensusBaselines.dueBefore(r, node, phase);
         if (round == null || round.term != replica.term()) {
-            survey(r, true, List.of(), underWay);
+            survey(r, true, counts, List.of(), underWay);
             return false;
         } else if (round.running) {
             return false;
@@ -227,8 +231,10 @@ public final class NodeRechecks implements StepAdmission {
                 && !round.view.containsKey(node);
         boolean doubtful =
                 !round.suspicions.containsAll(suspicions) || (!covered && (unseen || !round.found.isEmpty()));
-        if (doubtful || (allStopped && !covered)) {
-            survey(r, doubtful, suspicions, underWay);
+        boolean uncounted = counts
+                && !(round.counted && (round.asked.batch() == r.batch() || r.plan().operation().recovers()));
+        if (doubtful || uncounted || (allStopped && !covered)) {
+            survey(r, doubtful, counts, suspicions, underWay);
             return false;
         }
         List<GateProblem> problems = round.found.stream()
@@ -243,10 +249,13 @@ public final class NodeRechecks implements StepAdmission {
             }
         }
         List<BaselineProblem> recovered = SmokeEvaluation.recovered(r, round.view);
-        if (problems.isEmpty() && recovered.isEmpty()) {
+        Map<String, CensusBaseline> census = counts && problems.isEmpty()
+                ? CensusBaselines.before(r, round.view, r.plan().rollbackOf().flatMap(replica.state()::rollout))
+                : Map.of();
+        if (problems.isEmpty() && recovered.isEmpty() && census.isEmpty()) {
             return true;
         }
-        changes.propose(r.id(), new Event.Rechecked(node, problems, recovered, clock.now()));
+        changes.propose(r.id(), new Event.Rechecked(node, problems, recovered, census, clock.now()));
         return false;
     }
 
@@ -273,9 +282,10 @@ public final class NodeRechecks implements StepAdmission {
                 .toList();
     }
 
-    /** Unless it is {@code full}, it asks only what runs. */
-    private void survey(RolloutState r, boolean full, List<GateProblem> suspicions, Predicate<String> underWay) {
+    /** Unless it is {@code full}, it asks only what runs, and takes the census if it {@code counts}. */
+    private void survey(RolloutState r, boolean full, boolean counts, List<GateProblem> suspicions, Predicate<String> underWay) {
         Round round = new Round(r);
+        round.counted = counts;
         round.suspicions.addAll(suspicions);
         Optional.ofNullable(rounds.put(r.id(), round))
                 .filter(last -> last.asked.history().size() == r.history().size())
@@ -286,7 +296,7 @@ public final class NodeRechecks implements StepAdmission {
         boolean smoke =
                 full && r.monitoring().known().stream().anyMatch(k -> k.code().equals(BaselineProblem.SMOKE_FAILED));
         looks.start(
-                nodes(r), Observe.newBuilder().setSurvey(full).setSmoke(smoke).setStopped(true), Set.of(), view -> {
+                nodes(r), Observe.newBuilder().setSurvey(full).setSmoke(smoke).setCensus(counts).setStopped(true), Set.of(), view -> {
                     round.complete(view, busy);
                     answered.run();
                 });

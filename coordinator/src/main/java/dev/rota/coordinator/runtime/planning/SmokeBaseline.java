@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.planning;
 
+import java.util.stream.Stream;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
@@ -19,14 +22,15 @@ final class SmokeBaseline {
 
     /** Adds the tests that a survey has found. Older coordinators would drop the gates, so below their level the plan only warns. */
     static Plan planned(
-            Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
+            Plan made, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
         List<String> tests = survey.values().stream()
                 .flatMap(o -> o.smoke().stream())
                 .flatMap(report -> report.tests().stream())
                 .distinct()
                 .limit(MAX_NAMES)
                 .toList();
-        if (tests.isEmpty()) {
+        Plan plan = withCensus(made, survey, origin, featureLevel);
+        if (tests.isEmpty() && !plan.oversight().takesCensus()) {
             return plan;
         }
         return featureLevel < FeatureLevel.SMOKE_TESTS
@@ -34,6 +38,24 @@ final class SmokeBaseline {
                         List.of("no smoke test will run: they need feature level " + FeatureLevel.SMOKE_TESTS
                                 + ", so upgrade and start every coordinator ('rota coordinators list')"))
                 : plan.withOversight(plan.oversight().withSmokeTests(tests, failures(survey, origin)));
+    }
+
+    /** A query that failed may work by the time of the turn, and the nodes of a rollback may all be down. */
+    private static Plan withCensus(Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
+        Stream<String> surveyed = survey.values().stream()
+                .flatMap(o -> Stream.concat(o.census().keySet().stream(), o.smoke().stream().flatMap(SmokeReport::failedCensus)));
+        List<String> titles = Stream.concat(surveyed, origin.stream().flatMap(r -> r.plan().oversight().census().stream()))
+                .distinct()
+                .limit(MAX_NAMES)
+                .toList();
+        if (titles.isEmpty() || plan.operation().onlyCompensates()) {
+            return plan;
+        } else if (featureLevel < FeatureLevel.CENSUS) {
+            return plan.withWarnings(List.of("no census will be compared: it needs feature level " + FeatureLevel.CENSUS
+                    + ", so upgrade and start every coordinator ('rota coordinators list')"));
+        }
+        return plan.withOversight(plan.oversight().withCensus(titles))
+                .withWarnings(plan.operation().recovers() ? List.of() : new MemberDifferences(survey.values()).warnings());
     }
 
     /**

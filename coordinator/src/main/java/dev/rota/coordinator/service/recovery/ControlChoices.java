@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.recovery;
 
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -145,8 +146,8 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                         DiagnosticCode.MANUAL_STEP.name(), "do the manual steps that 'rota why " + r.id() + "' shows");
             case WAIVE_EVIDENCE -> c.partial(true).lastResort = true;
             case SKIP ->
-                c.partial(s.nodes().anyMatch(after::leftOut)).lastResort |= WindowCloseRules.stuck(r).values().stream()
-                        .anyMatch(stuck -> UNSAFE_TO_IGNORE.contains(stuck.phase()) || TurnGates.holds(stuck));
+                c.partial(s.nodes().anyMatch(after::leftOut)).lastResort |= WindowCloseRules.stuck(r).entrySet().stream()
+                        .anyMatch(e -> UNSAFE_TO_IGNORE.contains(e.getValue().phase()) || TurnGates.holds(e.getValue()) || SmokeEvaluation.acceptable(r, e.getKey()));
             default -> {}
         }
         after.nodes().forEach((node, now) -> {

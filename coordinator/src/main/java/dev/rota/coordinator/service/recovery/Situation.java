@@ -106,7 +106,7 @@ record Situation(
         return inService(node)
                 && seen(node).flatMap(NodeObservation::smoke).stream()
                         .flatMap(smoke -> smoke.failures().keySet().stream())
-                        .allMatch(SmokeReport::timedOut);
+                        .allMatch(SmokeReport::inconclusive);
     }
 
     /** Whether the service is known to be down, so that a full stop costs nothing more. */

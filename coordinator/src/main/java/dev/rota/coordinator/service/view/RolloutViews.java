@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -74,6 +75,8 @@ public final class RolloutViews {
                 .setScope(PlanViews.scope(p))
                 .addAllRemaining(PlanViews.remaining(p, s::leftOut))
                 .addAllSkipped(RolloutDescriptions.skips(s))
+.setCensus(CensusResult.summary(s))
+.addAllAcceptedDifferences(CensusResult.accepted(s).values())
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));
         p.path().forEach(v -> b.addPath(v.text()));

@@ -101,6 +101,7 @@ final class Events {
     /** Ends every fault. Products that have stopped stay stopped, and destroyed hosts stay gone. */
     void heal() {
         world.disarm();
+        world.census().heal();
         world.rehearsals("pass");
         for (Server s : shop.servers()) {
             s.damaged.clear();

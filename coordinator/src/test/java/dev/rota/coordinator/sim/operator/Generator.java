@@ -49,6 +49,10 @@ final class Generator {
             if (shop.has(Trait.SHARED_HOSTS)) {
                 maybe(35, this::neighbour);
             }
+            if (shop.has(Trait.CENSUS)) {
+                maybe(55, () -> line("lose-plugin " + node()));
+                maybe(30, () -> line("replace-account"));
+            }
             maybe(8, this::requirement);
             maybe(4, () -> line("config " + Requirements.REHEARSAL));
             if (chance(22)) {
@@ -419,6 +423,9 @@ final class Generator {
         line("settle");
         for (int answers = 0; answers < 5 && world.active().isPresent(); answers++) {
             maybe(30, () -> line("heal"));
+            if (shop.has(Trait.CENSUS)) {
+                line("replace-account");
+            }
             maybe(10, () -> line("break " + node()));
             List<String> offered = Pattern.compile("(?m)^rota (rollouts|hold|freezes|rollback|recover) .*$")
                     .matcher(session.run("rota why shop").text())

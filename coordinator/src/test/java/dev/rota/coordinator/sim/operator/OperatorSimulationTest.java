@@ -78,6 +78,12 @@ class OperatorSimulationTest {
     }
 
     @Test
+    @Tag("soak")
+    void noSequenceWithACensusBreaksARule() {
+        check(seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, Trait.CENSUS));
+    }
+
+    @Test
     @Tag("core")
     void noSequenceBreaksARule() {
         check(seeds(SEQUENCES), Session::generate);

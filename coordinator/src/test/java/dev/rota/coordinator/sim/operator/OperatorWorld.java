@@ -46,6 +46,7 @@ final class OperatorWorld extends Site {
     private final ShopSteps steps;
     private final Requirements requirements;
     private final RolloutOracle oracle = new RolloutOracle(this);
+    private final ShopCensus census = new ShopCensus(this);
     private final MemoryArtifacts artifacts = new MemoryArtifacts();
     private final Map<Coordinator, Services> services = new HashMap<>();
     private final ShopSource source = new ShopSource(this, artifacts);
@@ -90,6 +91,7 @@ final class OperatorWorld extends Site {
         this.inventory = new Inventory(clusters);
         this.shop = new Shop(traits, nodes);
         shop.clockMs = schedule::nowMs;
+        shop.onStart = census::started;
         this.steps = new ShopSteps(
                 shop,
                 id -> committed()
@@ -346,6 +348,10 @@ final class OperatorWorld extends Site {
 
     RolloutOracle oracle() {
         return oracle;
+    }
+
+    ShopCensus census() {
+        return census;
     }
 
     ShopSource source() {

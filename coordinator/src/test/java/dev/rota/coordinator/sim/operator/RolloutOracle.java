@@ -59,6 +59,7 @@ final class RolloutOracle {
             world.shop().servers().forEach(s -> s.disturbed = false);
         }
         requireCauseOfRollback(r);
+        world.census().committed(r);
         if (r.status() instanceof RolloutStatus.Held held
                 && (OutsideChanges.outdatedPlan(r) || held.is(HoldCode.NODE_RESTARTED))
                 && !world.wasChangedOutside()
@@ -247,6 +248,7 @@ final class RolloutOracle {
 
     private void succeeded(RolloutState r) {
         requireWorking(r, "a rollout succeeds although it has broken a node");
+        world.census().succeeded(r);
         Plan plan = r.plan();
         Shop shop = world.shop();
         OperationKind kind = plan.operation().kind();

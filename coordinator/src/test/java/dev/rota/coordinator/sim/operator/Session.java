@@ -157,7 +157,7 @@ final class Session {
         world.trace(() -> "# " + line);
         if (line.equals("answer")) {
             ManualWork.answer(world.shop(), commands::run);
-        } else if (!outside.run(Arguments.of(line))) {
+        } else if (!outside.run(Arguments.of(line)) && !world.census().run(Arguments.of(line))) {
             events.run(line);
         }
         return new Commands.Output(false, "");

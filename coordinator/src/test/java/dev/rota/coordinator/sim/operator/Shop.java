@@ -1,5 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
+import java.util.function.Consumer;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.sim.Breach;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class Shop {
     private int groups;
     private final List<Long> writtenMs = new ArrayList<>();
     LongSupplier clockMs = () -> 0;
+    Consumer<Server> onStart = s -> {};
 
     /** When the oldest of the lost writes was made. */
     long oldestLossMs = Long.MAX_VALUE;
@@ -187,6 +189,7 @@ final class Shop {
             throw new Breach(rule, s.name + " starts");
         });
         s.running = s.installed;
+        onStart.accept(s);
         s.store.version = s.store.empty ? s.installed : Math.max(s.store.version, s.installed);
         s.drained &= !has(Trait.NO_UNDRAIN);
         List<Server> members = members(s);

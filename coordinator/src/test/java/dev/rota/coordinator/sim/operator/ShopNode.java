@@ -109,6 +109,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
                 && (server.failing || shop.outdated(server) || !server.brokenIn.isEmpty())) {
             b.getSmokeBuilder().putFailures("checkout", "the cart is empty");
         }
+        if (ask.getCensus() && answers && shop.has(Trait.CENSUS)) {
+            b.putCensus("shop", world.census().lines(server));
+        }
         if (answers) {
             b.setRunningVersion(version(server.running))
                     .setMembersKnown(true)

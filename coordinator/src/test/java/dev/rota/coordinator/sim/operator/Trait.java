@@ -59,7 +59,9 @@ enum Trait {
     /** A start may take ten minutes, and the health gate has a stable time of 20 seconds and may fail for two minutes. */
     LONG_WAITS,
     /** The data records its own version, and the recipe asks it. */
-    DATA_VERSION;
+    DATA_VERSION,
+    /** The agents take a census: see {@link ShopCensus}. */
+    CENSUS;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -114,7 +116,7 @@ enum Trait {
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
             case BREAKS_OLD_NODES, REJECTS_NEWER_DATA -> 0;
-            case COMPOSE, STAGING, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS, DATA_VERSION -> 0;
+            case COMPOSE, STAGING, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS, DATA_VERSION, CENSUS -> 0;
         };
     }
 }

@@ -1,0 +1,157 @@
+package dev.rota.coordinator.rollout.turn;
+
+import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
+import dev.rota.internal.census.CensusItem.Mark;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Decides when a node's census becomes its baseline: as late as possible, so that little ordinary use comes between it and the turn. */
+public final class CensusBaselines {
+    /** How long a take-out gate waits to confirm a difference between members. */
+    private static final Duration CONFIRMATION = Duration.ofSeconds(15);
+
+    private CensusBaselines() {}
+
+    /** The node's baseline in the current hop. */
+    static Optional<CensusBaseline> of(RolloutState s, String node) {
+        return Optional.ofNullable(s.census().get(node))
+                .filter(baseline -> baseline.batch() >= s.hop().firstBatch() || recovers(s));
+    }
+
+    private static Map<String, Census> queries(RolloutState s, String node) {
+        return of(s, node).map(CensusBaseline::queries).orElseGet(TreeMap::new);
+    }
+
+    private static boolean recovers(RolloutState s) {
+        return s.plan().operation().recovers();
+    }
+
+    private static boolean active(RolloutState s) {
+        return s.plan().oversight().takesCensus() && s.rollbacks().isEmpty();
+    }
+
+    /** Whether a take-out gate needs a census, because the last gate has not left a baseline on which all members agree. */
+    static boolean dueAtTakeOut(RolloutState s, String node) {
+        return active(s)
+                && (of(s, node).filter(baseline -> baseline.batch() == s.batch()).isEmpty() || uneven(s, node));
+    }
+
+    /** Whether a member has lacked an item of the node's baseline. */
+    public static boolean uneven(RolloutState s, String node) {
+        return MemberDifferences.any(queries(s, node), Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE, Mark.UNEVEN);
+    }
+
+    /** Whether a take-out gate must observe once more, to tell a difference between members from ordinary use. */
+    public static boolean unconfirmed(RolloutState s, String node, Gating gate, Instant now) {
+        return gate.passingSince()
+                .map(since -> now.isBefore(since.plus(CONFIRMATION)) && MemberDifferences.any(queries(s, node), Mark.UNEVEN_TWICE))
+                .orElseGet(() -> MemberDifferences.any(queries(s, node), Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE));
+    }
+
+    /** Takes the baseline of a node at its take-out gate. */
+    public static RolloutState atTakeOut(RolloutState s, String node, Map<String, NodeObservation> view) {
+        return active(s) ? s.counted(taken(s, Stream.of(node), s.batch(), view)) : s;
+    }
+
+    /** Takes the baselines of the next soft turn at a smoke gate that has passed, which spares its take-out gate a census. */
+    public static RolloutState afterTurn(RolloutState s, Map<String, NodeObservation> view) {
+        Stream<String> next = s.laterBatches()
+                .limit(1)
+                .filter(batch -> batch.has(Phase.VERIFY) && s.hop().mode() == Mode.SOFT)
+                .flatMap(batch -> batch.lanes().stream())
+                .map(Plan.Lane::node)
+                .filter(node -> !s.changed(node));
+        return active(s) && !recovers(s) ? s.counted(taken(s, next, s.batch() + 1, view)) : s;
+    }
+
+    /** Whether a step must wait for a census. Full stops and recoveries have no take-out gate that takes one. */
+    public static boolean dueBefore(RolloutState s, String node, Phase phase) {
+        if (!active(s) || s.currentBatch().filter(Plan.Batch::undoes).isPresent()) {
+            return false;
+        } else if (recovers(s)) {
+            return s.census().isEmpty();
+        }
+        return s.hop().mode() == Mode.FULL_STOP
+                && (phase == Phase.DRAIN || phase == Phase.LEAVE || phase == Phase.STOP)
+                && of(s, node).filter(baseline -> phase != Phase.DRAIN || baseline.batch() == s.batch()).isEmpty();
+    }
+
+    /**
+     * The baselines for a step that is {@linkplain #dueBefore due}.
+     *
+     * @param origin the rollout that this one rolls back
+     */
+    public static Map<String, CensusBaseline> before(
+            RolloutState s, Map<String, NodeObservation> view, Optional<RolloutState> origin) {
+        Stream<String> nodes = Stream.concat(s.batchNodes(), s.nodes().keySet().stream().filter(n -> of(s, n).isEmpty()));
+        SortedMap<String, CensusBaseline> taken = taken(s, nodes, s.batch(), view);
+        if (recovers(s)) {
+            taken.replaceAll((node, now) -> CensusBaseline.of(s.batch(), recovered(s, node, now.queries(), origin)));
+        }
+        return taken;
+    }
+
+    /** A query that has no result keeps its last one. */
+    private static SortedMap<String, CensusBaseline> taken(
+            RolloutState s, Stream<String> nodes, int batch, Map<String, NodeObservation> view) {
+        MemberDifferences members = CensusComparison.members(view, s.facts()::serving);
+        SortedMap<String, CensusBaseline> taken = new TreeMap<>();
+        nodes.distinct().forEach(node -> {
+            Map<String, Census> queries = new TreeMap<>(queries(s, node));
+            Optional.ofNullable(view.get(node)).ifPresent(own -> queries.putAll(members.marked(own, queries)));
+            taken.put(node, CensusBaseline.of(batch, queries));
+        });
+        return taken;
+    }
+
+    /**
+     * What a recovery must leave: the items that the node had before the rollout that is undone, and still has. A node that is down after
+     * a full stop gets back all that it had if its backup is restored. Without that rollout, only the host is compared.
+     */
+    private static Map<String, Census> recovered(
+            RolloutState s, String node, SortedMap<String, Census> now, Optional<RolloutState> origin) {
+        Optional<RolloutState> undone = origin.filter(r -> r.hop().firstBatch() == 0 && r.census().containsKey(node));
+        if (undone.isEmpty()) {
+            return origin.isPresent() ? Map.of() : now.subMap(Census.HOST, Census.HOST + "\0");
+        }
+        RolloutState r = undone.get();
+        Map<String, Census> had = queries(r, node);
+        if (now.isEmpty()) {
+            boolean restores = s.plan().batches().stream().anyMatch(batch -> batch.has(Phase.RESTORE));
+            return restores && r.hop().mode() == Mode.FULL_STOP ? had : Map.of();
+        }
+        // The backup may be that of the first turn.
+        Map<String, Census> first = r.plan().groupOf(node).nodes().stream()
+                .flatMap(n -> of(r, n).stream())
+                .min(Comparator.comparingInt(CensusBaseline::batch))
+                .<Map<String, Census>>map(CensusBaseline::queries)
+                .orElse(had);
+        Map<String, Census> kept = new TreeMap<>();
+        had.forEach((query, census) -> Optional.ofNullable(now.get(query))
+                .ifPresent(current -> kept.put(
+                        query,
+                        census.with(census.stream()
+                                .filter(item -> has(current, item)
+                                        && (!item.shared() || has(first.getOrDefault(query, census), item)))))));
+        return kept;
+    }
+
+    private static boolean has(Census census, CensusItem item) {
+        return census.loss(item, false).isEmpty();
+    }
+}

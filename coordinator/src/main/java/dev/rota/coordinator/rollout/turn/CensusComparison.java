@@ -1,0 +1,213 @@
+package dev.rota.coordinator.rollout.turn;
+
+import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
+import dev.rota.internal.census.CensusItem.Mark;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences.Peer;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Safety rule 37: compares what nodes have with their {@linkplain CensusBaselines baselines}, and the master with its successors. */
+public final class CensusComparison {
+    /** The prefix of the facts that record differences. */
+    static final String FACT = "census.";
+
+    /** The prefix of the facts that count a node's compared items: {@code compared.NODE/KIND}. */
+    static final String COMPARED = "compared.";
+
+    private final RolloutState state;
+    private final Map<String, NodeObservation> view;
+    private final Set<String> accepted;
+    private final SortedMap<String, GateProblem> differences = new TreeMap<>();
+    private final SortedMap<String, Integer> compared = new TreeMap<>();
+
+    private CensusComparison(RolloutState state, Map<String, NodeObservation> view) {
+        this.state = state;
+        this.view = view;
+        this.accepted = CensusResult.accepted(state).keySet();
+    }
+
+    /** Compares the nodes whose {@code turn} has just ended. Those of earlier turns are compared while untouched nodes remain. */
+    static CensusComparison afterTurn(RolloutState s, Map<String, NodeObservation> view, List<String> turn) {
+        CensusComparison c = new CensusComparison(s, view);
+        if (s.census().isEmpty()) {
+            return c;
+        }
+        List<String> firsts = turn.stream().filter(n -> comparedFirst(s, n)).toList();
+        MemberDifferences untouched = members(view, n -> s.facts().serving(n) && !s.changed(n) && !turn.contains(n));
+        MemberDifferences earlier = members(view, n -> s.facts().serving(n) && (!turn.contains(n) || firsts.contains(n)));
+        for (NodeObservation own : view.values()) {
+            boolean inTurn = turn.contains(own.node());
+            if (!inTurn && !(s.changed(own.node()) && s.facts().serving(own.node()))) {
+                continue;
+            }
+            c.baseline(own.node()).forEach((query, before) -> {
+                List<Peer> controls = untouched.peers(own, query);
+                if (inTurn) {
+                    c.compare(
+                            own,
+                            query,
+                            before.stream().filter(item -> !item.shared() || !firsts.contains(own.node())),
+                            controls.isEmpty() ? earlier.peers(own, query) : controls,
+                            true);
+                } else if (!controls.isEmpty()) {
+                    c.compare(own, query, before.stream().filter(i -> i.shared() && !i.is(Mark.UNEVEN)), controls, false);
+                }
+            });
+        }
+        return c;
+    }
+
+    /** Whether the node has started before the others of its group in a full stop, so that they will copy from it. */
+    public static boolean startsFirst(RolloutState s, String node) {
+        Predicate<Plan.Batch> startsOther = batch -> batch.lanes().stream()
+                .anyMatch(lane -> !lane.node().equals(node) && starts(lane) && s.plan().groupOf(node).has(lane.node()));
+        return CensusBaselines.of(s, node).isPresent()
+                && s.hop().mode() == Mode.FULL_STOP
+                && s.rollbacks().isEmpty()
+                && !s.plan().operation().recovers()
+                && s.currentBatch().flatMap(batch -> batch.lane(node)).filter(CensusComparison::starts).isPresent()
+                && s.plan().batches().subList(s.hop().firstBatch(), s.batch() + 1).stream().noneMatch(startsOther)
+                && s.laterBatches().anyMatch(startsOther);
+    }
+
+    private static boolean starts(Plan.Lane lane) {
+        return lane.steps().stream().anyMatch(step -> step.phase() == Phase.START);
+    }
+
+    /** Compares a node that {@linkplain #startsFirst starts first}. It is drained and alone, so only the shared items count. */
+    public static CensusComparison ofFirst(RolloutState s, Map<String, NodeObservation> view, String node) {
+        CensusComparison c = new CensusComparison(s, view);
+        Optional.ofNullable(view.get(node)).ifPresent(own -> c.baseline(node).forEach((query, before) -> {
+            if (own.census().containsKey(query)) {
+                c.compare(own, query, before.stream().filter(CensusItem::shared), List.of(), true);
+            } else if (before.stream().anyMatch(CensusItem::shared)) {
+                c.add(node + "/" + query, node, node + " has no result for the census '" + query + "'");
+            }
+        }));
+        return c;
+    }
+
+    private static boolean comparedFirst(RolloutState s, String node) {
+        return s.historyOf(node).stream()
+                .anyMatch(r -> r.batch() >= s.hop().firstBatch()
+                        && r.gate().equals(Optional.of(GatePurpose.VERIFY))
+                        && r.facts().keySet().stream().anyMatch(fact -> fact.startsWith(COMPARED)));
+    }
+
+    /** Also requires, if the node is the master and is about to stop, that every possible successor has its items. */
+    void beforeHandover(String node) {
+        NodeObservation own = view.get(node);
+        if (own == null
+                || state.plan().operation().keepsNodesInService()
+                || !own.master().equals(Optional.of(state.plan().member(node).member()))) {
+            return;
+        }
+        MemberDifferences members = members(view, state.facts()::serving);
+        baseline(node).forEach((query, census) -> census.stream()
+                .filter(item -> item.is(Mark.UNEVEN))
+                .forEach(item -> {
+                    List<Peer> successors = members.peers(own, query);
+                    if (successors.stream().anyMatch(peer -> peer.lacks(item))) {
+                        add(
+                                key(node, query, item),
+                                node,
+                                "the master's role would move, and "
+                                        + MemberDifferences.contrast(node, item, successors).formatted("'" + item.name() + "'"));
+                    }
+                }));
+    }
+
+    static MemberDifferences members(Map<String, NodeObservation> view, Predicate<String> which) {
+        return new MemberDifferences(view.values().stream().filter(o -> which.test(o.node())).toList());
+    }
+
+    private Map<String, Census> baseline(String node) {
+        return CensusBaselines.of(state, node).map(CensusBaseline::queries).orElseGet(TreeMap::new);
+    }
+
+    /** An item that a control has lost too was removed by ordinary use. One that the controls never had can have none. */
+    private void compare(NodeObservation own, String query, Stream<CensusItem> items, List<Peer> controls, boolean counted) {
+        Census now = own.census().get(query);
+        if (now == null) {
+            return;
+        }
+        String node = own.node();
+        boolean otherRelease = !state.versionBefore(node).equals(state.hop().to());
+        items.forEach(item -> {
+            List<Peer> usable = item.shared() && !item.is(Mark.UNEVEN) ? controls : List.of();
+            boolean fleeting = item.is(Mark.VOLATILE)
+                    || Optional.ofNullable(now.items().get(item.name())).filter(i -> i.is(Mark.VOLATILE)).isPresent();
+            if (fleeting && usable.isEmpty()) {
+                return;
+            } else if (counted) {
+                compared.merge(COMPARED + node + "/" + item.kind(), 1, Integer::sum);
+            }
+            now.loss(item, otherRelease)
+                    .filter(loss -> usable.stream().allMatch(control -> keeps(control, item, now)))
+                    .filter(loss -> !item.is(Mark.MASTER) || !movedToPeer(own, query, item, otherRelease))
+                    .ifPresent(loss -> add(
+                            key(node, query, item),
+                            node,
+                            "'" + item.name() + "' " + loss + " on " + node
+                                    + (usable.isEmpty() ? "" : ", but not on " + usable.get(0).node())));
+        });
+    }
+
+    /** Whether a control still has the item, and a count that is far above the node's. */
+    private static boolean keeps(Peer control, CensusItem item, Census now) {
+        return control.census().loss(item, false).isEmpty()
+                && Optional.ofNullable(control.census().items().get(item.name()))
+                        .flatMap(theirs -> now.loss(theirs, false))
+                        .isPresent();
+    }
+
+    private boolean movedToPeer(NodeObservation own, String query, CensusItem item, boolean otherRelease) {
+        return view.values().stream()
+                .filter(o -> o.group().equals(own.group()))
+                .flatMap(o -> Optional.ofNullable(o.census().get(query)).stream())
+                .anyMatch(census -> census.loss(item, otherRelease).isEmpty());
+    }
+
+    /** What a release removes is accepted once for all nodes. A count, or an item of one node, is accepted for that node. */
+    private static String key(String node, String query, CensusItem item) {
+        boolean everywhere = item.count().isEmpty() && !query.equals(Census.HOST);
+        return (everywhere ? "*" : node) + "/" + query + "/" + item.name();
+    }
+
+    private void add(String key, String node, String sentence) {
+        if (!accepted.contains(FACT + key)) {
+            differences.putIfAbsent(FACT + key, new GateProblem(HoldCode.CENSUS_DIFFERS, sentence, node));
+        }
+    }
+
+    /** The differences that no operator has accepted. */
+    public List<GateProblem> problems() {
+        return new ArrayList<>(differences.values());
+    }
+
+    /** The differences and the numbers of compared items, as facts of a gate's record. */
+    public SortedMap<String, String> facts() {
+        SortedMap<String, String> facts = new TreeMap<>();
+        differences.forEach((key, problem) -> facts.put(key, problem.sentence()));
+        compared.forEach((key, count) -> facts.put(key, count.toString()));
+        return facts;
+    }
+}
