@@ -745,7 +745,9 @@ public record Recipe(
         /** Stops all nodes, changes them, and starts them in reverse order. */
         STOP_ALL("stop-all"),
         /** All nodes but one leave. That one is stopped, upgraded and started; the others are then upgraded and join it. */
-        SHRINK("shrink");
+        SHRINK("shrink"),
+        /** As {@link #STOP_ALL}, but the node that stopped last starts alone although the product has a quorum. */
+        MASTER_FIRST("master-first");
 
         private final String label;
 

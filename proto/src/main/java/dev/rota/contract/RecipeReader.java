@@ -293,12 +293,10 @@ final class RecipeReader {
     private Recipe.FullStop fullStop() {
         Optional<YamlMap> map = root.get("full_stop").map(YamlNode::map);
         map.ifPresent(m -> m.allowOnly("strategy"));
-        return map.map(m -> m.require("strategy")
-                                .oneOf(Recipe.FullStop.STOP_ALL.label(), Recipe.FullStop.SHRINK.label()))
-                        .filter(Recipe.FullStop.SHRINK.label()::equals)
-                        .isPresent()
-                ? Recipe.FullStop.SHRINK
-                : Recipe.FullStop.STOP_ALL;
+        List<Recipe.FullStop> all = List.of(Recipe.FullStop.values());
+        List<String> labels = all.stream().map(Recipe.FullStop::label).toList();
+        return map.map(m -> all.get(labels.indexOf(m.require("strategy").oneOf(labels.toArray(String[]::new)))))
+                .orElse(Recipe.FullStop.STOP_ALL);
     }
 
     private Duration between() {

@@ -80,10 +80,11 @@ public final class Topology {
                 .map(nodes -> {
                     String role = of(nodes.get(0)).role();
                     Recipe.Availability needs = recipe.forRole(role).availability();
+                    boolean needsMajority = needs.quorum() && recipe.fullStop() != Recipe.FullStop.MASTER_FIRST;
                     return new Wave(
                             new GroupId(role, ""),
                             nodes,
-                            needs.quorum() || needs.shard().isPresent());
+                            needsMajority || needs.shard().isPresent());
                 })
                 .toList();
     }

@@ -111,6 +111,16 @@ class AvailabilityPlannerTest {
     }
 
     @Test
+    void aMasterThatServesWithoutItsQuorumStartsFirst() {
+        Plan plan = Vault.of(3)
+                .recipeText(text -> text + "full_stop: {strategy: master-first}\n")
+                .mode(Mode.FULL_STOP)
+                .plan();
+
+        assertThat(titles(plan)).containsSubsequence("stop n3", "install", "start n3", "start the others", "verify");
+    }
+
+    @Test
     void aFullStopThatCouldNotRegainItsQuorumIsRefused() {
         Situation s = Vault.of(4).mode(Mode.FULL_STOP).silent("n3").silent("n4").ask(Vault.excluding("n3", "n4"));
 
