@@ -27,13 +27,26 @@ start_coordinator() {
 
 start_agent() { systemd-run --unit rota-agent --property KillMode=process "$(command -v rota-agent)" run --config /etc/rota/agent.yaml; }
 
-# refuse_to_start VERSION: that release of the server exits at once.
-refuse_to_start() {
+# use_account USER:PASSWORD
+use_account() {
+    echo "$1" > /etc/rota/redis-user
+    echo 'parameters: {credentials: /etc/rota/redis-user}' >> /etc/rota/agent.yaml
+    systemctl restart rota-agent
+}
+
+primary_host() { REDISCLI_AUTH=watchword cli -p 26379 sentinel get-master-addr-by-name mymaster | sed -n 's/^10\.77\.0\.1/n/p'; }
+
+load_function() { cli function load $'#!lua name=shop\nredis.register_function("price", function() return 1 end)'; }
+
+# before_start COMMAND: root runs it before each start of the server.
+before_start() {
     mkdir -p "/etc/systemd/system/$flavour-server.service.d"
-    printf '[Service]\nExecStartPre=+/bin/sh -c "! %s-server --version | grep -F v=%s"\n' "$flavour" "$1" \
-        > "/etc/systemd/system/$flavour-server.service.d/broken.conf"
+    printf '[Service]\nExecStartPre=+/bin/sh -c "%s"\n' "$1" > "/etc/systemd/system/$flavour-server.service.d/test.conf"
     systemctl daemon-reload
 }
+
+# refuse_to_start VERSION: that release of the server exits at once.
+refuse_to_start() { before_start "! $flavour-server --version | grep -F v=$1"; }
 
 # Adds numbers to a set on the server that the Sentinels name, and records each acknowledged one with its time. Like a real client, it keeps its
 # connection until a write fails.
@@ -56,15 +69,30 @@ write() {
     done
 }
 
+# Creates and deletes keys, lets keys expire, and fills and drains a queue that is its database's only key.
+churn() {
+    local n=0 host i
+    while [ ! -e /tmp/stop-writing ]; do
+        for i in {1..40}; do
+            ((++n))
+            printf '%s\n' 'select 0' "set order:$n x" "del order:$((n - 200))" "setex session:$n 2 x" 'select 1' "setex cache:$n 1 x" 'select 2'
+            if ((n / 40 % 2)); then echo 'del jobs'; else echo "lpush jobs $i"; fi
+        done > /tmp/commands
+        for host in n1 n2 n3; do timeout 5 /tmp/cli -h "$host" --pipe < /tmp/commands > /dev/null 2>&1 && break; done
+        sleep 0.7
+    done
+}
+
 start_writer() {
     cp "/usr/bin/$flavour-cli" /tmp/cli
     rm -f /tmp/stop-writing
     systemd-run --unit writer bash -c ". ${BASH_SOURCE[0]}; write"
+    systemd-run --unit churn bash -c ". ${BASH_SOURCE[0]}; churn"
 }
 
 stop_writer() {
     touch /tmp/stop-writing
-    while systemctl --quiet is-active writer; do sleep 0.1; done
+    while systemctl --quiet is-active writer churn; do sleep 0.1; done
 }
 
 # The number of acknowledged writes that this host's server lacks.

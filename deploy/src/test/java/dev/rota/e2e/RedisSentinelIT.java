@@ -1,18 +1,10 @@
 package dev.rota.e2e;
 
+import static dev.rota.e2e.RedisHosts.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.rota.demo.Ports;
-import dev.rota.demo.Processes;
-import dev.rota.demo.Site;
-import dev.rota.demo.SystemdHosts;
-import dev.rota.demo.Unavailable;
-import dev.rota.demo.Until;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,20 +15,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("quorum")
 @Isolated("a Sentinel that is starved for two seconds suspends its failovers")
 class RedisSentinelIT {
-    private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final String UPGRADE = "rota upgrade redis --to 8.0.2 --yes --stable 0s --gate-every 500ms";
 
-    private final SystemdHosts hosts;
+    private final RedisHosts hosts;
 
     RedisSentinelIT(@TempDir Path directory) throws IOException {
-        hosts = new SystemdHosts(
-                new Site(
-                        Path.of(System.getProperty("rota.repository")),
-                        directory,
-                        1,
-                        new Ports(),
-                        new Processes(directory)),
-                NODES);
+        hosts = new RedisHosts(directory);
     }
 
     @AfterEach
@@ -46,7 +30,7 @@ class RedisSentinelIT {
 
     @Test
     void anUpgradeToTheNextSeriesLosesNoAcknowledgedWrite() throws IOException, InterruptedException {
-        join();
+        hosts.start();
         sh("n1", "start_writer; rota releases add redis 8.0.2 --package redis-server=8.0.2");
         sh("n1", "rota releases review redis 8.0.2 --accept");
         assertThat(sh("n1", "rota patch redis --dry-run 2>&1")).contains("kept at 7.0.15");
@@ -59,10 +43,9 @@ class RedisSentinelIT {
                 .contains("NO_WAY_BACK", "the last one has been drained");
         sh("n1", "rota restart redis --mode full-stop --stable 0s --apply");
         sh("n1", "stop_writer");
-        assertThat(Files.readAllLines(hosts.shared().resolve("acknowledged"))).hasSizeGreaterThan(1000);
+        hosts.assertNoWriteLost();
         for (String node : NODES) {
             assertThat(sh(node, "cli info server")).contains("redis_version:8.0.2");
-            assertThat(sh(node, "lost")).as("writes missing on " + node).isEqualTo("0");
         }
     }
 
@@ -106,35 +89,7 @@ class RedisSentinelIT {
         assertThat(sh("n1", "cli role")).startsWith("slave");
     }
 
-    private void join() throws IOException, InterruptedException {
-        try {
-            hosts.up("trixie-redis", false);
-        } catch (Unavailable e) {
-            abort(String.valueOf(e.getMessage()));
-        }
-        for (String node : NODES) {
-            sh(node, "set_up bookworm");
-        }
-        sh("n1", "start_coordinator");
-        await("n1", "rota status");
-        for (String node : NODES) {
-            await(node, "formed");
-            assertThat(sh(node, sh("n1", "rota tokens create 2>/dev/null") + "; start_agent"))
-                    .contains("Found redis 7.0.15");
-        }
-        await("n1", "[ $(rota nodes --output json | grep -c '\"serving\": true') = 3 ]");
-    }
-
-    private void await(String host, String condition) throws IOException, InterruptedException {
-        Until.holds(
-                condition, Scene.LONG, () -> hosts.run(host, script(condition)).exit() == 0);
-    }
-
     private String sh(String host, String commands) throws IOException, InterruptedException {
-        return hosts.sh(host, script(commands));
-    }
-
-    private static String script(String commands) {
-        return ". /opt/rota/deploy/src/test/resources/redis/fixture.sh; " + commands;
+        return hosts.sh(host, commands);
     }
 }

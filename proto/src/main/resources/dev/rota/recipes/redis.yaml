@@ -10,6 +10,8 @@ downgrade: {update: true, upgrade: until-last-drain}
 evidence:
   - {tested: ["7.0.15", "8.0.2"], for: [soft]}
 quorum: majority
+# The replicas copy whatever the primary has loaded.
+full_stop: {strategy: master-first}
 parameters:
   # Discovered from the running server.
   flavour: {default: redis, about: "redis or valkey: the name in the packages, the units and /etc."}
@@ -17,16 +19,20 @@ parameters:
   member: {default: "${node.name}", about: The IP address by which Sentinel knows this server.}
   dump: {default: "", about: The server's dump file.}
   aof: {default: "", about: The directory of its append-only files.}
+  # Optional.
+  credentials: {secret: false, default: "", about: "File with the line USER:PASSWORD of an account that every server has."}
 secrets:
+  - {file: "${credentials}", each: ':(?<value>.+)$'}
   - {file: "/etc/${flavour}/${flavour}.conf", each: '^\s*(?:requirepass|masterauth|primaryauth)\s+["'']?(?<value>.+?)["'']?\s*$'}
   - {file: "/etc/${flavour}/sentinel.conf", each: '^\s*(?:requirepass|sentinel (?:auth-pass \S+|sentinel-pass))\s+["'']?(?<value>.+?)["'']?\s*$'}
 environment:
   ROTA_FLAVOUR: "${flavour}"
   ROTA_MEMBER: "${member}"
+  ROTA_CREDENTIALS: "${credentials}"
   ROTA_COMMON: "${script.common}"
   ROTA_SERVER: "${script.server}"
 discover: {run: [sh, "${script.node}", discover], each: '^(?<name>\w+)=(?<value>.*)$'}
-survey: {run: [sh, "${script.node}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
+survey: {run: [sh, "${script.survey}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 member: "${member}"
 members: {run: [sh, "${script.node}", members], each: '^(?<member>\S+)$'}
 master: {run: [sh, "${script.node}", primary], capture: '^(?<member>\S+)$'}
@@ -94,4 +100,5 @@ scripts:
   replace-lib: {file: lib/replace.sh}
   server: {file: lib/server.sh}
   common: {file: redis/common.sh}
+  survey: {file: redis/survey.sh}
   node: {file: redis/node.sh}

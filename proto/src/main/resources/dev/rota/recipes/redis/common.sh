@@ -53,21 +53,28 @@ own_sentinel=$(own_address "$sentinel_conf" 26379)
 monitor=$(setting "$sentinel_conf" 'sentinel monitor')
 group=${monitor%% *}
 
+clustered() { [ "$(setting "$server_conf" cluster-enabled)" = yes ]; }
+
 # Without requirepass, the accounts are those that Sentinel uses.
 server_user='' server_password=$(setting "$server_conf" requirepass)
 [ -n "$server_password" ] ||
   server_user=$(setting "$sentinel_conf" 'sentinel auth-user [^ ]+') server_password=$(setting "$sentinel_conf" 'sentinel auth-pass [^ ]+')
+if [ -n "$ROTA_CREDENTIALS" ]; then
+  login=$(cat "$ROTA_CREDENTIALS")
+  server_user=${login%%:*} server_password=${login#*:}
+fi
 sentinel_user='' sentinel_password=$(setting "$sentinel_conf" requirepass)
 [ -n "$sentinel_password" ] ||
   sentinel_user=$(setting "$sentinel_conf" 'sentinel sentinel-user') sentinel_password=$(setting "$sentinel_conf" 'sentinel sentinel-pass')
 
 # call USER PASSWORD 'HOST PORT' WORD...: the password goes into the environment, which other users cannot read.
+# Without words, it runs the lines of the file $commands.
 call() (
   user=$1 at=$3
   if [ -n "$2" ]; then export REDISCLI_AUTH="$2"; else unset REDISCLI_AUTH; fi
   shift 3
-  reply=$(timeout "${patience:-2}" "$product-cli" -e --raw -h "${at% *}" -p "${at#* }" ${user:+--user "$user"} "$@" 2>&1 </dev/null) ||
-    fail "${at% *}:${at#* } fails '$1': ${reply:-no answer}"
+  reply=$(timeout "${patience:-2}" "$product-cli" -e --raw -h "${at% *}" -p "${at#* }" ${user:+--user "$user"} "$@" 2>&1 <"${commands:-/dev/null}") ||
+    fail "${at% *}:${at#* } fails '${1:-}': ${reply:-no answer}"
   printf '%s\n' "$reply" | tr -d '\r'
 )
 

@@ -4,8 +4,6 @@ set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
 . "$ROTA_COMMON"
 
-clustered() { [ "$(setting "$server_conf" cluster-enabled)" = yes ]; }
-
 # A server without Sentinel is usually another product's cache, which 'rota-agent join' must not take for the host's product.
 version() {
   [ -n "$group" ] || clustered || fail "$sentinel_file monitors no primary"
@@ -22,33 +20,19 @@ discover() {
     fail "Sentinel does not know this server by an address that answers"
 }
 
-survey() {
-  if clustered; then unsupported "$product runs in cluster mode (cluster-enabled yes), and this recipe is only for Sentinel"; fi
-  [ "$(printf '%s\n' "$sentinel_conf" | grep -ci '^sentinel monitor ')" = 1 ] || unsupported "$sentinel_file must monitor exactly one primary"
-  [ "$(setting "$sentinel_conf" tls-replication)" != yes ] || unsupported "This recipe does not support TLS between Sentinel and the servers"
-  case $ROTA_MEMBER in 127.* | ::1) unsupported "Sentinel knows this server as $ROTA_MEMBER, which the other hosts cannot reach" ;; esac
-  [ -z "$(setting "$server_conf" requirepass)" ] || [ -n "$(setting "$server_conf" '(master|primary)auth')" ] ||
-    unsupported "$server_file has requirepass but no masterauth, so this server could not become a replica"
-  case $product:$server_password in
-    valkey:*\\*) unsupported "The password has a backslash, which Valkey 8.1 corrupts when a failover rewrites $server_file" ;;
-  esac
-  down_after=$(setting "$sentinel_conf" 'sentinel down-after-milliseconds [^ ]+')
-  [ "${down_after:-30000}" -ge 5000 ] ||
-    echo "warning=down-after-milliseconds is $down_after: Sentinels may start a second failover while the handover pauses writes. Set it to 5000 or more"
-  cli ping >/dev/null 2>&1 || return 0
-  systemctl --quiet is-active "$product-server" || unsupported "The server does not run in the unit $product-server"
-  cli config get dir >/dev/null 2>&1 || unsupported "The server refuses the command CONFIG, which a handover needs"
-}
-
 primary() {
   info=$(cli info replication) || return 1
   if [ "$(field "$info" role)" = master ]; then echo "$ROTA_MEMBER"; else ip_of "$(field "$info" master_host)"; fi
 }
 
+# started_first INFO: if the primary has moved since a full stop was planned, a replica starts first, and the primary waits for its health.
+started_first() { [ "$(field "$1" master_link_down_since_seconds)" = -1 ] && [ "$(states | cut -d ' ' -f 1)" = "$ROTA_MEMBER" ]; }
+
 # A host whose Sentinel is dead does not count towards the quorum.
 health() {
-  info=$(cli info replication)
-  [ "$(field "$info" role)" = master ] || [ "$(field "$info" master_link_status)" = up ] ||
+  info=$(cli info persistence replication)
+  [ "$(field "$info" loading)" = 0 ] || fail "the server is loading its data"
+  [ "$(field "$info" role)" = master ] || [ "$(field "$info" master_link_status)" = up ] || started_first "$info" ||
     fail "the replica has no link to its primary $(field "$info" master_host)"
   named=$(named_by "$own_sentinel" 2>&1) || fail "the Sentinel of $ROTA_MEMBER does not answer: ${named#error: }"
   [ "$named" = "$(primary)" ] || fail "Sentinel names $named as the primary, and the server names $(primary)"
@@ -141,20 +125,24 @@ handed_over() {
 }
 
 # Sentinel leaves the old primary writable for several seconds after a failover, and those writes would be lost. So writes are paused
-# from before the last comparison of offsets until the server is a replica. The pause expires if this script dies.
+# from before the last comparison of offsets until the server is a replica. A failure ends the pause, and it expires if this
+# script is killed. Once a failover may have begun, the clients are disconnected first, so that they ask Sentinel again.
 hand_over() {
   follows_primary "$1"
   if handed_over; then return; fi
   patience=10
   named=$(named_by "$own_sentinel")
+  trap 'exit 1' HUP INT TERM
+  trap 'cli client unpause >/dev/null' EXIT
   cli client pause 60000 write >/dev/null
+  begins=
   if ! failing_over && [ "$named" = "$ROTA_MEMBER" ]; then
-    trap 'cli client unpause >/dev/null' EXIT
     in_sync "$ROTA_MEMBER"
     successors_fit "$1"
-    trap - EXIT
-    sentinel sentinel failover "$group" || true # its outcome is read below
+    begins=yes
   fi
+  trap 'cli client kill type normal >/dev/null || true; cli client unpause >/dev/null' EXIT
+  [ -z "$begins" ] || sentinel sentinel failover "$group" || true # its outcome is read below
   while failing_over && [ "$(named_by "$own_sentinel")" = "$ROTA_MEMBER" ]; do
     cli client pause 60000 write >/dev/null
     sleep 0.1
@@ -162,13 +150,11 @@ hand_over() {
   next=$(sentinel sentinel get-master-addr-by-name "$group")
   # shellcheck disable=SC2086 # the host and the port
   set -- $next
-  if [ "$(ip_of "$1")" = "$ROTA_MEMBER" ]; then
-    cli client unpause >/dev/null
-    fail "Sentinel has promoted no replica; see its log"
-  fi
+  [ "$(ip_of "$1")" != "$ROTA_MEMBER" ] || fail "Sentinel has promoted no replica; see its log"
   cli replicaof "$1" "$2"
   cli client kill type normal >/dev/null
   cli client unpause >/dev/null
+  trap - EXIT
   cli config rewrite >/dev/null
   echo "$1 is the primary"
   # This host's Sentinel must run until it has told the other replicas and Sentinels.
@@ -208,7 +194,6 @@ shift
 case $action in
   version) version ;;
   discover) discover ;;
-  survey) survey ;;
   members) states | cut -d ' ' -f 1 ;;
   primary) primary ;;
   health) health ;;
