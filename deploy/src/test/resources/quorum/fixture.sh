@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installations of etcd and RabbitMQ on one host of the image bookworm-quorum. /shared/old holds the programs of etcd 3.3.15.
+# Installations of etcd and RabbitMQ on one host of the image bookworm-quorum or bookworm-etcd. /shared/old holds the programs of etcd 3.3.15.
 export ROTA_COORDINATOR=127.0.0.1:7443 ROTA_IDENTITY=/etc/rota/admin ETCDCTL_API=3
 
 # start_rota RECIPE NODE...: the cluster is named after the recipe. A node's parameters are in /etc/rota/NODE.parameters, if any.
@@ -88,6 +88,33 @@ END
     secure_etcdctl auth enable
     install -D /bin/true /tmp/bin/etcdutl # it comes with 3.5
     tar -cf /tmp/etcd.tar -C /usr bin/etcd bin/etcdctl -C /tmp bin/etcdutl
+}
+
+# start_member NUMBER CLUSTER STATE: runs the member nNUMBER from a copy of Debian's binaries.
+start_member() {
+    install -D -t "/srv/n$1/bin" /usr/bin/etcd /usr/bin/etcdctl
+    printf '%s\n' '[Service]' User=etcd "ExecStart=/srv/n$1/bin/etcd --name n$1 --data-dir /var/lib/etcd/n$1 \\" \
+        "--listen-client-urls http://127.0.0.1:2379$1 --advertise-client-urls http://127.0.0.1:2379$1 \\" \
+        "--listen-peer-urls http://127.0.0.1:2380$1 --initial-advertise-peer-urls http://127.0.0.1:2380$1 \\" \
+        "--initial-cluster $2 --initial-cluster-state $3" > "/etc/systemd/system/etcd-n$1.service"
+    echo "unit: etcd-n$1, root: /srv/n$1" > "/etc/rota/n$1.parameters"
+    systemctl start "etcd-n$1"
+}
+
+first_etcdctl() { etcdctl --endpoints http://127.0.0.1:23791 "$@"; }
+
+# Three voters and the learner n4. Also packs 3.5 as /tmp/etcd.tar.
+etcd_with_learner() {
+    local n cluster=n1=http://127.0.0.1:23801,n2=http://127.0.0.1:23802,n3=http://127.0.0.1:23803
+    mkdir -p /etc/rota
+    for n in 1 2 3; do start_member "$n" "$cluster" new; done
+    # etcd refuses this until its members have been connected for five seconds.
+    for n in {1..60}; do
+        first_etcdctl member add n4 --learner --peer-urls http://127.0.0.1:23804 && break
+        sleep 1
+    done
+    start_member 4 "$cluster,n4=http://127.0.0.1:23804" existing
+    tar -cf /tmp/etcd.tar -C /srv/etcd-3.5/usr bin
 }
 
 # Starts Debian's 3.10.8, and builds it again as 3.10.9 in /tmp/new.deb.

@@ -201,6 +201,8 @@ phases:
       - when: {layout: compose}
         compose: {do: clean}
       - remove: {paths: ["${state.dir}/staged"]}
+      - title: no learner keeps the cluster version back
+        run: [sh, "${script.member}", raised, "${release.version}", "${release.previous}"]
 scripts:
   server: {file: lib/server.sh}
   common: {file: etcd/common.sh}

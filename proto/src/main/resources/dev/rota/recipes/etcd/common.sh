@@ -57,10 +57,36 @@ status() {
 
 answers() { status "$ROTA_URL"; }
 
-# Prints the id, a client URL and the name of each voting member. One that has never started has no URL, and its id as its name.
-voters() {
+# Prints the id, a client URL, the name and 'member' or 'learner' for each member. One that has never started has no URL, and its id as its name.
+member_list() {
   list=$(query_at "$ROTA_URL" member list) || return 1
-  echo "$list" | awk -F ', ' '$6 != "true" { sub(/,.*/, "", $5); print $1, ($5 == "" ? "-" : $5), ($3 == "" ? $1 : $3) }'
+  echo "$list" | awk -F ', ' '{ sub(/,.*/, "", $5); print $1, ($5 == "" ? "-" : $5), ($3 == "" ? $1 : $3), ($6 == "true" ? "learner" : "member") }'
+}
+
+voters() { list=$(member_list) && echo "$list" | sed -n 's/ member$//p'; }
+learners() { list=$(member_list) && echo "$list" | sed -n 's/ learner$//p'; }
+
+# Prints yes or no. A client certificate may be a login of its own, but etcdctl ignores a user only while authentication is off.
+authenticates() {
+  if said=$(ROTA_CREDENTIALS='' && ctl --user rota-survey:none --command-timeout "$query_timeout" get --consistency s health 2>&1); then
+    echo no
+  else
+    case $said in *'authentication failed'*) echo yes ;; *) fail "$said" ;; esac
+  fi
+}
+
+# Prints the member's /version, because etcdctl does not print the cluster version.
+versions() {
+  set -- curl -q -fsS --noproxy '*' --max-time 4
+  files=
+  if in_compose; then
+    find_server
+    files=/proc/$server/root
+    set -- nsenter --target "$server" --net "$@"
+    # Only the container resolves the names of services.
+    case $ROTA_URL in *//localhost:* | *//127.* | *//\[::1\]:*) ;; *) address=$(compose address) && set -- "$@" --connect-to "::$address:" || exit 1 ;; esac
+  fi
+  "$@" ${ROTA_CACERT:+--cacert "$files$ROTA_CACERT"} ${ROTA_CERT:+--cert "$files$ROTA_CERT"} ${ROTA_KEY:+--key "$files$ROTA_KEY"} "${ROTA_URL%/}/version"
 }
 
 # Prints the id, true if it leads, and the name of each voting member that answers at its URL.

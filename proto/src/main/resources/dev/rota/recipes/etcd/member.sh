@@ -24,18 +24,10 @@ survey() {
     echo "$active" | sed -n 's/^memberID/warning=etcd has an active alarm: &/p'
     if [ -n "$active" ]; then echo alarm=yes; else echo alarm=no; fi
   fi
-  survey_authentication
-}
-
-# A client certificate may be a login of its own. etcdctl ignores a user only while authentication is off.
-survey_authentication() {
-  if [ -n "$ROTA_CREDENTIALS" ]; then
-    echo authentication=yes
-  elif said=$(ctl --user rota-survey:none --command-timeout "$query_timeout" get --consistency s health 2>&1); then
-    echo authentication=no
-  else
-    case $said in *'authentication failed'*) echo authentication=yes ;; esac
-  fi
+  learners | while read -r _ _ name; do
+    echo "warning=Rota does not upgrade the learner $name. Upgrade it before a new minor version, or the cluster version stays behind"
+  done
+  if [ -n "$ROTA_CREDENTIALS" ]; then echo authentication=yes; else authenticates 2>/dev/null | sed 's/^/authentication=/'; fi
 }
 
 # preflight DIRECTORY VERSION PREVIOUS: with --version, etcd checks its flags and exits. Under Compose, the staged image has the programs.
@@ -157,20 +149,29 @@ admits() {
   fail "etcd $1 would not start, because every member now runs a newer minor version. Abort the rollback"
 }
 
-# The cluster version, which etcdctl does not print. One below the member's own is no answer: etcd may raise it at any moment.
+# The cluster version. One below the member's own is no answer: etcd may raise it at any moment.
 data_version() {
-  set -- curl -q -fsS --noproxy '*' --max-time 4
-  files=
-  if in_compose; then
-    find_server
-    files=/proc/$server/root
-    set -- nsenter --target "$server" --net "$@"
-    # Only the container resolves the names of services.
-    case $ROTA_URL in *//localhost:* | *//127.* | *//\[::1\]:*) ;; *) address=$(compose address) && set -- "$@" --connect-to "::$address:" || exit 1 ;; esac
-  fi
-  said=$("$@" ${ROTA_CACERT:+--cacert "$files$ROTA_CACERT"} ${ROTA_CERT:+--cert "$files$ROTA_CERT"} ${ROTA_KEY:+--key "$files$ROTA_KEY"} "${ROTA_URL%/}/version")
+  said=$(versions)
   echo "$said" | sed -nE 's/.*"etcdserver":"([0-9]+\.[0-9]+)\.[^"]*","etcdcluster":"\1\..*/data \1/p' | grep . ||
     fail "the cluster version is not that of this member: $said"
+}
+
+# behind VERSION: reads a list of members, and prints the names of those that do not answer with at least that minor version.
+behind() {
+  while read -r _ url name; do
+    found=$(status "$url" 2>/dev/null </dev/null | cut -d ' ' -f 2)
+    if older_minor "${found:-0.0}" "$1"; then echo "$name"; fi
+  done | paste -sd ' ' -
+}
+
+# raised VERSION PREVIOUS: etcd also waits for its learners before it raises the cluster version. Rota itself reports voters that stay behind.
+raised() {
+  older_minor "$2" "$1" || return 0
+  waited=$(learners)
+  [ -n "$waited" ] && [ -z "$(voters | behind "$1")" ] || return 0
+  waited=$(echo "$waited" | behind "$1")
+  [ -z "$waited" ] || (data_version) >/dev/null 2>&1 ||
+    fail "the cluster version stays behind, because the learner $waited does not answer with etcd $1. Upgrade or remove it, then retry"
 }
 
 leads() { answers 2>/dev/null | grep -q ' true$'; }
@@ -202,6 +203,7 @@ case $1 in
   flatten) flatten "$2" etcd ;;
   preflight) preflight "$2" "$3" "$4" ;;
   admits) admits "$2" "$3" ;;
+  raised) raised "$2" "$3" ;;
   snapshot) snapshot "$2" ;;
   transfer-leadership) transfer_leadership "$2" ;;
   transferred) transferred "$2" ;;
