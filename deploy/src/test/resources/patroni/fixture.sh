@@ -92,6 +92,44 @@ join_rota() {
     systemd-run --unit rota-agent --property KillMode=process "$(command -v rota-agent)" run --config /etc/rota/agent.yaml
 }
 
+configuration() { find /etc/patroni -name config.yml -o -name 15-main.yml; }
+
+ctl() { patronictl -c "$(configuration)" "$@"; }
+
+# configure TAGS DELAY: replaces this member's tags, given in YAML, and its recovery_min_apply_delay. Waits until they apply.
+configure() {
+    python3 - "$(configuration)" "$1" "$2" << 'END'
+import json, pathlib, subprocess, sys, time, urllib.request, yaml
+file = pathlib.Path(sys.argv[1])
+config = yaml.safe_load(file.read_text())
+config['tags'] = yaml.safe_load(sys.argv[2])
+config['postgresql']['recovery_conf'] = {'recovery_min_apply_delay': sys.argv[3]}
+file.write_text(yaml.safe_dump(config))
+subprocess.run('systemctl reload patroni || systemctl reload patroni@15-main', shell=True, check=True)
+url = f"http://{config['restapi']['connect_address']}/cluster"
+while [m.get('tags', {}) for m in json.load(urllib.request.urlopen(url))['members'] if m['name'] == config['name']] != [config['tags']]:
+    time.sleep(0.5)
+END
+    until [ "$(sql_at "$HOSTNAME" 'SHOW recovery_min_apply_delay')" = "$2" ]; do sleep 0.5; done
+}
+
+# offer_geo VERSION: apt offers the extension geo, whose library has the version in its name, as that of PostGIS had. It is PostgreSQL's seg.
+offer_geo() {
+    local lib=usr/lib/postgresql/15/lib share=usr/share/postgresql/15/extension tree=/tmp/geo-$1
+    install -D "/$lib/seg.so" "$tree/$lib/geo-$1.so"
+    install -D "/$share/seg--1.1.sql" "$tree/$share/geo--$1.sql"
+    printf "default_version = '%s'\nmodule_pathname = '\$libdir/geo-%s'\n" "$1" "$1" > "$tree/$share/geo.control"
+    mkdir -p "$tree/DEBIAN" /srv/geo
+    printf '%s\n' 'Package: postgresql-15-geo' "Version: $1" 'Architecture: all' 'Maintainer: tests' 'Description: geo' > "$tree/DEBIAN/control"
+    dpkg-deb -Znone --build "$tree" /srv/geo/geo.deb
+    cat "$tree/DEBIAN/control" - > /srv/geo/Packages << END
+Filename: ./geo.deb
+Size: $(stat -c %s /srv/geo/geo.deb)
+SHA256: $(sha256sum < /srv/geo/geo.deb | cut -d ' ' -f 1)
+END
+    echo 'deb [trusted=yes] file:/srv/geo ./' > /etc/apt/sources.list.d/geo.list
+}
+
 # Prints five times a second how many hosts accept connections for etcd, and how many for PostgreSQL.
 count_members() {
     exec python3 -uc '

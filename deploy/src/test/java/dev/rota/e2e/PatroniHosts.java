@@ -69,6 +69,15 @@ final class PatroniHosts implements AutoCloseable {
         return hosts.sh(host, ". /shared/patroni.sh; " + script);
     }
 
+    /** Runs a command of Rota on the client's host, asserts its exit code, and returns its output as one line. */
+    String rota(int exit, String arguments) throws IOException, InterruptedException {
+        Processes.Outcome outcome = hosts.run(CLIENT, "rota " + arguments);
+        assertThat(outcome.exit())
+                .as("rota %s: %s", arguments, outcome.output())
+                .isEqualTo(exit);
+        return outcome.output().replaceAll("\\s+", " ");
+    }
+
     /** Waits until a script succeeds on the client's host. */
     void await(String what, String script) throws IOException, InterruptedException {
         Until.holds(

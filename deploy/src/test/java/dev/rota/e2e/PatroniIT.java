@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -163,10 +162,6 @@ class PatroniIT {
     }
 
     private String rota(int exit, String arguments) throws IOException, InterruptedException {
-        Outcome outcome = cluster.hosts().run(CLIENT, "rota " + arguments);
-        assertThat(outcome.exit())
-                .as("rota %s: %s", arguments, outcome.output())
-                .isEqualTo(exit);
-        return outcome.output().replaceAll("\\s+", " ");
+        return cluster.rota(exit, arguments);
     }
 }

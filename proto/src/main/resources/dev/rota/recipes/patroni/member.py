@@ -11,12 +11,14 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from typing import Any
 from urllib.parse import urlsplit
 
 import yaml
 
 UNIT, CONFIG, MEMBER, DATA, MAX_LAG = (os.environ['ROTA_' + name] for name in ('UNIT', 'CONFIG', 'MEMBER', 'DATA', 'MAX_LAG'))
 DOWN = ('stopped', 'start failed', 'crashed')
+DATABASES = 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 ORDER BY oid'
 PAUSED = "Patroni is paused, so it would neither stop nor start PostgreSQL. Run 'patronictl resume'"
 
 
@@ -32,8 +34,20 @@ def enabled(value):
     return str(value).lower() in ('true', 'on', 'yes', '1', 'quorum')
 
 
+def priority(tags: dict[str, Any], name: str) -> int:
+    """The tag failover_priority or sync_priority. Patroni takes a missing or invalid one for 1."""
+    value = str(tags.get(name)).strip()
+    return int(value) if re.fullmatch(r'[-+]?\d+', value) else 1
+
+
+def permits(tags: dict[str, Any], role: str) -> bool:
+    """Whether the tags allow 'failover' or 'sync'. As in Patroni, nofailover and nosync precede the priority."""
+    veto = tags.get('no' + role)
+    return priority(tags, role + '_priority') > 0 if veto is None else not veto
+
+
 def promotable(tags):
-    return not tags.get('nofailover') and tags.get('failover_priority') not in (0, '0')
+    return permits(tags, 'failover')
 
 
 def units():
@@ -122,6 +136,30 @@ class Patroni:
             raise Problem(f"Patroni's REST API answers {path} with status {status}")
         return json.loads(text)
 
+    def connect(self, database: str) -> Any:
+        """A session of the superuser on this member."""
+        import psycopg2
+        server = postmaster(DATA)
+        if not server:
+            raise Problem('PostgreSQL is not running')
+        port, sockets, address = server[3:6]
+        login = {key: self.setting('postgresql.authentication.superuser.' + key) for key in ('password', 'sslcert', 'sslkey')}
+        login['user'] = self.setting('postgresql.authentication.superuser.username') or 'postgres'
+        login['host'] = sockets if self.setting('postgresql.use_unix_socket') else 'localhost' if address in ('*', '0.0.0.0', '::') else address
+        connection = psycopg2.connect(dbname=database, port=port, connect_timeout=3, options='-c search_path=pg_catalog', **login)
+        connection.autocommit = True
+        return connection
+
+    def delayed(self) -> bool:
+        """Asks PostgreSQL, because the delay can come from Patroni's file, its shared configuration or ALTER SYSTEM."""
+        import psycopg2
+        try:
+            cursor = self.connect('postgres').cursor()
+            cursor.execute("SELECT pg_is_in_recovery() AND current_setting('recovery_min_apply_delay') <> '0'")
+            return cursor.fetchone()[0]
+        except (Problem, psycopg2.Error):
+            return bool(self.setting('postgresql.recovery_conf.recovery_min_apply_delay'))
+
     def running(self):
         status = self.get('/patroni')
         if status['state'] != 'running':
@@ -161,14 +199,14 @@ class Patroni:
         return replicas
 
     def successor(self):
-        """Prefers the newest release, so that the replicas are not older than their leader."""
+        """Prefers the highest failover_priority, and then the newest release, so that the replicas are not older than their leader."""
         synchronous = enabled(self.get('/config').get('synchronous_mode'))
         fit = [replica for replica in self.replicas() if 'problem' not in replica and promotable(replica.get('tags', {}))
                and (replica['role'] != 'replica' or not synchronous)]
         if not fit:
-            raise Problem(f'no replica can take over from {MEMBER}: it must have caught up, lack the tag nofailover, '
+            raise Problem(f'no replica can take over from {MEMBER}: it must have caught up, have tags that allow a failover, '
                           'and be synchronous in synchronous mode')
-        return max(fit, key=lambda replica: replica['status']['server_version'])['name']
+        return max(fit, key=lambda r: (priority(r.get('tags', {}), 'failover_priority'), r['status']['server_version']))['name']
 
     def require_following(self):
         own = next((replica for replica in self.replicas() if replica['name'] == MEMBER), {'problem': f'{MEMBER} is not a running replica'})
@@ -206,9 +244,12 @@ def obstacle(patroni):
 
 def survey():
     if running_units():
-        reason = obstacle(Patroni())
+        patroni = Patroni()
+        reason = obstacle(patroni)
         if reason:
             print(f'unsupported_installation={reason}')
+        elif promotable(patroni.get('/patroni').get('tags', {})) and patroni.delayed():
+            print(f'warning={MEMBER} is a delayed replica that Patroni may promote, so every turn waits for it. Give it the tag nofailover')
 
 
 def version():
@@ -238,8 +279,9 @@ def ok_to_stop():
         raise Problem('; '.join(problems.values()))
     if leads:
         patroni.successor()
-    if len(others) < (2 if leads else 1) and enabled(patroni.get('/config').get('synchronous_mode_strict')):
-        raise Problem(f'without {MEMBER} no replica is left, and synchronous_mode_strict would block all writes')
+    eligible = [replica for replica in others if permits(replica.get('tags', {}), 'sync')]
+    if len(eligible) < (2 if leads else 1) and enabled(patroni.get('/config').get('synchronous_mode_strict')):
+        raise Problem(f'without {MEMBER} no replica is left that may be synchronous, and synchronous_mode_strict would block all writes')
 
 
 def switchover():
@@ -266,7 +308,7 @@ def switchover():
 def caught_up():
     patroni = Patroni()
     tags = patroni.running().get('tags', {})
-    may_lag = not promotable(tags) and (tags.get('noloadbalance') or patroni.setting('postgresql.recovery_conf.recovery_min_apply_delay'))
+    may_lag = not promotable(tags) and (tags.get('noloadbalance') or patroni.delayed())
     if not patroni.leads() and not may_lag:
         patroni.require_following()
 
@@ -311,29 +353,23 @@ def starting():
 def smoke():
     import psycopg2
     patroni = Patroni()
-    server = postmaster(DATA)
-    if not server:
-        raise Problem('PostgreSQL is not running')
-    port, sockets, address = server[3:6]
-    login = {key: patroni.setting('postgresql.authentication.superuser.' + key) for key in ('password', 'sslcert', 'sslkey')}
-    login['user'] = patroni.setting('postgresql.authentication.superuser.username') or 'postgres'
-    login['host'] = sockets if patroni.setting('postgresql.use_unix_socket') else 'localhost' if address in ('*', '0.0.0.0', '::') else address
 
     def read(database, query):
         try:
-            cursor = psycopg2.connect(dbname=database, port=port, connect_timeout=3, **login).cursor()
+            cursor = patroni.connect(database).cursor()
             cursor.execute(query)
             return cursor.fetchall()
         except psycopg2.Error as e:
             print(f"failed: {database}: {' '.join(str(e).split())}")
             return []
 
-    names = read('postgres', 'SELECT datname FROM pg_catalog.pg_database WHERE datallowconn AND NOT datistemplate ORDER BY oid LIMIT 10')
-    if not names or not all([read(name, 'SELECT pg_catalog.count(*) FROM pg_catalog.pg_class') for name, in names]):
+    names = read('postgres', DATABASES + ' LIMIT 10')
+    if not names or not all([read(name, 'SELECT count(*) FROM pg_class') for name, in names]):
         sys.exit(1)
 
 
-try:
-    globals()[sys.argv[1].replace('-', '_')]()
-except (Problem, OSError) as problem:
-    sys.exit(f'error: {problem}')
+if __name__ == '__main__':
+    try:
+        globals()[sys.argv[1].replace('-', '_')]()
+    except (Problem, OSError) as problem:
+        sys.exit(f'error: {problem}')
