@@ -3,7 +3,7 @@
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Plan plan
 !{var r = plan.getRehearsal().getReport();}
-<p><span class="badge ${tone(r.getState())}">${RehearsalSummary.state(r)}</span> on a copy of ${r.getNode()}, started by ${r.getStartedBy()} at ${time(r.getStartedAt())}</p>
+<p><span class="badge ${RehearsalSummary.hasFindings(r) ? "warn" : tone(r.getState())}">${RehearsalSummary.state(r)}</span> on a copy of ${r.getNode()}, started by ${r.getStartedBy()} at ${time(r.getStartedAt())}</p>
 <dl class="facts">
   @template.part.fact(name = "Cause", value = r.getState().equals("passed") ? "" : r.getMessage())
   @template.part.fact(name = "Findings", value = String.join("; ", RehearsalSummary.remarks(plan)))
@@ -13,6 +13,7 @@
       @template.part.fact(name = hop.getFrom() + " → " + hop.getTo(), value = RehearsalSummary.stages(hop))
       @template.part.fact(name = "Mixed versions", value = RehearsalSummary.together(hop))
       @template.part.fact(name = "Rollback", value = RehearsalSummary.rollback(hop))
+      @template.part.fact(name = "Compared with the old release", value = RehearsalSummary.intact(hop))
     @endfor
   @endif
 </dl>

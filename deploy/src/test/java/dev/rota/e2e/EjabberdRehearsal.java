@@ -58,7 +58,11 @@ record EjabberdRehearsal(JsonObject report) {
         return changes(false);
     }
 
-    /** The verdict on {@code together} or {@code rollback}. */
+    String cause(String question) {
+        return Json.text(Json.object(hop(), question), "cause");
+    }
+
+    /** The verdict on {@code together}, {@code rollback} or {@code intact}. */
     String verdict(String question) {
         return Json.text(Json.object(hop(), question), "verdict");
     }

@@ -105,7 +105,8 @@ class ProductRehearsalsIT {
                     .contains("unanswered: a second server does not start", "no row was rewritten");
             Files.writeString(conf.resolve("seafile.conf"), settings);
 
-            assertThat(passed(scene.rota(), plan)).contains("nodes work together", "no row was rewritten");
+            assertThat(passed(scene.rota(), plan))
+                    .contains("nodes work together", "no row was rewritten", "nothing is missing");
             String[] planAgain = {"plan", seafile.cluster(), "--to", "9.0.16"};
             assertThat(scene.rota(planAgain).output()).containsPattern("mode +soft");
 
@@ -142,7 +143,7 @@ class ProductRehearsalsIT {
             assertThat(passed(scene.rota(), plan))
                     .contains("posts.remindat", "BREAKS OLD NODES: pluginkeyvaluestore.pvalue", "uploaded files");
             assertThat(passed(scene.rota(), scene.plan("11.4.2")))
-                    .contains("nodes work together", "no row was rewritten");
+                    .contains("nodes work together", "no row was rewritten", "nothing is missing");
             Files.writeString(directory.resolve("n1/fault/passwords"), "11.4.2");
             assertThat(passed(scene.rota(), scene.plan("11.4.2")))
                     .contains("do not work together", "invalid_credentials");

@@ -138,7 +138,7 @@ final class PhaseReader {
                 stages.put(stage, stage(stage, map.require(stage.label()), here));
             }
         }
-        Stream.of("rows", "mixed")
+        Stream.of("rows", "mixed", "errors")
                 .filter(stage -> map.has(stage) && !map.has("previous"))
                 .forEach(stage ->
                         map.problems().add(map.at(stage), "the stage '" + stage + "' needs the stage 'previous'"));

@@ -232,7 +232,11 @@ public record Recipe(
             /** Lists the stored rows. */
             ROWS(Phase.CHECK),
             /** Adds a node of the new release to the previous one, and tests both. */
-            MIXED(Phase.START);
+            MIXED(Phase.START),
+            /** Lists what the installation has, as {@code NAME} or {@code NAME=COUNT}. */
+            CENSUS(Phase.CHECK),
+            /** Lists the errors in the product's log. */
+            ERRORS(Phase.CHECK);
 
             private final Phase phase;
 
@@ -252,7 +256,7 @@ public record Recipe(
 
             /** Whether its commands print a listing. */
             public boolean lists() {
-                return this == SCHEMA || this == ROWS;
+                return this == SCHEMA || this == ROWS || this == CENSUS || this == ERRORS;
             }
 
             /** Whether it runs in the sandbox. */

@@ -13,10 +13,41 @@ import java.util.List;
 
 /** Describes a rehearsal, using only what the agent reported. */
 public final class RehearsalSummary {
+    /** The heading of a rehearsal in the state {@code passed} that answered a question with no. */
+    public static final String WITH_FINDINGS = "found problems";
+
+    private static final String APART = "old and new nodes do not work together";
+
     private RehearsalSummary() {}
 
-    /** Such as {@code passed} or {@code failed in migrate}. */
+    /** Whether the new release runs, but an answer is no. */
+    public static boolean hasFindings(Rehearsal r) {
+        return r.getState().equals("passed")
+                && r.getHopsList().stream()
+                        .anyMatch(hop -> !denials(hop).isEmpty()
+                                || hop.getSchemaChangesList().stream()
+                                        .anyMatch(RehearsedSchemaChange::getBreaksOldNodes));
+    }
+
+    private static List<String> denials(RehearsalHopReport hop) {
+        List<String> parts = new ArrayList<>();
+        if (hop.getTogether().getVerdict().equals("no")) {
+            parts.add(APART);
+        }
+        if (hop.getRollback().getVerdict().equals("no")) {
+            parts.add("a rollback needs the backup");
+        }
+        if (hop.getIntact().getVerdict().equals("no")) {
+            parts.add(hop.getIntact().getCause());
+        }
+        return parts;
+    }
+
+    /** Such as {@code passed}, {@code found problems} or {@code failed in migrate}. */
     public static String state(Rehearsal r) {
+        if (hasFindings(r)) {
+            return WITH_FINDINGS;
+        }
         return r.getState()
                 + (r.getState().equals("failed") && !r.getFailedStage().isEmpty() ? " in " + r.getFailedStage() : "");
     }
@@ -40,8 +71,7 @@ public final class RehearsalSummary {
 
     /** Whether old and new nodes work together. Empty for a hop whose new release did not start. */
     public static String together(RehearsalHopReport hop) {
-        return answer(
-                hop, hop.getTogether(), "old and new nodes work together", "old and new nodes do not work together");
+        return answer(hop, hop.getTogether(), "old and new nodes work together in the recipe's tests", APART);
     }
 
     /** Whether a rollback can keep the data. Empty for a hop whose new release did not start. */
@@ -51,6 +81,16 @@ public final class RehearsalSummary {
                 hop.getRollback(),
                 "the old release works on the new data, and no row was rewritten",
                 "needs the backup");
+    }
+
+    /** How the census and the log compare with the control run. Empty if the agent did not report that. */
+    public static String intact(RehearsalHopReport hop) {
+        String cause = hop.getIntact().getCause();
+        return switch (hop.getIntact().getVerdict()) {
+            case "yes" -> "nothing is missing" + (cause.isEmpty() ? ", and the log has no new error" : "; " + cause);
+            case "no" -> cause;
+            default -> cause.isEmpty() ? "" : "unanswered: " + cause;
+        };
     }
 
     private static String answer(RehearsalHopReport hop, RehearsedAnswer a, String yes, String no) {
@@ -99,9 +139,11 @@ public final class RehearsalSummary {
             parts.add("the failure concerns another hop or revision of the recipe");
         }
         if (r.getState().equals("passed")) {
-            parts.add(schemaSummary(r.getHopsList().stream()
+            List<RehearsalHopReport> hops = r.getHopsList().stream()
                     .filter(hop -> plan.getPathList().containsAll(List.of(hop.getFrom(), hop.getTo())))
-                    .toList()));
+                    .toList();
+            hops.forEach(hop -> parts.addAll(denials(hop)));
+            parts.add(schemaSummary(hops));
             List<String> leftOut = new ArrayList<>(rehearsal.getNotCoveredList());
             leftOut.addAll(r.getLeftOutList());
             if (!leftOut.isEmpty()) {

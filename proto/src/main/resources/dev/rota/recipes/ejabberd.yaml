@@ -449,6 +449,8 @@ rehearsal:
       - title: run ${release.previous} on the copy
         run: [sh, "${script.rehearsal}", previous, "${rehearsal.dir}", "${release.previous}"]
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}"]}
+  census: {title: take the census, run: [sh, "${script.rehearsal}", census, "${rehearsal.dir}"]}
+  errors: {title: list the logged errors, run: [sh, "${script.rehearsal}", errors, "${rehearsal.dir}"]}
   mixed:
     do:
       - title: add a node of ${release.version}

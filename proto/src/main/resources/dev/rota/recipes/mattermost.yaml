@@ -470,6 +470,8 @@ rehearsal:
       - title: sign up and log in with the old release
         run: [sh, "${script.rehearsal}", account, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "8065", "8065"]
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
+  census: {title: take the census, run: [sh, "${script.rehearsal}", census, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
+  errors: {title: list the logged errors, run: [sh, "${script.rehearsal}", errors, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
   mixed:
     within: 15m
     do:

@@ -497,6 +497,8 @@ rehearsal:
       - title: record the background job mode
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", note, "${rehearsal.dir}/jobs"]
   schema: {title: list the schema, run: [sh, "${script.rehearsal}", schema, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
+  # The stage verify names the apps that stay disabled.
+  census: {title: take the census, run: [sh, "${script.rehearsal}", census, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
   migrate:
     within: 12h
     do:

@@ -581,6 +581,8 @@ rehearsal:
       - title: write and read through both releases
         when: {hop.migrations: 'minor-upgrade\.sh', url: .+}
         run: [sh, "${script.rehearsal}", mixed, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", "${package}-${release.version}"]
+  census: {title: take the census, run: [sh, "${script.rehearsal}", census, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
+  errors: {title: list the logged errors, run: [sh, "${script.rehearsal}", errors, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
 scripts:
   replace-lib: {file: lib/replace.sh}

@@ -3,14 +3,18 @@ package dev.rota.agent.app;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
 import dev.rota.contract.Text;
+import dev.rota.summary.RehearsalSummary;
 import dev.rota.wire.agent.v1.RehearsalAnswer;
+import dev.rota.wire.agent.v1.RehearsalOutcome;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.RehearsedHop;
+import dev.rota.wire.agent.v1.SchemaChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats the result of {@code rota-agent rehearse}. */
 final class RehearsalReport {
@@ -41,15 +45,27 @@ final class RehearsalReport {
             if (hop.getStarted()) {
                 lines.add("  old and new work together: " + answer(hop.getTogether()));
                 lines.add("  a rollback can keep the data: " + answer(hop.getRollback()));
+                lines.add("  nothing is missing or logs new errors: " + answer(hop.getIntact()));
             }
         }
         result.getLeftOutList().forEach(line -> lines.add("left out: " + line));
         result.getOutputTail().lines().forEach(line -> lines.add("| " + line));
+        if (result.getOutcome() == RehearsalOutcome.REHEARSAL_OUTCOME_PASSED
+                && result.getHopsList().stream().anyMatch(RehearsalReport::hasFinding)) {
+            lines.add(RehearsalSummary.WITH_FINDINGS);
+            return lines;
+        }
         lines.add(label(result.getOutcome().name())
                 + (result.getFailedStage().isEmpty() ? "" : " in " + result.getFailedStage())
                 + (result.getCode().isEmpty() ? "" : ": " + result.getCode())
                 + ": " + result.getMessage());
         return lines;
+    }
+
+    private static boolean hasFinding(RehearsedHop hop) {
+        return hop.getSchemaChangesList().stream().anyMatch(SchemaChange::getBreaksOldNodes)
+                || Stream.of(hop.getTogether(), hop.getRollback(), hop.getIntact())
+                        .anyMatch(a -> a.getVerdict().equals("no"));
     }
 
     private static String answer(RehearsalAnswer a) {

@@ -82,7 +82,7 @@ public final class MessageRedactor {
                         .setObject(secrets.name(change.getObject()))
                         .setChange(secrets.name(change.getChange())));
         b.getHopsBuilderList().stream()
-                .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder()))
+                .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder(), hop.getIntactBuilder()))
                 .forEach(answer ->
                         answer.setVerdict(secrets.name(answer.getVerdict())).setCause(secrets.text(answer.getCause())));
         return b.setMessage(secrets.text(r.getMessage()))

@@ -96,6 +96,11 @@ final class RehearsalCodec {
                     .setVerdict(r.rollback().label())
                     .setCause(r.rollback().cause());
         }
+        if (!r.intact().equals(Answer.NONE)) {
+            b.getIntactBuilder()
+                    .setVerdict(r.intact().label())
+                    .setCause(r.intact().cause());
+        }
         for (SchemaChange c : r.changes()) {
             b.addChangesBuilder()
                     .setStore(c.store())
@@ -164,6 +169,7 @@ final class RehearsalCodec {
                         .toList(),
                 r.getChangesOmitted(),
                 Answer.of(r.getTogether().getVerdict(), r.getTogether().getCause()),
-                Answer.of(r.getRollback().getVerdict(), r.getRollback().getCause()));
+                Answer.of(r.getRollback().getVerdict(), r.getRollback().getCause()),
+                Answer.of(r.getIntact().getVerdict(), r.getIntact().getCause()));
     }
 }

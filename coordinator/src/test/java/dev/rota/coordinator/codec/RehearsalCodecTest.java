@@ -2,6 +2,7 @@ package dev.rota.coordinator.codec;
 
 import static dev.rota.coordinator.fixture.RehearsalSamples.ADDED;
 import static dev.rota.coordinator.fixture.RehearsalSamples.DROPPED;
+import static dev.rota.coordinator.fixture.RehearsalSamples.answered;
 import static dev.rota.coordinator.fixture.RehearsalSamples.broken;
 import static dev.rota.coordinator.fixture.RehearsalSamples.report;
 import static dev.rota.coordinator.fixture.RehearsalSamples.running;
@@ -27,7 +28,8 @@ final class RehearsalCodecTest {
 
     @Test
     void everyFieldSurvivesTheJournalAndASnapshot() {
-        Rehearsal failed = running(plan, 1).with(report(Outcome.FAILED, verified(DROPPED, ADDED), broken()));
+        Rehearsal failed = running(plan, 1)
+                .with(report(Outcome.FAILED, verified(DROPPED, ADDED), answered("yes", "no"), broken()));
         Rehearsals first = Rehearsals.NONE.with(running(plan, 1));
         Rehearsals second = first.with(failed.with(new Rehearsal.AdminOverride("cat", "known", Situation.T0)))
                 .with(running(plan, 2));

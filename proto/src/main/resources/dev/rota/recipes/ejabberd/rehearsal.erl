@@ -96,6 +96,12 @@ case Command of
     "touch" -> file:write_file(Argument, "");
     "serve" -> Serve();
     "schema" -> Schema();
+    %% The schema's comparison covers the tables.
+    "census" ->
+        [Say("host ~ts", [Host]) || Host <- Hosts()],
+        [Say("~s on ~ts", [Module, Host]) || Host <- Hosts(), Module <- gen_mod:loaded_modules(Host)],
+        [Say("listener on port ~b", [Port]) || {{Port, _, _}, Pid, _, _} <- supervisor:which_children(ejabberd_listener), is_integer(Port), is_pid(Pid)],
+        [Say("accounts of ~ts=~b", [Host, ejabberd_auth:count_users(Host)]) || Host <- Hosts(), Option(auth_method, Host) -- [mnesia, sql] =:= []];
     "started" ->
         case mnesia:wait_for_tables(mnesia:system_info(tables), 60000) of
             ok -> ok;

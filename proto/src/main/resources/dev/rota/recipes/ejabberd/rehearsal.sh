@@ -2,7 +2,7 @@
 # Rehearses an upgrade on a copy of the node: sh rehearsal COMMAND SCRATCH [ARGUMENT]...
 #   Outside the sandbox   possible | backup DIRECTORY
 #   Inside the sandbox    restore DIRECTORY | schema | migrate SQL VERSION | start VERSION | verify VERSION | stop
-#                         previous VERSION | rows | mixed VERSION
+#                         previous VERSION | rows | census | errors | mixed VERSION
 # Each release is unpacked in SCRATCH/releases/VERSION. Inside, the configuration, spool, log and SQLite directories are scratch ones.
 # The copy has the node's name, which may resolve to another host. It therefore takes its requests from files, not over the network.
 set -eu
@@ -15,7 +15,7 @@ cd /
 # use_node first|second: the copy, or the node that joins it in the stage mixed.
 use_node() { control=$scratch/control-$1 console=$scratch/console-$1.log; }
 use_node first
-listens=false database=''
+listens=false database='' second=rota_second@${ROTA_NODE#*@}
 # Settings that need a service or a certificate that the sandbox lacks.
 uses_redis='^([^#]*_(db|db_type)["'\'']?: *["'\'']?)redis\b'
 verifies_sql='^([^#]*sql_ssl_verify["'\'']?: *["'\'']?)(true|yes|on)\b'
@@ -105,8 +105,11 @@ explain_exit() {
   tail -n 40 "$console" | cut -c 1-300 >&2
   # The critical messages, without the options of a module that has failed.
   cause=$(awk '/^[0-9]+-[0-9]+-[0-9]+ / { critical = /\[critical\]/; options = 0; sub(/.*\[critical\] (<[0-9.]*>[^ ]* )?/, "") }
-    /^\*\* / { options = /^\*\* Options/ } critical && !options' "$console" | head -n 6)
-  fail "ejabberd exited on the copy: $(printf %s "${cause:-$(tail -n 3 "$console")}" | tr -s '[:space:]' ' ' | cut -c 1-600)"
+    /^\*\* / { options = /^\*\* Options/ } critical && !options' "$console" | head -n 20 | tr -s '[:space:]' ' ')
+  # Plans repeat the cause. Of an Erlang term, it keeps only the part that did not start.
+  part=$(printf %s "$cause" | sed -n 's/.*failed_to_start_child, *\([a-z][a-z0-9_]*\).*/\1/p')
+  cause=$(printf %s "${cause:-$(tail -n 3 "$console")}" | tr -s '[:space:]' ' ' | sed -E 's/[: ]*(\[*\{|#[a-z_]*\{|<<| in function ).*//' | cut -c 1-600)
+  fail "ejabberd exited on the copy: $cause${part:+, because $part does not start}"
 }
 
 # replace_setting PATTERN VALUE: in the copy of the configuration.
@@ -184,10 +187,10 @@ verify() {
   ask_copy "$ROTA_STATUS_ERL" Command=stream C2s=
   ask_copy "$ROTA_DATABASE_ERL" Command=health Id= Apply=no Backup=yes
   ask_copy "$ROTA_REHEARSAL_ERL" Command=round-trip Argument=
-  # Some conversions happen only when a row is next stored. If this fails, the old release does not find the writes.
+  # The census reports the tests that fail here.
   if [ -f "$scratch/expected" ]; then
-    (experiment write new) || true
-    : >"$scratch/written-by-new"
+    : >"$scratch/upgraded"
+    (round "$scratch/expected") || : >"$scratch/results"
   fi
   check_sql_errors "$1"
 }
@@ -199,54 +202,130 @@ check_sql_errors() {
   fail "the SQL schema does not fit ejabberd $1: $(printf %s "$problem" | tr -s '[:space:]' ' ' | cut -c 1-600)"
 }
 
-experiment() { ask_copy "$ROTA_EXPERIMENT_ERL" "Command=$1" "Name=${2:-}"; }
+# experiment COMMAND ARGUMENT [EXPECTED]: EXPECTED is a file with the tests that count; by default all do.
+experiment() { ask_copy "$ROTA_EXPERIMENT_ERL" "Command=$1" "Argument=$2" "Expected=$(paste -sd , "${3:-/dev/null}")" >"$scratch/results"; }
+results() { sed -n "s/^$1=//p" "$scratch/results"; }
+joined_by() { awk -v separator="$1" '{ printf "%s%s", (NR > 1 ? separator : ""), $0 }'; }
 
-# reads WHO NAME WRITER: the node must find what the control run found of its own writes.
-reads() {
-  found=$(experiment read "$2")
-  [ "$found" = "$(cat "$scratch/expected")" ] ||
-    fail "$1 does not read what $3 wrote: $(printf '%s\n' "$found" | grep -vxFf "$scratch/expected" | paste -sd ';' -)"
+round() {
+  echo >>"$scratch/rounds"
+  experiment round "$(wc -l <"$scratch/rounds")" "$@"
+}
+
+# left_out NAME TEXT: with the lines of standard input, if there are any.
+left_out() { joined_by ', ' | sed "s/^./fact: rehearsal.left_out.$1=$2: &/; \$a\\"; }
+
+# Prints why the last experiment proves nothing, if it could not even deliver a message.
+no_messages() { [ "$(results passed | grep -cxE 'logins|messages')" = 2 ] || echo "the test clients do not work: $(results failed | head -n 1)"; }
+
+reads_stored_data() {
   found=$(ask_copy "$ROTA_SMOKE_ERL")
   [ -z "$found" ] || fail "$1 $found"
 }
 
+# The second control run also tries two nodes of the old release. Only what passes in the control runs can be a finding.
 previous() {
   listens=true
   start "$1"
-  experiment write "old-$$"
-  [ -f "$scratch/expected" ] || experiment read "old-$$" >"$scratch/expected"
-  reads "$1" "old-$$" "it"
-  [ ! -e "$scratch/written-by-new" ] || reads "$1" new "the new release"
+  if [ -e "$scratch/upgraded" ]; then
+    round "$scratch/expected"
+    [ -z "$(results failed)" ] || fail "$1 fails on what the new release left: $(results failed | joined_by '; ')"
+  else
+    round
+    results failed
+    [ -z "$(no_messages)" ] || fail "$(no_messages)"
+    if [ -f "$scratch/first-results" ]; then
+      results passed | grep -xFf "$scratch/first-results" >"$scratch/expected"
+      results untested | left_out modules "Modules without a test"
+      { results passed && results failed | cut -d : -f 1; } | grep -vxFf "$scratch/expected" | left_out tests "Tests that fail without the upgrade"
+      control_pair "$1"
+    else
+      results passed >"$scratch/first-results"
+    fi
+  fi
+  reads_stored_data "$1"
   check_sql_errors "$1"
 }
 
+control_pair() {
+  cp "$scratch/results" "$scratch/single-results"
+  if cause=$(add_second "$1" 2>&1 && experiment pair control 2>&1 && no_messages) && [ -z "$cause" ]; then
+    results passed >"$scratch/expected-pair"
+    results failed
+    results failed | cut -d : -f 1 | grep -xFf "$scratch/expected" | left_out pair "Tests that fail between two nodes without the upgrade"
+  else
+    printf '%s\n' "${cause##*error: }" | head -n 1 >"$scratch/no-pair"
+  fi
+  mv "$scratch/single-results" "$scratch/results"
+  (use_node second && stop)
+  ask_copy "$ROTA_CLUSTER_ERL" Command=leave "Member=$second" Spool=
+  ask_copy "$ROTA_CLIENTS_ERL" Command=open
+  rm -rf "$scratch/second"
+}
+
 rows() {
-  experiment rows "$control/rows"
+  ask_copy "$ROTA_EXPERIMENT_ERL" Command=rows "Argument=$control/rows" Expected=
   cat "$control/rows"
   sql rows
 }
 
-# The new node joins as in a rollout. It has the same configuration, so the old one gives up its ports.
-mixed() {
+census() {
+  ask_copy "$ROTA_REHEARSAL_ERL" Command=census Argument=
+  results passed | sed 's/^/working /'
+}
+
+# A line for each error or unexpected message of either node, without terms and addresses, which may be users' data.
+logged() {
+  cat "$scratch"/console-*.log | awk '
+    function plain(text) { sub(/ *([{[(#"]|<<).*/, "", text); gsub(/[^ ]*@[^ ]*|<[0-9.]*>/, "...", text); sub(/[: ]*$/, "", text); return text }
+    function flush() { if (entry != "") print entry; entry = "" }
+    /^[0-9]+-[0-9]+-[0-9]+ / {
+      flush()
+      if ($3 !~ /error|critical|alert|emergency/ && !/\] [Uu]nexpected /) next
+      sub(/^[^]]*\] (\([^)]*\) )?/, "")
+      entry = plain($0)
+      if (match($0, /^[Uu]nexpected [^{]*\{[a-z_]+/)) { tag = substr($0, 1, RLENGTH); sub(/.*\{/, "", tag); entry = entry ": " tag }
+    }
+    /\{cyclic,/ { entry = "" } # Mnesia repeats that transaction
+    entry != "" && entry !~ /exception/ && sub(/.*exception (error|exit|throw): */, "") { entry = entry ": exception " plain($0) }
+    END { flush() }'
+}
+
+errors() { logged | sort -u | tee -a "$scratch/known-errors"; }
+
+# add_second VERSION: joins a node as in a rollout, and selects it. It has the same configuration, so the first one gives up its ports.
+add_second() {
   ask_copy "$ROTA_CLIENTS_ERL" Command=close
-  peer=$ROTA_NODE ROTA_NODE=rota_second@${ROTA_NODE#*@} listens=true database=$scratch/second
+  peer=$ROTA_NODE ROTA_NODE=$second listens=true database=$scratch/second
   mkdir -m 700 "$database"
   give_to_user "$database"
   use_release "$1"
   joined=$(environment=$variables && run_copy "$release" "$(program "$ROTA_CLUSTER_ERL" Command=join "Member=$peer" "Spool=$database")" 2>&1) || true
-  if ! cause=$(answer "$joined" 2>&1); then
-    echo "fact: rehearsal.unanswered=a second node could not copy the tables: ${cause#error: }"
-    return
-  fi
+  cause=$(answer "$joined" 2>&1) || fail "a second node cannot copy the tables: ${cause#error: }"
   use_node second
   start "$1"
   ask_copy "$ROTA_CLUSTER_ERL" Command=joined "Member=$peer" Spool=
-  experiment write through-new
+}
+
+new_crashes() { logged | grep -E '^[Uu]nexpected |: exception ' | grep -vxFf "$scratch/known-errors" | sort; }
+
+# Two nodes can race, so a finding must occur twice.
+mixed() {
+  if [ -e "$scratch/no-pair" ]; then
+    echo "fact: rehearsal.unanswered=two nodes of the old release do not work on the copy: $(cat "$scratch/no-pair")"
+    return
+  fi
+  touch "$scratch/known-errors"
+  add_second "$1"
+  reads_stored_data "the new node"
+  experiment pair first "$scratch/expected-pair"
+  if [ -n "$(results failed)$(new_crashes)" ]; then
+    experiment pair second "$scratch/expected-pair"
+    found=$({ results failed && new_crashes | uniq -d | head -n 2 | sed 's/^/the log has: /'; } | joined_by '; ')
+    [ -z "$found" ] || fail "$found"
+  fi
   use_node first
-  experiment write through-old
-  reads "the old node" through-new "the new one"
-  use_node second
-  reads "the new node" through-old "the old one"
+  reads_stored_data "the old node"
 }
 
 stop() {
@@ -261,6 +340,6 @@ migrate() {
 }
 
 case $command in
-  possible | backup | restore | schema | migrate | start | verify | stop | previous | rows | mixed) "$command" "$@" ;;
+  possible | backup | restore | schema | migrate | start | verify | stop | previous | rows | census | errors | mixed) "$command" "$@" ;;
   *) fail "unknown command $command" ;;
 esac

@@ -138,6 +138,16 @@ rehearsal_rows() (
   tr '|' '\t' <"$queries.out" && rm "$queries.out"
 )
 
+# rehearsal_counts TABLES: TABLE=ROWS for the tables whose lower-case names match that regular expression.
+rehearsal_counts() (
+  tables=$(rehearsal_schema counts) || exit 1
+  queries=$(printf '%s\n' "$tables" | awk -F '\t' -v type="$type" -v wanted="^($1)\$" -v q="'" '$1 == "table" && tolower($3) ~ wanted {
+    print "SELECT " q "rows of " $3 q ", count(*) FROM " (type == "mysql" ? "`" $3 "`" : "\"" $3 "\"") ";" }')
+  [ -n "$queries" ] || exit 0
+  counts=$(printf '%s\n' "$queries" | rehearsal_sql) || fail "cannot count the rows of $(database_label)"
+  printf '%s\n' "$counts" | tr '|\t' '=='
+)
+
 # The rest is internal.
 
 short_name() { printf %s "$1" | cksum | cut -d ' ' -f 1; }

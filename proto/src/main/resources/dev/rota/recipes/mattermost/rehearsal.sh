@@ -5,7 +5,7 @@
 #   link VERSION       gives a staged package the layout of an unpacked archive
 #   backup DATA        copies the installation without uploaded files, and records the server's environment
 #   restore            in the sandbox, like the rest
-#   schema, rows
+#   schema, rows, census, errors
 #   serve USER [PORT [ROOT]]   runs the server in the foreground
 #   alive [NAME]       fails with the server's last output if it has exited
 #   account PORT PORT  signs up on one server, and logs in on the other
@@ -101,6 +101,9 @@ case $command in
   restore) rehearsal_start 127.0.0.1 "$port" && rehearsal_login rota rota && rehearsal_load "$scratch/backup/dump/database.sql" ;;
   schema) rehearsal_schema ;;
   rows) rehearsal_rows 'systems|jobs|sessions|status|tokens|clusterdiscovery|configurations|productnoticeviewstate|db_lock' ;;
+  census) rehearsal_counts 'users|teams|teammembers|channels|channelmembers|posts|fileinfo|bots|commands|incomingwebhooks|outgoingwebhooks|oauthapps' ;;
+  # Only the field msg: the others may hold users' data.
+  errors) cat "$scratch/server.log" "$scratch/second.log" 2>/dev/null | sed -nE 's/.*"level":"(error|fatal|panic)".*"msg":"([^"]*)".*/\2/p' | sort -u ;;
   account)
     tester=rota-rehearsal-$$
     post "$1" users "\"username\":\"$tester\",\"email\":\"$tester@rehearsal.invalid\""

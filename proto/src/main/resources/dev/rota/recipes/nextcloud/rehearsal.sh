@@ -4,7 +4,7 @@
 #   needs
 #   backup PHP ROOT CONFIG-SCRIPT EXCLUDED...   copies the installation without the users' files
 #   restore PHP ROOT CONFIG-SCRIPT DUMP         in the sandbox
-#   schema
+#   schema, census
 command=$1 scratch=$2 copy=$2/database database=$4 secret=$5 php=$6 root=$7 config=$8
 case $3 in
   pgsql) type=postgresql port=5432 label='the database' ;;
@@ -60,5 +60,6 @@ case $command in
     "$php" "$config" "$root" isolate "$scratch/nextcloud.log" "$port" || fail "cannot rewrite the configuration of the copy"
     ;;
   schema) rehearsal_schema ;;
+  census) rehearsal_counts '[a-z0-9]*_(users|groups|group_user|share|storages|calendars|calendarobjects|addressbooks|external_mounts)' ;;
   *) fail "unknown command $command" ;;
 esac

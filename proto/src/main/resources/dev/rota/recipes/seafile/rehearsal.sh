@@ -6,7 +6,7 @@
 #   restore DUMPS          in the sandbox; writes SCRATCH/client.cnf, an option file for the private server
 #   cache VERSION          starts Redis, without which 13 and later do not run
 #   previous VERSION PACKAGE WEB   returns to that release as a rollback does, and starts it
-#   schema, rows
+#   schema, rows, census, errors
 #   get URL PATH           requests a page from the copy as if it were at URL
 #   old URL                logs in to the old release as a test account, writes, and reads all that the account has written
 #   new URL                writes and reads through the new release, if the old one could
@@ -211,6 +211,9 @@ case $command in
   previous) start_cache "$1" && cd "$top/$2-$1/upgrade" && yes '' | ./minor-upgrade.sh && cd .. && ./seafile.sh start && "./$3" start ;;
   schema) list rehearsal_schema ;;
   rows) list rehearsal_rows 'django_session|base_userlastlogin|api2_tokenv2|useractivitystat' ;;
+  census) list rehearsal_counts 'emailuser|group|groupuser|repo|repoowner|repogroup|sharedrepo|share_fileshare|share_uploadlinkshare' ;;
+  # Only the words before the first value, which may be a user's.
+  errors) cat "$top/logs/"*.log "$top/second/logs/"*.log 2>/dev/null | sed -nE 's/.*\[(ERROR|CRITICAL)\] +([^ ]+) ([A-Za-z_ ]*)([ :.,].*)?$/\2 \3/p' | sort -u ;;
   get) url=$1 && request 8000 "$2" ;;
   old)
     url=$1

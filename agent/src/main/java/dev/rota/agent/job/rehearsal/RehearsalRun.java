@@ -298,7 +298,7 @@ public final class RehearsalRun {
         }
         RehearsalResult.Builder b = full.toBuilder();
         b.getHopsBuilderList().stream()
-                .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder()))
+                .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder(), hop.getIntactBuilder()))
                 .forEach(answer -> answer.setCause(cut(answer.getCause(), MAX_LINE)));
         return b.setMessage(cut(full.getMessage(), MAX_MESSAGE))
                 .setOutputTail(output.substring(Math.max(0, output.length() - MAX_OUTPUT)))

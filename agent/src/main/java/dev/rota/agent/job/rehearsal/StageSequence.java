@@ -124,7 +124,7 @@ final class StageSequence {
             } else {
                 var open =
                         CompatibilityTrial.unanswered("only the last hop of a rehearsal is tried with the old release");
-                report.setTogether(open).setRollback(open);
+                report.setTogether(open).setRollback(open).setIntact(open);
             }
         }
     }

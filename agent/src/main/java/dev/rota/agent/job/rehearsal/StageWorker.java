@@ -47,7 +47,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 public final class StageWorker {
     static final String NEEDS = "needs";
     static final String ISOLATION = "isolation";
-    /** The fact that holds the output of the stage {@code schema}, or the result of {@link RowComparison}. */
+    /** The fact that holds the output of a stage that lists, or the result of {@link RowComparison}. */
     static final String LISTING = "listing";
 
     private static final int MAX_LISTING = 2 << 20;
@@ -145,7 +145,7 @@ public final class StageWorker {
         if (stage == Stage.ROWS) {
             return result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE
                     ? result.toBuilder()
-                            .putFacts(LISTING, rows.add(listing, spec.within()))
+                            .putAllFacts(rows.add(listing, spec.within()))
                             .build()
                     : result;
         }

@@ -25,22 +25,30 @@ class CompatibilityTrialTest {
     /** A fault names a stage and its run. The first two are the control runs. */
     @ParameterizedTest
     @CsvSource(textBlock = """
-            none,              true,  yes,        yes
-            previous missing,  true,  unanswered, unanswered
-            previous 1 fails,  true,  unanswered, unanswered
-            previous 2 fails,  true,  unanswered, unanswered
-            previous 3 fails,  true,  no,         no
-            previous 3 fails,  false, unanswered, no
-            stop 3 fails,      true,  unanswered, unanswered
-            rows missing,      true,  yes,        unanswered
-            rows 1 fails,      true,  yes,        unanswered
-            rows 3 differs,    true,  yes,        no
-            rows 4 differs,    true,  yes,        no
-            mixed missing,     true,  unanswered, yes
-            mixed 1 declines,  true,  unanswered, yes
-            mixed 1 fails,     true,  no,         yes
+            none,              true,  yes,        yes,        yes
+            previous missing,  true,  unanswered, unanswered, yes
+            previous 1 fails,  true,  unanswered, unanswered, unanswered
+            previous 2 fails,  true,  unanswered, unanswered, unanswered
+            previous 3 fails,  true,  no,         no,         yes
+            previous 3 fails,  false, unanswered, no,         yes
+            stop 3 fails,      true,  unanswered, unanswered, yes
+            rows missing,      true,  yes,        unanswered, yes
+            rows 1 fails,      true,  yes,        unanswered, yes
+            rows 3 differs,    true,  yes,        no,         yes
+            rows 4 differs,    true,  yes,        no,         yes
+            mixed missing,     true,  unanswered, yes,        yes
+            mixed 1 declines,  true,  unanswered, yes,        yes
+            mixed 1 fails,     true,  no,         yes,        yes
+            census missing,    true,  yes,        yes,        unanswered
+            census 3 fails,    true,  yes,        yes,        unanswered
+            census 3 differs,  true,  yes,        yes,        no
+            errors 1 fails,    true,  yes,        yes,        unanswered
+            errors 2 differs,  true,  yes,        yes,        yes
+            errors 3 differs,  true,  yes,        yes,        no
+            errors 4 differs,  true,  yes,        unanswered, no
+            errors 5 differs,  true,  unanswered, yes,        no
             """)
-    void saysYesOnlyOfWhatItChecked(String fault, boolean shared, String together, String rollback)
+    void saysYesOnlyOfWhatItChecked(String fault, boolean shared, String together, String rollback, String intact)
             throws InterruptedException {
         Map<Stage, Integer> runs = new EnumMap<>(Stage.class);
         CompatibilityTrial trial = new CompatibilityTrial(
@@ -57,7 +65,7 @@ class CompatibilityTrialTest {
                             case "fails" -> throw RehearsalFailure.failed("EXIT_STATUS", fault);
                             case "differs" -> Map.of(StageWorker.LISTING, "1 in users");
                             case "declines" -> Map.of("rehearsal.unanswered", "no licence");
-                            default -> Map.of();
+                            default -> stage == Stage.ROWS ? Map.of() : Map.of(StageWorker.LISTING, "as usual");
                         };
                     }
                 },
@@ -69,6 +77,39 @@ class CompatibilityTrialTest {
 
         assertThat(report.getTogether().getVerdict()).isEqualTo(together);
         assertThat(report.getRollback().getVerdict()).isEqualTo(rollback);
+        assertThat(report.getIntact().getVerdict()).isEqualTo(intact);
+    }
+
+    @Test
+    void onlyWhatBothControlRunsHaveCanGoMissing() {
+        ControlComparison comparison = new ControlComparison();
+        comparison.addControl("mod_a\nmod_b\tmaster\nonce\nusers=20\nrooms=30\nfew=3\nlast=1\nempty=0\n");
+        comparison.addControl("mod_a\nmod_b\nusers=80\nrooms=30\nfew=3\nlast=1\nempty=0\n");
+
+        assertThat(comparison.missing("mod_a\tmark\nadded\nusers=10\nrooms=4\nfew=1\nlast=0\n"))
+                .containsExactly("last (0 of 1)", "mod_b", "rooms (4 of 30)");
+    }
+
+    @Test
+    void errorsThatDifferOnlyInNumbersAreTheSame() {
+        ControlComparison comparison = new ControlComparison();
+
+        assertThat(comparison.newErrors("job 7f3a failed at line 12\n")).hasSize(1);
+        assertThat(comparison.newErrors("job 90b failed at line 14\n\nno such column\n"))
+                .containsExactly("no such column");
+    }
+
+    @Test
+    void namesThePopulatedTablesThatTheNewReleaseDidNotWriteTo() throws IOException, InterruptedException {
+        list("users:a rooms:a keys:a");
+        list("users:a users:b rooms:a keys:a log:a");
+
+        assertThat(list("users:a users:b users:c rooms:a keys:a log:a added:a"))
+                .containsEntry(StageWorker.LISTING, "")
+                .containsEntry(
+                        RowComparison.UNWRITTEN,
+                        "tables with rows that the new release never wrote to: keys, log, rooms");
+        assertThat(list("users:a rooms:a keys:a")).containsOnlyKeys(StageWorker.LISTING);
     }
 
     @Test
@@ -76,7 +117,8 @@ class CompatibilityTrialTest {
         list("users:a users:b rooms:a starts:1 log:a");
         list("rooms:a users:b users:a starts:2 log:a log:b");
 
-        assertThat(list("users:A users:B starts:3 log:a log:c")).isEqualTo("1 in rooms, 2 in users");
+        assertThat(list("users:A users:B starts:3 log:a log:c"))
+                .containsEntry(StageWorker.LISTING, "1 in rooms, 2 in users");
     }
 
     @Test
@@ -86,7 +128,7 @@ class CompatibilityTrialTest {
         assertThatThrownBy(() -> list("starts:2")).hasMessageContaining("no row is the same");
     }
 
-    private String list(String listing) throws IOException, InterruptedException {
+    private Map<String, String> list(String listing) throws IOException, InterruptedException {
         return rows.add(
                 Files.writeString(
                         directory.resolve("listing"), listing.replace(':', '\t').replace(' ', '\n')),

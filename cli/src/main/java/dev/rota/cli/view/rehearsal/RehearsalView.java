@@ -47,7 +47,9 @@ public final class RehearsalView {
             text.field(
                     r.getHopsCount() == 1 ? "change" : "hop " + (i + 1),
                     hop.getFrom() + " -> " + hop.getTo() + (tried ? ": " + RehearsalSummary.stages(hop) : ""));
-            text.field("mixed", RehearsalSummary.together(hop)).field("rollback", RehearsalSummary.rollback(hop));
+            text.field("mixed", RehearsalSummary.together(hop))
+                    .field("rollback", RehearsalSummary.rollback(hop))
+                    .field("compared", RehearsalSummary.intact(hop));
         }
         text.field("left out", String.join("; ", r.getLeftOutList()));
     }
@@ -66,7 +68,7 @@ public final class RehearsalView {
 
     static Tone tone(Rehearsal r) {
         return switch (r.getState()) {
-            case "passed" -> Tone.GOOD;
+            case "passed" -> RehearsalSummary.hasFindings(r) ? Tone.WARN : Tone.GOOD;
             case "failed" -> r.hasOverride() ? Tone.WARN : Tone.BAD;
             case "running" -> Tone.BUSY;
             default -> Tone.WARN;

@@ -253,6 +253,23 @@ final class RehearseTest {
     }
 
     @Test
+    void anAnswerOfNoChangesTheHeadingButNotTheStateOrTheExitCode() {
+        Rehearsal.Builder b = passed().toBuilder();
+        b.getHopsBuilder(0).getIntactBuilder().setVerdict("no").setCause("the new release lacks mod_mam");
+        states.add(b.build());
+        afterwards = withRehearsal(PlanSamples.softPlan(), b.build());
+
+        Harness.Result result = run("rehearse " + PLAN);
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out())
+                .contains("result       found problems after", "compared     the new release lacks mod_mam")
+                .doesNotContain("passed");
+        assertThat(run("plan show " + PLAN).out()).contains("found problems on a copy of n1");
+        assertThat(run("rehearse show chat --output json").out()).contains("\"state\": \"passed\"");
+    }
+
+    @Test
     void aPassWithoutTheRequiredEvidenceExitsWith3() {
         states.add(passed());
         afterwards = afterwards.toBuilder()

@@ -36,6 +36,11 @@ public record HopTrial(Rehearsal rehearsal, int index) {
         return result().map(RehearsalReport.HopResult::rollback).orElse(Answer.NONE);
     }
 
+    /** Whether the census lost nothing and the log has no new error. */
+    public Answer intact() {
+        return result().map(RehearsalReport.HopResult::intact).orElse(Answer.NONE);
+    }
+
     /** The schema changes that old nodes cannot survive. */
     public List<RehearsalReport.SchemaChange> breakingChanges() {
         return result().filter(RehearsalReport.HopResult::schemaCompared).stream()

@@ -49,6 +49,7 @@ public record RehearsalReport(
      * @param changes meaningful only if the schema was compared; those that break old nodes first
      * @param together whether nodes of the two releases work together
      * @param rollback whether the old release works on the data that the new one left
+     * @param intact whether the census lost nothing and the log has no new error
      */
     public record HopResult(
             boolean migrated,
@@ -60,13 +61,14 @@ public record RehearsalReport(
             List<SchemaChange> changes,
             int changesOmitted,
             Answer together,
-            Answer rollback) {
+            Answer rollback,
+            Answer intact) {
         public HopResult {
             changes = List.copyOf(changes);
         }
     }
 
-    /** The answer to a question about a hop, with its cause unless it is yes. */
+    /** The answer to a question about a hop, with its cause, or the limit of a yes. */
     public record Answer(Verdict verdict, String cause) {
         /** The answer to a question that the rehearsal did not test. */
         public static final Answer NONE = new Answer(Verdict.UNANSWERED, "");

@@ -185,7 +185,8 @@ public final class RehearsalCommands {
         for (var stage : section.stages().entrySet()) {
             int runs = switch (stage.getKey()) {
                 case BACKUP, RESTORE, MIXED -> 1;
-                case PREVIOUS, ROWS -> 3;
+                case PREVIOUS, ROWS, CENSUS -> 3;
+                case ERRORS -> 5;
                 case STOP -> hops + (section.stages().containsKey(Recipe.Rehearsal.Stage.PREVIOUS) ? 2 : 0);
                 case SCHEMA -> hops + 1;
                 case STAGE, MIGRATE, START, VERIFY -> hops;

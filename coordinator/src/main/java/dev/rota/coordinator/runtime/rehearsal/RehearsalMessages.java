@@ -89,6 +89,14 @@ final class RehearsalMessages {
                     "the agent reported a pass for " + r.getHopsCount() + " of " + hops + " hops",
                     at);
         }
+        // Older coordinators would drop this answer, so the message has its finding.
+        boolean storesIntact = featureLevel >= FeatureLevel.REHEARSED_CENSUS;
+        String message = r.getHopsList().stream()
+                .map(RehearsedHop::getIntact)
+                .filter(a -> !storesIntact && a.getVerdict().equals("no"))
+                .map(a -> "but " + a.getCause())
+                .findFirst()
+                .orElse(r.getMessage());
         return new RehearsalReport(
                 switch (r.getOutcome()) {
                     case REHEARSAL_OUTCOME_PASSED -> Outcome.PASSED;
@@ -98,7 +106,7 @@ final class RehearsalMessages {
                         Outcome.INTERRUPTED;
                 },
                 cut(r.getCode(), NAME),
-                cut(r.getMessage(), SENTENCE),
+                cut(message, SENTENCE),
                 cut(r.getFailedStage(), NAME),
                 cut(r.getOutputTail(), OUTPUT),
                 r.getRestored(),
@@ -107,6 +115,9 @@ final class RehearsalMessages {
                 r.getHopsList().stream()
                         .limit(hops)
                         .map(hop -> featureLevel < FeatureLevel.SMOKE_TESTS ? withoutAnswers(hop) : hop)
+                        .map(hop -> storesIntact
+                                ? hop
+                                : hop.toBuilder().clearIntact().build())
                         .map(hop -> result(hop, MAX_CHANGES / hops))
                         .toList(),
                 r.getLeftOutList().stream()
@@ -136,7 +147,8 @@ final class RehearsalMessages {
                 changes,
                 hop.getSchemaChangesOmitted() + hop.getSchemaChangesCount() - changes.size(),
                 answer(hop.getTogether()),
-                answer(hop.getRollback()));
+                answer(hop.getRollback()),
+                answer(hop.getIntact()));
     }
 
     private static Answer answer(RehearsalAnswer a) {

@@ -10,6 +10,7 @@ import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.summary.RehearsalSummary;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.IntStream;
@@ -48,20 +49,24 @@ final class RehearsalRecords {
         store(requestId, r);
         boolean hazard = IntStream.range(0, r.hops().size())
                 .anyMatch(i -> !new HopTrial(r, i).breakingChanges().isEmpty());
+        HopTrial last = new HopTrial(r, r.hops().size() - 1);
+        String findings = "";
+        if (hazard) {
+            findings = "; a schema change rules out a soft upgrade";
+        } else if (last.together().verdict() == Verdict.NO) {
+            findings = "; the releases do not work together, which rules out a soft upgrade";
+        } else if (last.rollback().verdict() == Verdict.NO) {
+            findings = "; a rollback needs the backup";
+        }
+        if (last.intact().verdict() == Verdict.NO) {
+            findings += "; " + last.intact().cause();
+        }
         String result = switch (report.outcome()) {
-            case PASSED -> " passed";
+            case PASSED -> findings.isEmpty() ? " passed" : " " + RehearsalSummary.WITH_FINDINGS;
             case FAILED -> " failed and blocks the upgrade: " + report.message();
             case REFUSED, INTERRUPTED -> " was " + r.state() + ": " + report.message();
         };
-        HopTrial last = new HopTrial(r, r.hops().size() - 1);
-        if (hazard) {
-            result += "; a schema change rules out a soft upgrade";
-        } else if (last.together().verdict() == Verdict.NO) {
-            result += "; the releases do not work together, which rules out a soft upgrade";
-        } else if (last.rollback().verdict() == Verdict.NO) {
-            result += "; a rollback needs the backup";
-        }
-        announce(r, r.state(), title(r) + result);
+        announce(r, r.state(), title(r) + result + findings);
         return r;
     }
 

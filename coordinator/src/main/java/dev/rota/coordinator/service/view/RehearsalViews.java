@@ -114,6 +114,9 @@ public final class RehearsalViews {
             b.getRollbackBuilder()
                     .setVerdict(trial.rollback().label())
                     .setCause(trial.rollback().cause());
+            b.getIntactBuilder()
+                    .setVerdict(trial.intact().label())
+                    .setCause(trial.intact().cause());
             for (RehearsalReport.SchemaChange c : result.changes()) {
                 b.addSchemaChangesBuilder()
                         .setStore(c.store())

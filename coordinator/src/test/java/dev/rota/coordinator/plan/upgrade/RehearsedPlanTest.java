@@ -139,7 +139,17 @@ final class RehearsedPlanTest {
                 oneHop(),
                 Outcome.PASSED,
                 new HopResult(
-                        true, true, true, Duration.ZERO, Duration.ZERO, false, List.of(), 0, Answer.NONE, Answer.NONE));
+                        true,
+                        true,
+                        true,
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        false,
+                        List.of(),
+                        0,
+                        Answer.NONE,
+                        Answer.NONE,
+                        Answer.NONE));
         assertThat(plan(oneHop()).mode()).isEqualTo(Mode.FULL_STOP);
 
         rehearse(oneHop(), Outcome.PASSED, verified(ADDED));
