@@ -28,6 +28,7 @@ final class Events {
             case "settle" -> world.settle();
             case "sleep" -> world.sleep(1_000L * a.number("sleep"));
             case "until" -> world.awaitPhase(a.at(1));
+            case "until-health-gate" -> world.awaitHealthGate();
             case "fail" -> world.arm(Phase.valueOf(a.at(1).toUpperCase(Locale.ROOT)), Fault.valueOf(a.at(2)));
             case "rehearsals" -> world.rehearsals(a.at(1));
             case "outage" -> world.outage(1_000L * a.number("outage"));

@@ -81,12 +81,20 @@ final class Generator {
     void runWithOutsideEvents() {
         line("snapshot");
         line("back-up-coordinator");
+        if (shop.has(Trait.FINALIZE) && chance(30)) {
+            pick(List.<Runnable>of(this::upgradeIsRepeated, this::finalizeIsForgotten))
+                    .run();
+        } else if (!shop.has(Trait.FULL_STOP) && chance(20)) {
+            upgradeIsOvertaken();
+        }
         for (int operations = 2 + random.nextInt(2); operations > 0; operations--) {
             maybe(world.committed().rollouts().isEmpty() ? 15 : 55, this::outsideEvent);
             maybe(6, this::nodeFault);
             maybe(40, this::stepFault);
             if (chance(8)) {
                 smokeFailureEndsInWait();
+            } else if (chance(10)) {
+                gateIsDisturbed();
             } else {
                 operation(option(15, "--canary 1 --pause-after-canary"));
             }
@@ -119,6 +127,44 @@ final class Generator {
         line("rota freezes remove sale");
     }
 
+    /** All hosts return to their snapshots after an upgrade, which is then repeated without its finalize. */
+    private void upgradeIsRepeated() {
+        plan("rota plan shop --to 2.0");
+        finish();
+        line("revert all with-store");
+        line("sleep 25");
+        plan("rota plan shop --to 2.0 --again repaired --defer-finalize");
+        finish();
+    }
+
+    /** The coordinators return to a backup from between an upgrade and its finalize. */
+    private void finalizeIsForgotten() {
+        plan("rota plan shop --to 2.0 --defer-finalize");
+        finish();
+        line("back-up-coordinator");
+        line("rota rollouts finalize UPGRADE");
+        finish();
+        line("restore-coordinator");
+        plan("rota plan shop --rollback-of UPGRADE");
+        finish();
+    }
+
+    /** A node is upgraded manually during the pause after the canary. */
+    private void upgradeIsOvertaken() {
+        plan("rota plan shop --to 2.0 --canary 1 --pause-after-canary");
+        line("settle");
+        line("install " + node() + " 2.0" + option(80, "migrate"));
+        line("rota rollouts resume shop");
+        finish();
+    }
+
+    /** Time misbehaves while a node is judged, and a failure would roll it back. */
+    private void gateIsDisturbed() {
+        operation(" --on-failure " + pick("rollback-node", "rollback-all"));
+        line("until-health-gate");
+        line(chance(50) ? "slow " + node() : "clock " + pick(-3600, -3600, 3600));
+    }
+
     private void outsideEvent() {
         String hosts = pick("all", node(), node());
         int installed = pick(shop.servers()).installed;
@@ -144,6 +190,11 @@ final class Generator {
         line("policy on");
         line("snapshot");
         List<Server> snapshotted = List.copyOf(shop.servers());
+        if (shop.has(Trait.HOPS) && chance(50)) {
+            steppingStoneComesLate();
+        } else if (chance(20)) {
+            fetchedFileIsReplaced();
+        }
         for (String version : List.of(pick("2.0", "2.0", "3.0"), pick("2.0", "3.0", "3.0"))) {
             line("source " + pick("ok", "ok", "ok", "ok", "down", "forged"));
             line("source " + version);
@@ -189,8 +240,29 @@ final class Generator {
         }
     }
 
-    /** Upgrades and returns twice. The recipe may be corrected at any point. */
+    /** The source replaces a fetched file before the window opens. */
+    private void fetchedFileIsReplaced() {
+        line("source 2.0");
+        line("rota releases fetch shop 2.0");
+        line("replace 2.0");
+        line("sleep 70");
+    }
+
+    /** The window is open and the target old enough when a release on the way to it is published. */
+    private void steppingStoneComesLate() {
+        line("policy off");
+        line("source 3.0");
+        line("rota releases check");
+        line("sleep 60");
+        line("source 2.0");
+        line("rota releases check");
+        line("policy on");
+        line("sleep 15");
+    }
+
+    /** Upgrades and returns twice. The running release may be withdrawn first, and the recipe corrected at any point. */
     void runFalsePromise() {
+        maybe(25, () -> line("rota releases withdraw shop 1.0"));
         for (int round = 0; round < 2; round++) {
             maybe(35, () -> line("fail undrain FAILS_BEFORE_EFFECT"));
             line("rota plan shop --to 2.0 --again retry"

@@ -10,6 +10,8 @@ import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -214,8 +216,23 @@ final class OperatorWorld extends Site {
     /** Waits until no rollout moves, and the agents have reported the result. */
     void settle() {
         awaitPhase("");
+        if (!traits.contains(Trait.LONG_WAITS) && !await(3L * STUCK_MS, () -> !atHealthGate())) {
+            throw new Breach(
+                    "a health gate outlasts its limit", active().orElseThrow().id());
+        }
         agents().forEach(Agent::report);
         sleep(300);
+    }
+
+    /** Waits until a health gate begins, or until no rollout moves. */
+    void awaitHealthGate() {
+        await(STUCK_MS, () -> atHealthGate() || !moving());
+    }
+
+    private boolean atHealthGate() {
+        return active().filter(r -> r.status() instanceof RolloutStatus.Running).stream()
+                .flatMap(r -> r.nodes().values().stream())
+                .anyMatch(node -> node instanceof NodeState.Gating g && g.purpose() == GatePurpose.VERIFY);
     }
 
     boolean moving() {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
@@ -48,6 +49,13 @@ final class PlanCommands {
                     && idle
                     && Set.of("DATA_LOST", "NO_BACKUP", "NO_WAY_BACK").contains(no.code())) {
                 throw new Breach("a rollback that was said to keep the data is refused", no.code());
+            }
+            if (String.valueOf(no.getMessage()).contains("was withdrawn")
+                    && world.committed()
+                            .rollout(q.getRollbackOf())
+                            .filter(r -> r.plan().operation().kind() == OperationKind.UPGRADE)
+                            .isPresent()) {
+                throw new Breach("the return to a withdrawn release is refused", no.code());
             }
             throw no;
         }

@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -254,6 +255,13 @@ final class RolloutOracle {
         OperationKind kind = plan.operation().kind();
         int target = ShopSteps.release(plan.to().text());
         boolean installs = kind == OperationKind.UPGRADE || kind == OperationKind.ROLLBACK;
+        if (kind == OperationKind.UPGRADE
+                && !world.steps().wasFinalizedManually()
+                && shop.servers().stream()
+                        .allMatch(s -> !s.disturbed && !s.store.changedOutside && s.store.floor < target)
+                && Finalization.of(world.committed(), r) == Finalization.DONE) {
+            throw new Breach("an upgrade is wrongly called finalized", r.id());
+        }
         for (Server s : shop.servers()) {
             boolean verified = plan.batches().stream()
                     .flatMap(b -> b.lane(s.name).stream())

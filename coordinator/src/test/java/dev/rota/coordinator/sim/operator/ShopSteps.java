@@ -35,6 +35,7 @@ final class ShopSteps {
     private int unfinalized;
 
     private boolean waived;
+    private boolean finalizedManually;
 
     private int backups;
 
@@ -163,6 +164,11 @@ final class ShopSteps {
     /** The operator has declared that they finalize manually. */
     void finalizeManually() {
         unfinalized = 0;
+        finalizedManually = true;
+    }
+
+    boolean wasFinalizedManually() {
+        return finalizedManually;
     }
 
     private final class Step {
