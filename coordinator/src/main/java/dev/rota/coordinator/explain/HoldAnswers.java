@@ -133,7 +133,7 @@ public final class HoldAnswers {
                 .filter(n -> NodeRollbackSteps.wouldRestore(s, n))
                 .flatMap(n -> s.backupOf(n).stream())
                 .map(backup -> ". In the restore, " + backup.node() + " loses what was written to it since "
-                        + backup.finishedAt() + "; " + s.restores(backup.node()).effect())
+                        + backup.startedAt() + "; " + s.restores(backup.node()).effect())
                 .collect(Collectors.joining());
     }
 

@@ -127,7 +127,7 @@ public final class DataRecords {
                         .ifPresent(b -> effects.backup(
                                 step.batch(),
                                 step.node(),
-                                new RollbackSource.Backup(b.sha256(), step.finishedAt(), b.sizeBytes())));
+                                new RollbackSource.Backup(b.sha256(), r.timeOfBackup(step), b.sizeBytes())));
             }
         }
         return effects;

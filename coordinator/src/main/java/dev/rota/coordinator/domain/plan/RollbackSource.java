@@ -34,7 +34,7 @@ public record RollbackSource(String rollout, String hopId, SortedMap<String, Bac
      * A verified backup of a node.
      *
      * @param sha256 of the archive
-     * @param at when the backup finished, by the leader's clock
+     * @param at when the backup began, by the leader's clock; in a plan without guarded restores, when it ended
      */
     public record Backup(String sha256, Instant at, long sizeBytes) {}
 }

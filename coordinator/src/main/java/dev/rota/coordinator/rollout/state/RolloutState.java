@@ -207,6 +207,11 @@ public record RolloutState(
                 .reduce((earlier, later) -> later);
     }
 
+    /** The time after which a backup may lack writes. Earlier releases, whose restores are unguarded, identify a backup by its end. */
+    public Instant timeOfBackup(StepRecord step) {
+        return plan.options().restores() == RestorePolicy.UNGUARDED ? step.finishedAt() : step.startedAt();
+    }
+
     /** Whether the node was excluded or skipped: it has no turn, and may be down as long as the others suffice. */
     public boolean passedOver(String node) {
         return leftOut(node) || !plan.options().selection().includes(node);

@@ -220,12 +220,12 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                 .filter(e -> !restored.test(e.getKey())
                         && e.getValue().steps().stream().anyMatch(step -> step.phase() == Phase.RESTORE))
                 .flatMap(e -> after.backupOf(e.getKey()).stream())
-                .sorted(Comparator.comparing(StepRecord::finishedAt))
+                .sorted(Comparator.comparing(StepRecord::startedAt))
                 .toList();
         if (!backups.isEmpty()) {
             c.restores(
                     NameLists.text(backups.stream().map(StepRecord::node).toList()),
-                    backups.get(0).finishedAt(),
+                    backups.get(0).startedAt(),
                     after.restores(backups.get(0).node()));
         }
         for (StepRecord backup : backups) {

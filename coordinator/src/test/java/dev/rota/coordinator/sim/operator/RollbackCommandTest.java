@@ -194,4 +194,10 @@ class RollbackCommandTest {
             assertRefused(s, "rota apply NEWEST", "STALE_PLAN");
         });
     }
+
+    /** The simulation's oracle compares the lost writes with the announced time. */
+    @Test
+    void theLossIsCountedFromTheStartOfABackupWhoseResultCameLate() {
+        after("shared restore full-stop", "up; until backup; outage 50; until stop", s -> assertReturns(s, ROLLBACK + " --accept-loss", 1));
+    }
 }
