@@ -168,6 +168,11 @@ enum StepGate implements GateStrategy {
         }
 
         @Override
+        RolloutState passed(RolloutState s, Gating g, Plan.PlannedStep step, Event.GateObserved e) {
+            return super.passed(Optional.ofNullable(e.view().get(e.node())).map(own -> CensusBaselines.atFinalize(s, own)).orElse(s), g, step, e);
+        }
+
+        @Override
         public boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
             return true;
         }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.turn;
 
+import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.internal.census.Census;
 import dev.rota.internal.census.CensusItem;
 import dev.rota.internal.census.CensusItem.Mark;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 public final class CensusBaselines {
     /** How long a take-out gate waits to confirm a difference between members. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(15);
+
+    /** The key of the baseline that precedes a {@code finalize}. No node has this name. */
+    private static final String FINALIZE = "(finalize)";
 
     private CensusBaselines() {}
 
@@ -77,6 +81,22 @@ public final class CensusBaselines {
                 .map(Plan.Lane::node)
                 .filter(node -> !s.changed(node));
         return active(s) && !recovers(s) ? s.counted(taken(s, next, s.batch() + 1, view)) : s;
+    }
+
+    /** Takes the baseline at the finalize gate. That step changes all members at once and so has no control; only totals are compared. */
+    public static RolloutState atFinalize(RolloutState s, NodeObservation own) {
+        Map<String, Census> totals = new TreeMap<>(own.census());
+        totals.replaceAll((query, census) -> census.with(census.stream().filter(i -> i.shared() && i.count().isPresent())));
+        return active(s) ? s.counted(Map.of(FINALIZE, CensusBaseline.of(s.batch(), totals))) : s;
+    }
+
+    /** The baseline of the current batch's {@code finalize}, once that has run. */
+    static Optional<CensusBaseline> ofFinalize(RolloutState s) {
+        return Optional.ofNullable(s.census().get(FINALIZE))
+                .filter(baseline -> baseline.batch() == s.batch()
+                        && s.batchNodes()
+                                .flatMap(node -> s.historyOf(node).stream())
+                                .anyMatch(r -> r.batch() == s.batch() && r.gate().isEmpty() && r.outcome() == Outcome.DONE));
     }
 
     /** Whether a step must wait for a census. Full stops and recoveries have no take-out gate that takes one. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.turn;
 
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.internal.census.Census;
 import dev.rota.internal.census.CensusItem;
 import dev.rota.internal.census.CensusItem.Mark;
@@ -47,7 +48,11 @@ public final class CensusComparison {
     /** Compares the nodes whose {@code turn} has just ended. Those of earlier turns are compared while untouched nodes remain. */
     static CensusComparison afterTurn(RolloutState s, Map<String, NodeObservation> view, List<String> turn) {
         CensusComparison c = new CensusComparison(s, view);
-        if (s.census().isEmpty()) {
+        Optional<CensusBaseline> finalized = CensusBaselines.ofFinalize(s);
+        if (s.census().isEmpty() || finalized.isPresent()) {
+            finalized.ifPresent(totals -> turn.stream()
+                    .flatMap(node -> Optional.ofNullable(view.get(node)).stream())
+                    .forEach(own -> totals.queries().forEach((query, before) -> c.compare(own, query, before.stream(), List.of(), true))));
             return c;
         }
         List<String> firsts = turn.stream().filter(n -> comparedFirst(s, n)).toList();
@@ -150,7 +155,7 @@ public final class CensusComparison {
             return;
         }
         String node = own.node();
-        boolean otherRelease = !state.versionBefore(node).equals(state.hop().to());
+        boolean otherRelease = !state.versionBefore(node).equals(state.hop().to()) || state.plan().operation() instanceof Operation.Finalize;
         items.forEach(item -> {
             List<Peer> usable = item.shared() && !item.is(Mark.UNEVEN) ? controls : List.of();
             boolean fleeting = item.is(Mark.VOLATILE)

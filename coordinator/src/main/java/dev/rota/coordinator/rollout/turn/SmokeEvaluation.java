@@ -155,6 +155,8 @@ public final class SmokeEvaluation {
                     .reduce((earlier, later) -> later)
                     .map(r -> List.of(r.node()))
                     .orElse(List.of());
+        } else if (CensusBaselines.ofFinalize(s).isPresent()) {
+            return s.batchNodes().toList();
         } else if (!plan.operation().recovers()) {
             return MetricCheckpoint.turn(plan, s.batch(), s::leftOut);
         } else if (trial(s)) {
@@ -258,6 +260,8 @@ public final class SmokeEvaluation {
         String when = "before the turn of " + holder;
         if (state.currentBatch().isEmpty()) {
             when = "at the end of the rollout";
+        } else if (CensusBaselines.ofFinalize(state).isPresent()) {
+            when = "after finalize";
         } else if (gate.purpose().followsTurn()) {
             when = "after the turn of " + NameLists.text(judged(state));
         }

@@ -133,6 +133,6 @@ public final class Finalizations {
         }
         Plan plan = ((PlanResult.Planned) result).plan();
         return PlanCodec.address(plan.withOversight(
-                plan.oversight().withSmokeTests(upgrade.plan().oversight().smokeTests(), List.of())));
+                plan.oversight().withSmokeTests(upgrade.plan().oversight().smokeTests(), List.of()).withCensus(upgrade.plan().oversight().census())));
     }
 }

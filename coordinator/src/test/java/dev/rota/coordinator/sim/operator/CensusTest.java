@@ -185,6 +185,24 @@ class CensusTest {
         }, Trait.MASTER);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCountThatCollapsesInFinalizeHolds(boolean deferred) {
+        run(s -> {
+            s.world().census().set("all", "exchanges=40");
+            s.run(UPGRADE + (deferred ? " --defer-finalize" : ""));
+            if (deferred) {
+                s.run("settle", "rota rollouts finalize UPGRADE");
+            }
+            s.run("until finalize");
+            s.world().census().set("all", "exchanges=0");
+            assertHeld(s, "n1", "exchanges");
+            assertThat(s.session().run("rota rollouts rollback shop").refused()).isTrue();
+            s.run(SKIP);
+            assertSucceeds(s);
+        }, Trait.FINALIZE, Trait.DOWNGRADE);
+    }
+
     @Test
     void aRollbackMustKeepWhatWasThereBeforeAndAfterTheUpgrade() {
         run(s -> {
