@@ -155,6 +155,7 @@ smoke:
     when: {test_account: .+}
     run: [sh, "${script.smoke}", login]
     env: {ROTA_TEST_ACCOUNT: "${test_account}", ROTA_TEST_PASSWORD: "${test_password}"}
+census: {run: [sh, "${script.node}", census, "${script.census-erl}"]}
 doctor:
   - the running release, the members and the free space are as expected
   - the spool has free space
@@ -527,6 +528,7 @@ scripts:
   clients-erl: {file: ejabberd/clients.erl}
   smoke: {file: ejabberd/smoke.sh}
   smoke-erl: {file: ejabberd/smoke.erl}
+  census-erl: {file: ejabberd/census.erl}
   login-erl: {file: ejabberd/login.erl}
   preflight: {file: ejabberd/preflight.sh}
   preflight-erl: {file: ejabberd/preflight.erl}
