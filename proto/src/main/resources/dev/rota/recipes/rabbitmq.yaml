@@ -78,6 +78,7 @@ ok_to_stop:
 smoke:
   - title: alarms, plugins and queues
     run: [sh, "${script.node}", smoke]
+census: {run: [sh, "${script.node}", census, "${script.census-erl}"]}
 installed: "${root}/current"
 phases:
   stage:
@@ -197,4 +198,5 @@ scripts:
   common: {file: rabbitmq/common.sh}
   discover: {file: rabbitmq/discover.sh}
   node: {file: rabbitmq/node.sh}
+  census-erl: {file: rabbitmq/census.erl}
   release-erl: {file: rabbitmq/release.erl}

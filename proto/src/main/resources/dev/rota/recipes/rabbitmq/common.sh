@@ -26,13 +26,9 @@ cli() {
   as_node "$tool" ${ROTA_NODE:+--node "$ROTA_NODE"} --quiet "$@"
 }
 
-# ask EXPRESSION: evaluates a list of atoms or strings on the running node, and prints one per line. erl_call takes milliseconds, and
-# rabbitmqctl starts an Erlang VM.
-ask() {
-  program="case rabbit:is_running() of
-    true -> lists:flatten([\"rota\" | [io_lib:format(\" ~s\", [Word]) || Word <- begin $1 end]]);
-    false -> not_running
-  end."
+# evaluate EXPRESSION: sets $answer to the printed value on the running node. erl_call takes milliseconds, and rabbitmqctl starts an Erlang VM.
+evaluate() {
+  program="case rabbit:is_running() of true -> $1; false -> not_running end."
   if in_compose && [ -n "$ROTA_ERL_CALL" ]; then
     # Its directory changes with the image.
     pid=$(servers) || pid=
@@ -41,10 +37,15 @@ ask() {
   fi
   if [ -x "$ROTA_ERL_CALL" ] || { in_compose && [ -n "$ROTA_ERL_CALL" ]; }; then
     case $ROTA_NODE in *@*.*) names=-name ;; *) names=-sname ;; esac
-    answer=$(echo "$program" | as_node "$ROTA_ERL_CALL" -R "$names" "$ROTA_NODE" -e 2>&1)
+    answer=$(printf '%s\n' "$program" | as_node "$ROTA_ERL_CALL" -R "$names" "$ROTA_NODE" -e 2>&1)
   else
     answer=$(cli rabbitmqctl eval "$program" 2>&1)
   fi || fail "RabbitMQ does not answer: $(echo "$answer" | grep -m 1 .)"
+}
+
+# ask EXPRESSION: prints a list of atoms or strings, one per line.
+ask() {
+  evaluate "lists:flatten([\"rota\" | [io_lib:format(\" ~s\", [Word]) || Word <- begin $1 end]])"
   found=$(echo "$answer" | sed -n 's/^\({ok, \)\{0,1\}"\(rota[^"]*\)".*/\2/p')
   [ -n "$found" ] || fail "RabbitMQ is not running, or its answer is unexpected: $answer"
   echo "$found" | tr ' ' '\n' | tail -n +2

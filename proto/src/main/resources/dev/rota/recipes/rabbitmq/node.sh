@@ -36,6 +36,15 @@ smoke() {
   [ -z "$found" ]
 }
 
+# Each line is a string of its own, because erl_call prints one of over 65,535 characters as numbers.
+census() {
+  evaluate "[lists:flatten(io_lib:format(\"~s\", [Line])) || Line <- begin $(sed '$s/\.$//' "$1") end] ++ [rota_done]"
+  case $answer in
+    *rota_done\]*) printf '%s\n' "$answer" | grep -o '"[^"]*"' | tr -d '"' ;;
+    *) fail "RabbitMQ is not running, or cannot list what it has: $(printf '%s' "$answer" | head -c 200)" ;;
+  esac
+}
+
 survey() {
   survey_service
   [ "$ROTA_LAYOUT" != other ] ||
@@ -154,6 +163,7 @@ try_rebalance() {
 case $1 in
   survey) survey ;;
   smoke) smoke ;;
+  census) census "$2" ;;
   version) answers ;;
   health) none "the node does not serve" problems ;;
   voters) ask 'try rabbit_nodes:list_members() catch error:undef -> rabbit_nodes:all() end' ;;
