@@ -83,11 +83,11 @@ class CompatibilityTrialTest {
     @Test
     void onlyWhatBothControlRunsHaveCanGoMissing() {
         ControlComparison comparison = new ControlComparison();
-        comparison.addControl("mod_a\nmod_b\tmaster\nonce\nusers=20\nrooms=30\nfew=3\nlast=1\nempty=0\n");
+        comparison.addControl("mod_a\nmod_b\nonce\nusers=20\nrooms=30\nfew=3\nlast=1\nempty=0\n");
         comparison.addControl("mod_a\nmod_b\nusers=80\nrooms=30\nfew=3\nlast=1\nempty=0\n");
 
-        assertThat(comparison.missing("mod_a\tmark\nadded\nusers=10\nrooms=4\nfew=1\nlast=0\n"))
-                .containsExactly("last (0 of 1)", "mod_b", "rooms (4 of 30)");
+        assertThat(comparison.missing("mod_a\nadded\nusers=10\nrooms=4\nfew=1\nlast=0\n"))
+                .containsExactly("last (fell from 1 to 0)", "mod_b", "rooms (fell from 30 to 4)");
     }
 
     @Test
