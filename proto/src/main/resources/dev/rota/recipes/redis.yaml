@@ -44,6 +44,7 @@ ok_to_stop:
 smoke:
   - title: read a key
     run: [sh, "${script.node}", smoke]
+census: {title: redis, run: [sh, "${script.census}"]}
 installed: "${state.dir}/current"
 phases:
   stage:
@@ -101,4 +102,5 @@ scripts:
   server: {file: lib/server.sh}
   common: {file: redis/common.sh}
   survey: {file: redis/survey.sh}
+  census: {file: redis/census.sh}
   node: {file: redis/node.sh}
