@@ -48,6 +48,7 @@ gate: {stable: 10s, retry: 5m}
 smoke:
   - title: read the databases
     run: [/usr/bin/python3, -I, "${script.member}", smoke]
+census: {title: postgresql, run: [/usr/bin/python3, -I, "${script.census}", "${script.member}"]}
 installed: /usr/lib/postgresql
 phases:
   stage:
@@ -94,4 +95,5 @@ phases:
     do:
       - package: {do: clean, name: "${package}", keep: 3}
 scripts:
+  census: {file: patroni/census.py}
   member: {file: patroni/member.py}
