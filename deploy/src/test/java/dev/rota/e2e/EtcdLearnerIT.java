@@ -51,7 +51,6 @@ class EtcdLearnerIT {
 
         String output = sh("rota upgrade etcd --to " + next + " --yes --stable 0s 2>&1 || echo exit $?");
 
-        System.out.println(output);
         assertThat(output)
                 .contains("Rota does not upgrade the learner n4", "STEP_FAILED")
                 .contains("the cluster version stays behind, because the learner n4")
@@ -61,7 +60,8 @@ class EtcdLearnerIT {
         sh("systemctl stop etcd-n4; cp /srv/etcd-3.5/usr/bin/etcd /srv/n4/bin; systemctl start etcd-n4");
         Until.holds("the cluster version is 3.5", Scene.LONG, () -> sh(VERSIONS).contains("\"etcdcluster\":\"3.5.0\""));
 
-        assertThat(sh("rota rollouts retry etcd; rota rollouts watch etcd")).contains("succeeded");
+        assertThat(sh("rota rollouts retry etcd; rota rollouts watch etcd; rota rollouts show etcd"))
+                .containsPattern("no loss in \\d+ items on n1, n2, n3 \\(keys, learner, member");
     }
 
     private String sh(String script) throws IOException, InterruptedException {

@@ -88,6 +88,7 @@ smoke:
   - title: write and read
     when: {test_key: .+}
     run: [sh, "${script.member}", round-trip, "${test_key}/${node.name}"]
+census: {title: etcd, run: [sh, "${script.census}"]}
 installed: "${root}/current"
 phases:
   stage:
@@ -207,4 +208,5 @@ scripts:
   server: {file: lib/server.sh}
   common: {file: etcd/common.sh}
   discover: {file: etcd/discover.sh}
+  census: {file: etcd/census.sh}
   member: {file: etcd/member.sh}
