@@ -111,6 +111,7 @@ final class Api implements HttpHandler {
             case "/ready" -> ready();
             case "/metrics" -> Answer.ok(metrics.text());
             case "/count" -> Answer.ok(member.store().count() + "\n");
+            case "/census" -> Answer.ok("keys=" + member.store().count() + "\n" + modules.census());
             case "/digest" -> Answer.ok(member.store().digest() + "\n");
             case "/rows" ->
                 Answer.ok(member.store().snapshot().stream()

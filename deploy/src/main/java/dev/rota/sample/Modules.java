@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The modules that run on this node, and their files in its release. */
 final class Modules {
@@ -34,6 +35,13 @@ final class Modules {
 
     synchronized Optional<Running> running(String name) {
         return Optional.ofNullable(running.get(name));
+    }
+
+    /** The loaded modules, as lines of a census. */
+    synchronized String census() {
+        return running.keySet().stream()
+                .map(name -> "node, versioned: module " + name + "\n")
+                .collect(Collectors.joining());
     }
 
     String answer(String name, String question) throws Refused {

@@ -55,6 +55,8 @@ class ComposeIT {
             String files = site.sh("cat compose.yaml .env; stat -c %a .env; ls -A");
             String all = site.sh("containers");
             String database = site.sh("containers db");
+            assertThat(site.sh("rota-agent observe --config /etc/rota/agent.yaml --smoke"))
+                    .contains("node: container worker", "node,volatile: container job", "node: volume db:/data=#");
 
             assertThat(site.rota(UPGRADE + "--to 2.0 --image http://n1:5000/shop:9", 4))
                     .contains("no such image or tag");

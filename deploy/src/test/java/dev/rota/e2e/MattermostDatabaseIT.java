@@ -36,6 +36,7 @@ class MattermostDatabaseIT {
             INSERT INTO Systems VALUES ('DiagnosticId', 'abc');
             CREATE TABLE Configurations (Value text, Active boolean);
             """;
+    private static final String USERS = "CREATE TABLE Users (Id int); INSERT INTO Users VALUES (1), (2)";
 
     private final Path directory;
     private final RecipeCommands commands;
@@ -199,6 +200,15 @@ class MattermostDatabaseIT {
     }
 
     @Test
+    void theCensusCountsInTheServersOwnDatabase() throws IOException, InterruptedException {
+        postgres.sql("chat", "SET ROLE mmuser;" + USERS);
+        assertThat(census()).containsExactly("tables=3", "users=2");
+
+        configure("postgres", source("staging"));
+        assertThat(census()).containsExactly("tables=2");
+    }
+
+    @Test
     void mySqlIsCheckedToo() throws IOException, InterruptedException {
         MariaDb server = new MariaDb(commands.site(), commands.tools(), directory.resolve("mariadb"));
         server.start();
@@ -227,6 +237,8 @@ class MattermostDatabaseIT {
                             + json("mysql", source).replace("\\", "\\\\") + "', true)");
             environment.put("MM_CONFIG", "mysql://" + source);
             assertPasses();
+            server.sql("chat", USERS);
+            assertThat(census()).contains("users=2", "tables=3");
             for (String privilege : List.of("INDEX", "DROP", "ALTER", "CREATE")) {
                 asRoot(socket, "REVOKE " + privilege + " ON chat.* FROM mmuser@localhost, mmuser@'127.0.0.1'");
                 assertRefused(privilege + " command denied");
@@ -276,18 +288,33 @@ class MattermostDatabaseIT {
     }
 
     private Outcome check() throws IOException, InterruptedException {
+        return whileServing(() -> commands.carryOut(
+                "mattermost",
+                Phase.CHECK,
+                false,
+                "the database is the server's, and can be migrated and restored",
+                values));
+    }
+
+    private List<String> census() throws IOException, InterruptedException {
+        return whileServing(() -> commands.census("mattermost", "database", values))
+                .orThrow("the census")
+                .lines()
+                .toList();
+    }
+
+    private interface Query {
+        Outcome run() throws IOException, InterruptedException;
+    }
+
+    private Outcome whileServing(Query query) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-s", "--");
         builder.command().addAll(arguments);
         builder.environment().putAll(environment);
         Process server = builder.start();
         try {
             answer("systemctl", "MainPID=" + server.pid());
-            return commands.carryOut(
-                    "mattermost",
-                    Phase.CHECK,
-                    false,
-                    "the database is the server's, and can be migrated and restored",
-                    values);
+            return query.run();
         } finally {
             server.destroy();
         }

@@ -1,5 +1,6 @@
 package dev.rota.e2e;
 
+import dev.rota.contract.CensusQuery;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -80,6 +81,29 @@ final class RecipeCommands {
             throws IOException {
         List<Recipe> revisions = BUILT_IN.revisions(recipe);
         Recipe loaded = revisions.get(released ? revisions.size() - 1 : 0);
+        Optional<Recipe.PhaseSpec> ofReload =
+                loaded.modules().map(modules -> (back ? modules.rollback() : modules.phases()).get(phase));
+        Work.Run work = Stream.concat(loaded.phase(phase, back).stream(), ofReload.stream())
+                .flatMap(spec -> spec.actions().stream())
+                .filter(action -> action.title().equals(title))
+                .map(action -> (Work.Run) action.work())
+                .findFirst()
+                .orElseThrow();
+        return words(loaded, work, given);
+    }
+
+    /** Runs the census query with that title. */
+    Processes.Outcome census(String recipe, String title, Map<String, String> given)
+            throws IOException, InterruptedException {
+        Recipe loaded = BUILT_IN.find(recipe).orElseThrow();
+        CensusQuery query = loaded.watching().census().stream()
+                .filter(q -> q.title().equals(title))
+                .findFirst()
+                .orElseThrow();
+        return run(words(loaded, query.command(), given));
+    }
+
+    private List<String> words(Recipe loaded, Work.Run work, Map<String, String> given) throws IOException {
         Map<String, String> values = new TreeMap<>(given);
         Map.of("hop.id", "r-1.1.back", "node.name", "n1").forEach(values::putIfAbsent);
         values.putIfAbsent(
@@ -93,14 +117,6 @@ final class RecipeCommands {
                     Values.script(script.getKey()),
                     write("scripts/" + script.getKey(), script.getValue()).toString());
         }
-        Optional<Recipe.PhaseSpec> ofReload =
-                loaded.modules().map(modules -> (back ? modules.rollback() : modules.phases()).get(phase));
-        Work.Run work = Stream.concat(loaded.phase(phase, back).stream(), ofReload.stream())
-                .flatMap(spec -> spec.actions().stream())
-                .filter(action -> action.title().equals(title))
-                .map(action -> (Work.Run) action.work())
-                .findFirst()
-                .orElseThrow();
         // Defaults name each other.
         for (int i = 0; i < values.size(); i++) {
             values.replaceAll((name, text) -> Template.expand(text, values));

@@ -105,6 +105,7 @@ class TranscriptsIT {
     /** Masks ids, times, durations, sizes and the number of requests, with the column widths that depend on them. */
     static String normalized(String text) {
         return text.replace(", systemd units;", ";")
+                .replace("host, store;", "store;")
                 .replaceAll("\\b[0-9a-f]{12}\\b", "ID")
                 .replaceAll("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d(:\\d\\d)?Z?", "TIME")
                 .replaceAll("(?<!--stable )\\b(\\d+m ?)?\\d+(\\.\\d+)? ?(ms|s|m)\\b", "DURATION")

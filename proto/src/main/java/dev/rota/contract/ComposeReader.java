@@ -20,7 +20,17 @@ final class ComposeReader {
     private static final String RESTORE_SHARED = "restore_shared";
 
     private static final String SCRIPT = Recipes.resource("lib/replace.sh")
-            + Stream.of("project", "volumes", "restore", "images", "files", "commands", "service", "survey", "main")
+            + Stream.of(
+                            "project",
+                            "volumes",
+                            "restore",
+                            "images",
+                            "files",
+                            "commands",
+                            "service",
+                            "survey",
+                            "census",
+                            "main")
                     .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))
                     .collect(Collectors.joining("\n"));
 

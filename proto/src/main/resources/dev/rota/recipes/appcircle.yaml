@@ -64,6 +64,7 @@ health:
 smoke:
   - title: login page
     run: [sh, "${script.page}", works, "${root}/projects/${project}/global.yaml", "${page}"]
+census: {title: project, run: [sh, "${script.census}", "${project}", "${engine}"]}
 doctor:
   - the running release and the free space are as expected
   - no automatic update is scheduled
@@ -238,6 +239,7 @@ rollback:
       - remove: {paths: ["${saved}/restored", "${saved}/volumes-are-back.${hop.id}"]}
 scripts:
   replace-lib: {file: lib/replace.sh}
+  census: {file: appcircle/census.sh}
   images: {file: appcircle/images.sh}
   page: {file: appcircle/page.sh}
   volumes: {file: appcircle/volumes.sh}

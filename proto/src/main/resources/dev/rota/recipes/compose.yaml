@@ -21,6 +21,7 @@ smoke:
   - title: url
     when: {url: .+}
     http: {get: "${url}"}
+census: {title: project, run: [sh, "${script.rota-compose}", census]}
 survey:
   run: [sh, -c, '[ -n "$0" ] || echo "warning=the parameter url is not set, so only the state and the health check of the container are verified"', "${url}"]
   each: '^(?<name>\w+)=(?<value>.*)$'

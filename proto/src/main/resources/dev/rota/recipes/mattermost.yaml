@@ -123,6 +123,7 @@ environment:
   ROTA_SETTING_AWK: "${script.setting-awk}"
   ROTA_DATA_SOURCE_AWK: "${script.data-source-awk}"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
+  ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -139,6 +140,15 @@ smoke:
   - title: teams of the test account
     when: {test_token: .+}
     http: {get: "${url}/api/v4/users/me/teams", headers: {Authorization: "Bearer ${test_token}"}, expect: ['^\[']}
+census:
+  - title: plugins
+    run: [sh, "${script.census}", plugins]
+  - title: database
+    when: {check_database: "(?i)(?!(no|false|off)$).*"}
+    run: [sh, "${script.census}", database, "${database}"]
+  - title: project
+    when: {compose: .+}
+    run: [sh, "${script.rota-compose}", census]
 doctor:
   - the parameters are valid
   - the running release and the free space are as expected
@@ -572,6 +582,8 @@ scripts:
   plugins: {file: mattermost/plugins.sh}
   rehearsal: {file: mattermost/rehearsal.sh}
   data-version: {file: mattermost/data-version.sh}
+  census: {file: mattermost/census.sh}
+  census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}

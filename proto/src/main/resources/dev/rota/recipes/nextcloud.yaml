@@ -72,6 +72,7 @@ environment:
   ROTA_HOST: "${host}"
   ROTA_LOG: "${log}"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
+  ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -87,6 +88,12 @@ smoke:
     run: ["${php}", -d, allow_url_fopen=1, "${script.probe}", "${url}", "10", ocs/v2.php/cloud/user]
     env: {ROTA_AUTHORIZATION: "${test_authorization}"}
     expect: [<quota>]
+census:
+  - title: nextcloud
+    run: [sh, "${script.census}", "${database}", "${database_name}", "${database_password}"]
+  - title: project
+    when: {compose: .+}
+    run: [sh, "${script.rota-compose}", census]
 doctor:
   - the expected release runs, and there is enough disk space
   - occ runs as the owner of the configuration
@@ -630,6 +637,8 @@ scripts:
   rehearsal: {file: nextcloud/rehearsal.sh}
   config: {file: nextcloud/config.php}
   data-version: {file: nextcloud/data-version.sh}
+  census: {file: nextcloud/census.sh}
+  census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}

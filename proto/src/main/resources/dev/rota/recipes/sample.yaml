@@ -22,6 +22,10 @@ health:
 smoke:
   - title: read a key
     http: {get: "${url}/kv/rota-smoke", status: [200, 404]}
+census:                                 # bash needs no curl, and starts faster than samplectl
+  title: store
+  run: [bash, -c, 'exec <>"/dev/tcp/$${0%:*}/$${0##*:}" && printf "GET /census HTTP/1.0\r\n\r\n" >&0 && sed "1,/^.$/d"', "${address}"]
+  expect: [^keys=]
 doctor: [room for another release, the node passes its self-check]
 installed: "${root}/current"
 while_stopped: [backup, drain]

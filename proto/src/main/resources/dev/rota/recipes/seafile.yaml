@@ -132,6 +132,7 @@ environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_RELEASES: "${releases}"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
+  ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -150,6 +151,12 @@ smoke:
   - title: libraries of the test account
     when: {url: .+, test_token: .+}
     http: {get: "${url}/api2/repos/", headers: {Authorization: "Token ${test_token}"}, expect: ['^\[']}
+census:
+  - title: databases
+    run: [sh, "${script.census}", "${client}", "${dump_options}", "${databases}", "${top}"]
+  - title: project
+    when: {compose: .+}
+    run: [sh, "${script.rota-compose}", census]
 doctor:
   - the running release is as expected, and there is room
   - the databases can be dumped
@@ -601,6 +608,8 @@ scripts:
   schema-lib: {file: seafile/schema.sh}
   installation: {file: lib/installation.sh}
   rehearsal: {file: seafile/rehearsal.sh}
+  census: {file: seafile/census.sh}
+  census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}

@@ -70,6 +70,25 @@ class AppcircleScriptsTest {
     }
 
     @Test
+    void theCensusHasOnlyTheProjectsServicesAndVolumes() throws IOException, InterruptedException {
+        server.program("docker", """
+                [ "$1" = ps ] || exec printf '%s\\n' spacetech_mongo_data spacetech_minio_data1 other_data
+                printf '%s\\n' 'spacetech-build-api-1 Up 2 days' 'spacetech-build-api-2 Up 1 day' 'other-web-1 Up 2 days' \\
+                  'spacetech_redis_1 Exited (137) 1 minute ago' 'spacetech-setup-1 Exited (0) 2 days ago'
+                """);
+        assertThat(server.script("census", "spacetech").output().lines())
+                .containsExactlyInAnyOrder(
+                        "versioned: service build-api=2",
+                        "versioned: service redis=0",
+                        "volatile, versioned: service setup=0",
+                        "volume mongo_data",
+                        "versioned: volume minio_data1");
+
+        server.program("docker", "exit 125");
+        assertThat(server.script("census", "spacetech").code()).isOne();
+    }
+
+    @Test
     void offlineImagesMustBeThoseOfTheRelease() throws IOException, InterruptedException {
         String title = "the offline images are present";
         server.with("images", top.resolve("images").toString()).text("images/3.29.3/all.zip", "x");

@@ -70,6 +70,23 @@ class MattermostScriptsTest {
     }
 
     @Test
+    void theCensusTellsInstalledPluginsFromRunningOnes() throws IOException, InterruptedException {
+        chat.text("chat/config/config.json", "{\"PluginSettings\": {\"Directory\": \"./addons\"}}");
+        chat.text("chat/addons/playbooks/plugin.json", "{}");
+        chat.text("chat/addons/org.poll/plugin.json", "{}");
+        Path script = chat.text("server", "(exec -a addons/org.poll/server/plugin bash -c 'echo; read -r _'); :");
+        Process server = new ProcessBuilder("bash", script.toString()).start();
+        try {
+            assertThat(server.getInputStream().read()).isEqualTo('\n');
+            chat.program("systemctl", "echo MainPID=" + server.pid());
+            assertThat(chat.script("census", "plugins").output().lines())
+                    .containsExactly("plugin org.poll", "versioned: plugin playbooks", "running-plugin org.poll");
+        } finally {
+            server.getOutputStream().close();
+        }
+    }
+
+    @Test
     void whatIsNotTheReleasesStaysAlsoInCustomDirectories() throws IOException, InterruptedException {
         assertThat(install("11.3.2", "11.4.2")).isEqualTo(new Ended(0, "", true));
         assertThat(installed()).isEqualTo(expected("new"));

@@ -9,7 +9,7 @@ case $ROTA_COMPOSE_SERVICE in
 esac
 case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes | targets) locate ;; esac
 case $command in
-  survey | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
+  survey | census | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
   fence) fence "$service" ;;
   stop) stop_service "$@" ;;
   stopped) require_stopped ;;
