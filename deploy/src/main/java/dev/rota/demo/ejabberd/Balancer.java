@@ -31,7 +31,7 @@ public final class Balancer {
     }
 
     /** The address for API calls. */
-    InetSocketAddress http() {
+    public InetSocketAddress http() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), haproxy.port());
     }
 

@@ -67,6 +67,11 @@ public final class RabbitProduct implements Product {
         return nodes.named(node).clients();
     }
 
+    /** The base address of a node's management API. */
+    public String api(String node) {
+        return nodes.named(node).api();
+    }
+
     @Override
     public String name() {
         return "rabbitmq";
