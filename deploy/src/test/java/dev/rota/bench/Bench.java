@@ -19,7 +19,8 @@ public final class Bench {
             new Scale(),
             new Console(),
             new Failover(),
-            new EjabberdUpgrades());
+            new EjabberdUpgrades(),
+            new CensusCost());
 
     private Bench() {}
 

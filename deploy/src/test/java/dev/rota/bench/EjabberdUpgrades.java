@@ -25,6 +25,9 @@ import java.util.Optional;
 
 /** The first soft upgrade and the first full stop of three packaged ejabberd nodes, under the demo's load. */
 public final class EjabberdUpgrades implements Benchmark {
+    static final Map<String, String> TEST_ACCOUNT =
+            Map.of("test_account", "smoke@localhost", "test_password", "for-smoke-tests");
+
     private static final PackagedSetup SETUP = new PackagedSetup("23.01", false, false);
     private static final int UNAVAILABLE = 77;
 
@@ -35,9 +38,15 @@ public final class EjabberdUpgrades implements Benchmark {
 
     @Override
     public void run(Ground ground) throws IOException, InterruptedException, Skipped {
-        for (String part : List.of("soft", "full")) {
+        isolated(EjabberdUpgrades.class, ground, "soft", "full");
+    }
+
+    /** Runs a main class once for each part, in a network of its own. */
+    static void isolated(Class<?> main, Ground ground, String... parts)
+            throws IOException, InterruptedException, Skipped {
+        for (String part : parts) {
             int exit = IsolatedJvm.run(
-                    EjabberdUpgrades.class,
+                    main,
                     ground.repository(),
                     SETUP.image(),
                     List.of(part, ground.directory().toString()));
@@ -63,32 +72,39 @@ public final class EjabberdUpgrades implements Benchmark {
     }
 
     private static void soft(Ground ground) throws IOException, InterruptedException, Unavailable {
-        try (Stage stage = stage(ground, "soft")) {
-            PackagedEjabberd product = (PackagedEjabberd) stage.product();
-            product.parameters(Map.of("test_account", "smoke@localhost", "test_password", "for-smoke-tests"));
+        try (Stage stage = stage(ground, "soft", Optional.empty())) {
+            ((PackagedEjabberd) stage.product()).parameters(TEST_ACCOUNT);
             stage.bringUp();
-            product.control("n1", "register", "smoke", "localhost", "for-smoke-tests")
-                    .orThrow("ejabberdctl register");
-            boolean real = EjabberdReleases.has("23.04");
-            if (real) {
-                EjabberdReleases.addToCatalogue(stage.rota(), "23.04");
-            } else {
-                stage.rota().addReleases();
-            }
-            product.startLoad();
+            String target = prepareSoft(stage);
             JsonObject rollout = upgrade(stage.rota(), "23.04");
             double own = Json.number(rollout, "overheadMs") / 1000.0;
             double inProduct = Json.number(rollout, "productMs") / 1000.0;
             System.out.printf(
                     Locale.ROOT,
                     "soft upgrade from 23.01 to %s: %.1f s in the product, %.1f s overhead: %.1f%% (target: 10%%)%n",
-                    real ? "23.04" : "itself, relabelled",
+                    target,
                     inProduct,
                     own,
                     100 * own / inProduct);
             System.out.println("  overhead in ms by phase, on the slowest node: " + overheadByPhase(rollout));
-            System.out.println("  " + product.stopLoad() + " " + product.reportExtras());
+            System.out.println(
+                    "  " + stage.product().stopLoad() + " " + stage.product().reportExtras());
         }
+    }
+
+    /** Registers the test account, adds 23.04 and starts the load. Returns a description of that release. */
+    static String prepareSoft(Stage stage) throws IOException, InterruptedException {
+        PackagedEjabberd product = (PackagedEjabberd) stage.product();
+        product.control("n1", "register", "smoke", "localhost", "for-smoke-tests")
+                .orThrow("ejabberdctl register");
+        boolean real = EjabberdReleases.has("23.04");
+        if (real) {
+            EjabberdReleases.addToCatalogue(stage.rota(), "23.04");
+        } else {
+            stage.rota().addReleases();
+        }
+        product.startLoad();
+        return real ? "23.04" : "itself, relabelled";
     }
 
     private static Map<String, Long> overheadByPhase(JsonObject rollout) {
@@ -104,7 +120,7 @@ public final class EjabberdUpgrades implements Benchmark {
     }
 
     private static void fullStop(Ground ground) throws IOException, InterruptedException, Unavailable {
-        try (Stage stage = stage(ground, "full")) {
+        try (Stage stage = stage(ground, "full", Optional.empty())) {
             stage.bringUp();
             stage.rota().addReleases();
             double bare = byHand(stage.product().systemdHosts().orElseThrow());
@@ -137,7 +153,7 @@ public final class EjabberdUpgrades implements Benchmark {
         return seconds;
     }
 
-    private static JsonObject upgrade(Installation rota, String version) throws IOException, InterruptedException {
+    static JsonObject upgrade(Installation rota, String version) throws IOException, InterruptedException {
         rota.importNotes();
         // The time for which a healthy node is watched is the operator's choice, and would count as overhead.
         JsonObject plan = rota.plan(version, "--stable", "0s");
@@ -149,13 +165,13 @@ public final class EjabberdUpgrades implements Benchmark {
         return rota.rollout();
     }
 
-    private static Stage stage(Ground ground, String name) throws IOException {
+    static Stage stage(Ground ground, String name, Optional<Path> recipes) throws IOException {
         return new Stage(
                 ground.repository(),
                 Files.createDirectory(ground.directory().resolve(name)),
                 site -> new PackagedEjabberd(site, SETUP, false),
                 3,
-                Optional.empty(),
+                recipes,
                 1,
                 Network.LOOPBACK);
     }
