@@ -262,7 +262,8 @@ final class Holds {
                 false,
                 List.of(),
                 Optional.empty(),
-                Optional.empty(), o.census());
+                Optional.empty(),
+                o.census());
     }
 
     private static String unfit(String code, String message) {
@@ -314,7 +315,8 @@ final class Holds {
 
     private static String rechecked(HoldCode code, String sentence) {
         Drive drive = soft().untilWorking("n1", Phase.INSTALL);
-        drive.send(new Event.Rechecked("n1", List.of(new GateProblem(code, sentence, "n1")), List.of(), Map.of(), drive.now()));
+        drive.send(new Event.Rechecked(
+                "n1", List.of(new GateProblem(code, sentence, "n1")), List.of(), Map.of(), drive.now()));
         return why(drive);
     }
 

@@ -1,8 +1,8 @@
 package dev.rota.hold;
 
-import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.MetricResult;
 import dev.rota.coordinator.domain.monitoring.ProbeResult;

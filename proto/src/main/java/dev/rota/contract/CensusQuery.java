@@ -33,7 +33,8 @@ public record CensusQuery(String title, Work.Run command, Map<String, String> wh
                     .orElse(all.size() == earlier.size() ? untitled : untitled + " " + (all.size() + 1));
             if (title.length() > MAX_TITLE || title.chars().anyMatch(Character::isISOControl)) {
                 map.problem("a title is one line of at most " + MAX_TITLE + " characters");
-            } else if (title.equals(Census.HOST) || all.stream().anyMatch(q -> q.title().equals(title))) {
+            } else if (title.equals(Census.HOST)
+                    || all.stream().anyMatch(q -> q.title().equals(title))) {
                 map.problem("there is already a census '" + title + "'; choose another title");
             }
             all.add(new CensusQuery(

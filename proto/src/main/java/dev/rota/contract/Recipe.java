@@ -520,7 +520,8 @@ public record Recipe(
      * @param doctor the actions of the phase {@code check} that may run at any time
      * @param census what lists the things that a node must not lose
      */
-    public record Watching(Duration betweenStable, List<SmokeTest> smoke, List<Action> doctor, List<CensusQuery> census) {
+    public record Watching(
+            Duration betweenStable, List<SmokeTest> smoke, List<Action> doctor, List<CensusQuery> census) {
         /** Without a census. */
         public Watching(Duration betweenStable, List<SmokeTest> smoke, List<Action> doctor) {
             this(betweenStable, smoke, doctor, List.of());
@@ -572,7 +573,8 @@ public record Recipe(
                         watching.betweenStable(),
                         Stream.concat(watching.smoke().stream(), tests.stream()).toList(),
                         watching.doctor(),
-                        Stream.concat(watching.census().stream(), queries.stream()).toList()),
+                        Stream.concat(watching.census().stream(), queries.stream())
+                                .toList()),
                 Optional.empty());
     }
 

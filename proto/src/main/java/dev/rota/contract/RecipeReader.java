@@ -170,7 +170,9 @@ final class RecipeReader {
                                 .map(n -> new ConditionReader(templates, membersKnown).smokeTests(n, List.of()))
                                 .orElse(List.of()),
                         root.get("doctor").map(n -> doctor(n, phases)).orElse(List.of()),
-                        root.get("census").map(n -> CensusQuery.read(n, templates, "product", List.of())).orElse(List.of())),
+                        root.get("census")
+                                .map(n -> CensusQuery.read(n, templates, "product", List.of()))
+                                .orElse(List.of())),
                 root.get("modules").map(new ModulesReader(templates, membersKnown)::read),
                 root.has("compose") ? ComposeReader.scripts(texts, directory) : texts,
                 new Recipe.Installation(

@@ -73,7 +73,9 @@ final class RecipeRules {
                         Stream.concat(recipe.phases().values().stream(), recipe.rollback().values().stream())
                                 .flatMap(phase -> Stream.concat(phase.actions().stream(), phase.undo().stream()))
                                 .map(Recipe.Action::when),
-                        Stream.concat(recipe.watching().smoke().stream().map(Recipe.SmokeTest::when), recipe.watching().census().stream().map(CensusQuery::when)))
+                        Stream.concat(
+                                recipe.watching().smoke().stream().map(Recipe.SmokeTest::when),
+                                recipe.watching().census().stream().map(CensusQuery::when)))
                 .map(when -> when.getOrDefault(NodeRole.PARAMETER, ".*"))
                 .filter(pattern -> !roles.isEmpty()
                         && roles.stream().noneMatch(role -> role.name().matches(pattern)))

@@ -246,7 +246,9 @@ public final class PlanSummary {
     /** Which census queries are compared; empty if none is. */
     public static String census(Plan plan) {
         List<String> queries = plan.getOversight().getCensusList();
-        return queries.isEmpty() ? "" : String.join(", ", queries) + "; what a node had before must be there afterwards";
+        return queries.isEmpty()
+                ? ""
+                : String.join(", ", queries) + "; what a node had before must be there afterwards";
     }
 
     /** A metric gate's limits, and when it is evaluated. */

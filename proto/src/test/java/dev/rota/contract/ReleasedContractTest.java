@@ -19,7 +19,8 @@ class ReleasedContractTest {
     private static final Path CLASSES = Path.of("target/classes");
 
     /** Public classes that the next release adds on purpose. Each becomes a promise that cannot be withdrawn. */
-    private static final List<String> ADDED = List.of("dev.rota.contract.CensusQuery", "dev.rota.contract.RollbackClaim");
+    private static final List<String> ADDED =
+            List.of("dev.rota.contract.CensusQuery", "dev.rota.contract.RollbackClaim");
 
     static List<String> releases() throws IOException {
         return Files.readAllLines(Path.of("../deploy/lib/releases.txt")).stream()

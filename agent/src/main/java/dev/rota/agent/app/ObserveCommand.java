@@ -1,7 +1,7 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.observe.CensusRun;
 import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.observe.CensusRun;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.ProductQueries;
 import dev.rota.agent.action.observe.SmokeRun;
@@ -34,7 +34,9 @@ final class ObserveCommand implements Callable<Integer> {
     @Option(names = "--replicas", description = "Also run the recipe's replica query.")
     private boolean replicas;
 
-    @Option(names = "--smoke", description = "Also run the smoke tests and print the census. Exit with 1 if either fails.")
+    @Option(
+            names = "--smoke",
+            description = "Also run the smoke tests and print the census. Exit with 1 if either fails.")
     private boolean smoke;
 
     @Spec
@@ -94,7 +96,8 @@ final class ObserveCommand implements Callable<Integer> {
                 run.failures().forEach((test, cause) -> out.println("failed " + test + ": " + cause));
                 CensusRun.Result census = new CensusRun(contexts.observation(), pool).await();
                 census.found()
-                        .forEach((title, found) -> found.text().lines().forEach(line -> out.println("census " + title + ": " + line)));
+                        .forEach((title, found) ->
+                                found.text().lines().forEach(line -> out.println("census " + title + ": " + line)));
                 census.failures().forEach((title, cause) -> out.println("failed census " + title + ": " + cause));
                 if (!run.failures().isEmpty() || !census.failures().isEmpty()) {
                     return ExitCode.INTERNAL.code();

@@ -1,10 +1,10 @@
 package dev.rota.agent.config;
 
-import dev.rota.contract.CensusQuery;
 import dev.rota.agent.config.Settings.Handling;
 import dev.rota.agent.config.Settings.Limits;
 import dev.rota.agent.config.Settings.Tls;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
+import dev.rota.contract.CensusQuery;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -100,7 +100,8 @@ public final class SettingsLoader {
         Optional<Recipe> named = recipes.flatMap(all -> recipe(all, map));
         List<Recipe.SmokeTest> smoke =
                 named.flatMap(r -> map.get("smoke").map(r::readSmokeTests)).orElse(List.of());
-        List<CensusQuery> census = named.flatMap(r -> map.get("census").map(r::readCensus)).orElse(List.of());
+        List<CensusQuery> census =
+                named.flatMap(r -> map.get("census").map(r::readCensus)).orElse(List.of());
         Optional<Recipe> recipe = named.map(r -> own.mark(r).withChecks(smoke, census));
         Map<String, String> parameters =
                 recipe.map(r -> resolve(r, node, own, "parameters", map)).orElse(Map.of());

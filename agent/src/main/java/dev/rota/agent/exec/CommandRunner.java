@@ -50,7 +50,8 @@ public final class CommandRunner {
         return run(command, limit, false);
     }
 
-    private static Result run(CommandLine command, Duration limit, boolean interleaved) throws IOException, InterruptedException {
+    private static Result run(CommandLine command, Duration limit, boolean interleaved)
+            throws IOException, InterruptedException {
         byte[] input = command.stdin().orElse("").getBytes(StandardCharsets.UTF_8);
         if (input.length > MAX_STDIN_BYTES) {
             throw new IOException("its standard input has more than " + MAX_STDIN_BYTES + " bytes; use a file");
@@ -101,7 +102,8 @@ public final class CommandRunner {
             }
         }
         int exit = process.exitValue();
-        return new Result(exit, text(exit != 0 && errors.size() > 0 ? errors : kept), false, kept.size() == MAX_OUTPUT_BYTES);
+        return new Result(
+                exit, text(exit != 0 && errors.size() > 0 ? errors : kept), false, kept.size() == MAX_OUTPUT_BYTES);
     }
 
     private static void drain(InputStream in, ByteArrayOutputStream kept) throws IOException {

@@ -1,10 +1,10 @@
 package dev.rota.agent.link;
 
-import dev.rota.agent.action.observe.CensusRun;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.CensusRun;
 import dev.rota.agent.action.observe.EarlyChecks;
 import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.action.observe.ProductLog;
@@ -187,7 +187,8 @@ final class ObservationQueue {
             census.found().forEach((title, found) -> b.putCensus(title, found.text()));
             if (also.getSmoke()) {
                 census.failures()
-                        .forEach((title, cause) -> b.getSmokeBuilder().putFailures("census " + title + "/no result", cause));
+                        .forEach((title, cause) ->
+                                b.getSmokeBuilder().putFailures("census " + title + "/no result", cause));
             }
         }
         if (also.getSmoke()) {

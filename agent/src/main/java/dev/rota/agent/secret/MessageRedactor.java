@@ -1,7 +1,7 @@
 package dev.rota.agent.secret;
 
-import dev.rota.internal.census.CensusItem;
 import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
 import dev.rota.secret.Redactor;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Backup;
@@ -149,7 +149,8 @@ public final class MessageRedactor {
             Census census = Census.parse(lines);
             b.putCensus(
                     secrets.name(title),
-                    census.with(census.stream().map(i -> new CensusItem(secrets.name(i.name()), i.marks(), i.value()))).text());
+                    census.with(census.stream().map(i -> new CensusItem(secrets.name(i.name()), i.marks(), i.value())))
+                            .text());
         });
         if (o.hasBackups()) {
             b.getBackupsBuilder()

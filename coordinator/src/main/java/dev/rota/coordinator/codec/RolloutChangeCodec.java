@@ -1,8 +1,8 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.codec.rollout.RolloutCodec;
 import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.Availability;
@@ -46,7 +46,7 @@ final class RolloutChangeCodec {
                 Deltas.inserted(before.compensations(), after.compensations(), b.getCompensationsBuilder()),
                 Deltas.diff(batches(before), batches(after), b::addRemovedProbeBatches),
                 Deltas.inserted(periods(before), periods(after), b.getProbePeriodsBuilder()),
- Deltas.diff(before.census(), after.census(), neverRemoved -> {}));
+                Deltas.diff(before.census(), after.census(), neverRemoved -> {}));
         boolean amended = after.amendments().size() > before.amendments().size();
         return b.setPut(amended ? RolloutCodec.encodeAmended(put, 0) : RolloutCodec.encode(put, 0))
                 .setRemovedFacts(RolloutCodec.encode(combine(before.facts(), after.facts(), Deltas::onlyIn)))
@@ -80,7 +80,7 @@ final class RolloutChangeCodec {
                 Deltas.spliced(before.compensations(), put.compensations(), change.getCompensations()),
                 Deltas.apply(batches(before), batches(put), change.getRemovedProbeBatchesList()),
                 Deltas.spliced(periods(before), periods(put), change.getProbePeriods()),
- Deltas.apply(before.census(), put.census(), List.of()));
+                Deltas.apply(before.census(), put.census(), List.of()));
     }
 
     /** Appending, which is the usual change, keeps the index. */
@@ -119,7 +119,7 @@ final class RolloutChangeCodec {
             List<Compensation> compensations,
             SortedMap<Integer, Availability> batches,
             List<ProbePeriod> periods,
- SortedMap<String, CensusBaseline> census) {
+            SortedMap<String, CensusBaseline> census) {
         ProbeLog p = s.monitoring().probe();
         ProbeLog probe =
                 new ProbeLog(p.watchedUntil(), p.down(), p.said(), p.excused(), p.total(), batches, p.spent(), periods);
@@ -145,6 +145,7 @@ final class RolloutChangeCodec {
                 s.admission(),
                 s.closing(),
                 s.amendments(),
-                s.rollbackBan(), census);
+                s.rollbackBan(),
+                census);
     }
 }

@@ -671,7 +671,8 @@ public final class RolloutHistory {
                 .filter(StepRecord::madeBackup)
                 .forEach(r -> r.backup()
                         .ifPresent(b -> all.put(
-                                r.node(), new RollbackSource.Backup(b.sha256(), state.timeOfBackup(r), b.sizeBytes()))));
+                                r.node(),
+                                new RollbackSource.Backup(b.sha256(), state.timeOfBackup(r), b.sizeBytes()))));
         return all;
     }
 

@@ -186,7 +186,8 @@ class SnapshotCodecTest {
                 r.admission(),
                 r.closing(),
                 r.amendments(),
-                r.rollbackBan(), r.census());
+                r.rollbackBan(),
+                r.census());
     }
 
     @Test

@@ -231,7 +231,8 @@ final class States {
                 status instanceof RolloutStatus.WaitingForCalendar ? CalendarSamples.closed() : CalendarSamples.open(),
                 mixed ? "" : "the window has closed",
                 List.of(),
-                Optional.empty(), new TreeMap<>());
+                Optional.empty(),
+                new TreeMap<>());
     }
 
     private static MonitoringState overseen(RolloutStatus status) {

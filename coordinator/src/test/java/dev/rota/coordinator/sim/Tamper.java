@@ -198,7 +198,8 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                 r.admission(),
                 r.closing(),
                 r.amendments(),
-                r.rollbackBan(), r.census());
+                r.rollbackBan(),
+                r.census());
     }
 
     private static CoordinatorState with(CoordinatorState s, RolloutState r) {

@@ -65,6 +65,7 @@ final class TamperedRecord {
                 r.admission(),
                 r.closing(),
                 r.amendments(),
-                r.rollbackBan(), r.census());
+                r.rollbackBan(),
+                r.census());
     }
 }

@@ -48,7 +48,8 @@ public record Census(SortedMap<String, CensusItem> items, boolean passive) {
     }
 
     public String text() {
-        return Stream.concat(passive ? Stream.of(PASSIVE) : Stream.empty(), stream().map(CensusItem::line))
+        return Stream.concat(
+                        passive ? Stream.of(PASSIVE) : Stream.empty(), stream().map(CensusItem::line))
                 .collect(Collectors.joining("\n"));
     }
 

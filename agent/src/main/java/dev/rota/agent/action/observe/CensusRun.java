@@ -3,13 +3,13 @@ package dev.rota.agent.action.observe;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.CommandRunner;
-import dev.rota.internal.census.Census;
-import dev.rota.internal.census.CensusItem;
 import dev.rota.contract.CensusQuery;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
+import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -65,7 +65,9 @@ public final class CensusRun {
             try {
                 result.found().put(query.getKey(), query.getValue().get());
             } catch (ExecutionException e) {
-                String cause = Optional.ofNullable(e.getCause()).map(Throwable::getMessage).orElse(e.toString());
+                String cause = Optional.ofNullable(e.getCause())
+                        .map(Throwable::getMessage)
+                        .orElse(e.toString());
                 result.failures().put(query.getKey(), ProductObserver.cut(cause, MAX_CAUSE));
             }
         }
@@ -81,7 +83,8 @@ public final class CensusRun {
         } else if (result.truncated()) {
             throw new IOException("'" + command + "' printed more than 1 MB; count such items instead of naming them");
         }
-        Optional<OutputExpectations.Mismatch> mismatch = OutputExpectations.mismatch(command, run, result.exit(), result.output());
+        Optional<OutputExpectations.Mismatch> mismatch =
+                OutputExpectations.mismatch(command, run, result.exit(), result.output());
         if (mismatch.isPresent()) {
             throw new IOException(mismatch.get().text());
         }
@@ -92,14 +95,17 @@ public final class CensusRun {
     static Census read(String output) throws IOException {
         Census census = Census.parse(output.replace("\uFEFF", "").replaceAll("[\\p{Cntrl}&&[^\\r\\n]]", " "));
         for (CensusItem item : census.items().values()) {
-            if (item.name().isEmpty() || (item.value().isEmpty() && BAD_COUNT.matcher(item.name()).matches())) {
+            if (item.name().isEmpty()
+                    || (item.value().isEmpty() && BAD_COUNT.matcher(item.name()).matches())) {
                 throw new IOException("expected NAME, NAME=COUNT with a whole number, or NAME=#TEXT; found '"
                         + (item.defined() ? "=#" : item.line()) + "'");
             }
         }
         return census.with(census.stream()
                 .map(item -> new CensusItem(
-                        shortened(item.name()), item.marks(), item.defined() ? "#" + hash(item.value()) : item.value())));
+                        shortened(item.name()),
+                        item.marks(),
+                        item.defined() ? "#" + hash(item.value()) : item.value())));
     }
 
     private static String shortened(String name) {
@@ -125,7 +131,8 @@ public final class CensusRun {
             largest.forEach(item -> marks.retainAll(item.marks()));
             kinds.set(
                     kinds.indexOf(largest),
-                    List.of(new CensusItem(largest.get(0).kind() + Census.FOLDED, marks, Integer.toString(largest.size()))));
+                    List.of(new CensusItem(
+                            largest.get(0).kind() + Census.FOLDED, marks, Integer.toString(largest.size()))));
         }
         return census.with(kinds.stream().flatMap(List::stream));
     }

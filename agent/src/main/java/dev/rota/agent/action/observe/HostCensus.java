@@ -23,14 +23,14 @@ final class HostCensus {
     /** Linux gives these to programs that ask for any port. */
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
-    private static final Pattern LISTENER =
-            Pattern.compile("^LISTEN +\\d+ +\\d+ +\\S+:(\\d{1,5}) .* cgroup:\\S*?/([^/\\s]+\\.service)\\b", Pattern.MULTILINE);
+    private static final Pattern LISTENER = Pattern.compile(
+            "^LISTEN +\\d+ +\\d+ +\\S+:(\\d{1,5}) .* cgroup:\\S*?/([^/\\s]+\\.service)\\b", Pattern.MULTILINE);
     private static final Pattern MOUNT =
             Pattern.compile("^\\S+ \\S+ \\S+ \\S+ (\\S+) .* - (\\S+) (\\S+) ", Pattern.MULTILINE);
     private static final Pattern STORAGE =
             Pattern.compile("ext[234]|xfs|btrfs|zfs|f2fs|gfs2|ocfs2|nfs4?|cifs|smb3|ceph|lustre|virtiofs|9p|fuse\\..+");
-    private static final Pattern TEMPORARY =
-            Pattern.compile("/(?:run|proc|sys|tmp|var/tmp|media|snap|home|var/lib/(?:docker|containers|containerd|kubelet|lxcfs|machines))(?:/.+)");
+    private static final Pattern TEMPORARY = Pattern.compile(
+            "/(?:run|proc|sys|tmp|var/tmp|media|snap|home|var/lib/(?:docker|containers|containerd|kubelet|lxcfs|machines))(?:/.+)");
 
     private HostCensus() {}
 
@@ -44,12 +44,15 @@ final class HostCensus {
     /** The agent's unit may have a mount namespace of its own, and only root may see another process's on some hosts. */
     private static String mountTable() throws IOException {
         Path host = Path.of("/proc/1/mountinfo");
-        return new String(Files.readAllBytes(Files.isReadable(host) ? host : Path.of("/proc/self/mountinfo")), StandardCharsets.UTF_8);
+        return new String(
+                Files.readAllBytes(Files.isReadable(host) ? host : Path.of("/proc/self/mountinfo")),
+                StandardCharsets.UTF_8);
     }
 
     /** Reads the output of {@code systemctl show} and {@code ss}, and a {@code mountinfo} file. */
     static Census of(String units, String listeners, String mountTable) {
-        Census services = Census.of(Stream.of(units.split("\n\n", -1)).flatMap(HostCensus::service).toList(), false);
+        Census services = Census.of(
+                Stream.of(units.split("\n\n", -1)).flatMap(HostCensus::service).toList(), false);
         Stream<CensusItem> ports = LISTENER.matcher(listeners)
                 .results()
                 .filter(m -> Integer.parseInt(m.group(1)) < FIRST_EPHEMERAL_PORT
@@ -71,7 +74,10 @@ final class HostCensus {
 
     private static Stream<CensusItem> service(String block) {
         Map<String, String> unit = new HashMap<>();
-        block.lines().map(line -> line.split("=", 2)).filter(p -> p.length == 2 && !p[1].isEmpty()).forEach(p -> unit.put(p[0], p[1]));
+        block.lines()
+                .map(line -> line.split("=", 2))
+                .filter(p -> p.length == 2 && !p[1].isEmpty())
+                .forEach(p -> unit.put(p[0], p[1]));
         String state = unit.getOrDefault("UnitFileState", "");
         String triggers = unit.getOrDefault("TriggeredBy", "");
         boolean boots = state.startsWith("enabled") || unit.containsKey("WantedBy") || unit.containsKey("RequiredBy");

@@ -45,9 +45,7 @@ public final class SystemdUnits {
     /** Whether the host runs systemd, or the agent reaches one from a container. */
     boolean present() throws InterruptedException {
         try {
-            return booted()
-                    || Files.exists(record)
-                    || !list("running").isEmpty();
+            return booted() || Files.exists(record) || !list("running").isEmpty();
         } catch (IOException noSystemd) {
             return false;
         }

@@ -1,13 +1,13 @@
 package dev.rota.agent.job.rehearsal;
 
-import java.util.stream.Stream;
-import dev.rota.internal.census.CensusItem;
 import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the listings of the stages {@code census} and {@code errors} with those of the control runs. */
@@ -21,7 +21,10 @@ final class ControlComparison {
     /** Keeps the items of the first control run that the later ones have too. */
     void addControl(String listing) {
         Census now = Census.parse(listing);
-        control = control == null ? now : control.with(control.stream().filter(item -> now.loss(item, false).isEmpty()));
+        control = control == null
+                ? now
+                : control.with(
+                        control.stream().filter(item -> now.loss(item, false).isEmpty()));
     }
 
     boolean hasControl() {

@@ -31,17 +31,25 @@ class CensusRunTest {
         CensusRun.Result result = new CensusRun(bench.context, pool).await();
         pool.shutdown();
 
-        assertThat(result.found()).containsEntry("product", Census.parse("users=3")).doesNotContainKey("elsewhere");
+        assertThat(result.found())
+                .containsEntry("product", Census.parse("users=3"))
+                .doesNotContainKey("elsewhere");
         assertThat(result.failures()).containsOnlyKeys("broken");
         assertThat(result.failures().get("broken")).contains("no connection");
     }
 
     @Test
     void readsLinesAsScriptsWriteThemAndKeepsDefinitionsOnTheNode() throws IOException {
-        Census census = CensusRun.read("\uFEFFusers = 3\r\n\r\n  node, versioned: port\t80 \n!passive\nrights=#on >hunter2\ncn=a,dc=b=7\n");
+        Census census = CensusRun.read(
+                "\uFEFFusers = 3\r\n\r\n  node, versioned: port\t80 \n!passive\nrights=#on >hunter2\ncn=a,dc=b=7\n");
 
         assertThat(census.text().lines())
-                .containsExactly("!passive", "cn=a,dc=b=7", "node,versioned: port 80", "rights=" + census.items().get("rights").value(), "users=3");
+                .containsExactly(
+                        "!passive",
+                        "cn=a,dc=b=7",
+                        "node,versioned: port 80",
+                        "rights=" + census.items().get("rights").value(),
+                        "users=3");
         assertThat(census.items().get("rights").value()).matches("#[0-9a-f]{4}");
         assertThat(Census.parse(census.text())).isEqualTo(census);
     }
@@ -49,7 +57,9 @@ class CensusRunTest {
     @ParameterizedTest
     @ValueSource(strings = {"users=", "users=-1", "users=1.5e+06", "=3", "node:"})
     void aCountThatIsNoWholeNumberFailsTheQuery(String line) {
-        assertThatIOException().isThrownBy(() -> CensusRun.read("tables=2\n" + line)).withMessageContaining(line);
+        assertThatIOException()
+                .isThrownBy(() -> CensusRun.read("tables=2\n" + line))
+                .withMessageContaining(line);
     }
 
     @ParameterizedTest
@@ -58,12 +68,15 @@ class CensusRunTest {
         Census now = queues(after);
 
         assertThat(now.items()).containsKey("user app").hasSizeLessThanOrEqualTo(500);
-        assertThat(queues(before).stream().anyMatch(item -> now.loss(item, false).isPresent())).isEqualTo(lost);
+        assertThat(queues(before).stream()
+                        .anyMatch(item -> now.loss(item, false).isPresent()))
+                .isEqualTo(lost);
     }
 
     private static Census queues(int count) throws IOException {
         return CensusRun.bounded(CensusRun.read(
-                IntStream.range(0, count).mapToObj(n -> "queue q" + n + "\n").collect(Collectors.joining()) + "user app"));
+                IntStream.range(0, count).mapToObj(n -> "queue q" + n + "\n").collect(Collectors.joining())
+                        + "user app"));
     }
 
     @Test

@@ -72,7 +72,7 @@ public final class PlanView {
                     .field("downtime", DowntimeForecast.of(plan))
                     .field("also stops", PlanSummary.neighbours(plan))
                     .field("smoke tests", PlanSummary.smokeTests(plan))
-.field("census", PlanSummary.census(plan))
+                    .field("census", PlanSummary.census(plan))
                     .field("on failure", PlanSummary.failure(plan));
             text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))
                     .field("restore", plan.getReplacedData())

@@ -143,7 +143,7 @@ public final class RolloutView {
                 .field("left out", SafeguardsView.leftOut(rollout.getScope(), false))
                 .field("skipped", String.join(", ", rollout.getSkippedList()))
                 .field("census", TextWidth.printable(rollout.getCensus()))
-.field("rollback", rollout.getGoingBack())
+                .field("rollback", rollout.getGoingBack())
                 .field("finalize", rollout.getFinalization());
         addAmendments(rollout, text);
         addAcceptedMigrations(rollout, text);

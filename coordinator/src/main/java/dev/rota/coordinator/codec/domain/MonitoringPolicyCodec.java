@@ -37,7 +37,8 @@ public final class MonitoringPolicyCodec {
                         BlockerPlanRecord.newBuilder().setName(x.name()).setWhat(x.what())));
         o.between().ifPresent(d -> b.setBetweenMs(d.toMillis()));
         o.metrics().ifPresent(m -> b.setMetrics(encode(m)));
-        return b.addAllSmokeTests(o.smokeTests()).addAllCensus(o.census())
+        return b.addAllSmokeTests(o.smokeTests())
+                .addAllCensus(o.census())
                 .addAllKnown(encodeKnown(o.known()))
                 .build();
     }
@@ -57,7 +58,8 @@ public final class MonitoringPolicyCodec {
                 r.hasBetweenMs() ? Optional.of(Duration.ofMillis(r.getBetweenMs())) : Optional.empty(),
                 decodeKnown(r.getKnownList()),
                 r.hasMetrics() ? Optional.of(decode(r.getMetrics())) : Optional.empty(),
-                r.getSmokeTestsList(), r.getCensusList());
+                r.getSmokeTestsList(),
+                r.getCensusList());
     }
 
     private static MetricPolicyRecord encode(MetricPolicy policy) {

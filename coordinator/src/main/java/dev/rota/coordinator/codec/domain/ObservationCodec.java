@@ -1,6 +1,5 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
@@ -10,6 +9,7 @@ import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.journal.v1.ObservationRecord;
 import java.io.IOException;
@@ -76,7 +76,7 @@ public final class ObservationCodec {
                 List.copyOf(o.getLogList()),
                 Version.tryParse(o.getInstalledVersion()),
                 Optional.of(Duration.ofMillis(o.getUptimeMs())).filter(any -> o.hasUptimeMs()),
- CensusBaseline.parse(o.getCensusMap()));
+                CensusBaseline.parse(o.getCensusMap()));
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.codec.rollout;
 
-import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.codec.domain.CalendarCodec;
 import dev.rota.coordinator.codec.domain.EvidenceCodec;
 import dev.rota.coordinator.codec.domain.ObservationCodec;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.NodeFacts;
@@ -55,8 +55,12 @@ public final class RolloutCodec {
                         b.addAttempts(AttemptsRecord.newBuilder().setStep(step).setCount(count)));
         s.history().forEach(step -> b.addHistory(encode(step)));
         s.rollbackBan().ifPresent(ban -> b.setRollbackBan(ban.why()).setRollbackBanWaivable(ban.waivable()));
-        s.census().forEach((node, baseline) -> b.addCensusBuilder().setNode(node).setBatch(baseline.batch()).putAllQueries(baseline.lines()));
- s.mixedSince().ifPresent(t -> b.setMixedSinceUs(TimeCodec.micros(t)));
+        s.census()
+                .forEach((node, baseline) -> b.addCensusBuilder()
+                        .setNode(node)
+                        .setBatch(baseline.batch())
+                        .putAllQueries(baseline.lines()));
+        s.mixedSince().ifPresent(t -> b.setMixedSinceUs(TimeCodec.micros(t)));
         s.added().forEach(step -> b.addAdded(EvidenceCodec.encode(step)));
         MonitoringStateCodec.encode(s.monitoring()).ifPresent(b::setOverseen);
         s.rollbacks().forEach((node, t) -> b.addBack(NodeRollbackCodec.encode(node, t)));
@@ -87,7 +91,9 @@ public final class RolloutCodec {
         SortedMap<String, Integer> attempts = new TreeMap<>();
         r.getAttemptsList().forEach(a -> attempts.put(a.getStep(), a.getCount()));
         SortedMap<String, CensusBaseline> census = new TreeMap<>();
-        r.getCensusList().forEach(c -> census.put(c.getNode(), new CensusBaseline(c.getBatch(), new TreeMap<>(c.getQueriesMap()))));
+        r.getCensusList()
+                .forEach(c ->
+                        census.put(c.getNode(), new CensusBaseline(c.getBatch(), new TreeMap<>(c.getQueriesMap()))));
         return new RolloutState(
                 r.getId(),
                 r.hasAmendedPlan() ? PlanCodec.decode(r.getAmendedPlan()) : plans.get(r.getPlan()),
@@ -112,7 +118,8 @@ public final class RolloutCodec {
                 r.getAmendmentsList().stream().map(RolloutCodec::decode).toList(),
                 Optional.of(r.getRollbackBan())
                         .filter(why -> !why.isEmpty())
-                        .map(why -> new NodeRollback.Ban(why, r.getRollbackBanWaivable())), census);
+                        .map(why -> new NodeRollback.Ban(why, r.getRollbackBanWaivable())),
+                census);
     }
 
     /** A rollout's record that also holds its plan. */

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.domain.inventory;
 
-import java.util.Collections;
-import dev.rota.internal.census.Census;
 import dev.rota.contract.Version;
+import dev.rota.internal.census.Census;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -107,7 +107,7 @@ public record NodeObservation(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
- Collections.emptySortedMap());
+                Collections.emptySortedMap());
     }
 
     /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */

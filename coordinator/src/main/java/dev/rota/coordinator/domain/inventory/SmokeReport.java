@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.inventory;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The results of a node's smoke tests, which run only while its product {@linkplain NodeObservation#answers answers}.

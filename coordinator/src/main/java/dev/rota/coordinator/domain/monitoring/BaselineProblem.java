@@ -44,7 +44,7 @@ public record BaselineProblem(String node, String code, String sentence, String 
                                 node,
                                 SMOKE_FAILED,
                                 oneLine(SmokeReport.sentence(node, e.getKey(), e.getValue())),
-e.getKey()))
+                                e.getKey()))
                         .toList())
                 .orElseGet(() -> List.of(new BaselineProblem(
                         node, SMOKE_FAILED, "the agent of " + node + " is too old to run smoke tests", "*")));

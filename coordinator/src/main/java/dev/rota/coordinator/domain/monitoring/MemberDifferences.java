@@ -1,10 +1,10 @@
 package dev.rota.coordinator.domain.monitoring;
 
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.internal.census.Census;
 import dev.rota.internal.census.CensusItem;
 import dev.rota.internal.census.CensusItem.Mark;
-import dev.rota.coordinator.domain.NameLists;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,7 +27,10 @@ public final class MemberDifferences {
 
     /** Compares those of the nodes that are healthy. */
     public MemberDifferences(Collection<NodeObservation> nodes) {
-        this.members = nodes.stream().filter(NodeObservation::healthy).sorted(Comparator.comparing(NodeObservation::node)).toList();
+        this.members = nodes.stream()
+                .filter(NodeObservation::healthy)
+                .sorted(Comparator.comparing(NodeObservation::node))
+                .toList();
     }
 
     /** Another member's answer to a query. */
@@ -80,7 +83,9 @@ public final class MemberDifferences {
 
     /** Whether an item has one of these marks. */
     public static boolean any(Map<String, Census> queries, Mark... marks) {
-        return queries.values().stream().flatMap(Census::stream).anyMatch(item -> Stream.of(marks).anyMatch(item::is));
+        return queries.values().stream()
+                .flatMap(Census::stream)
+                .anyMatch(item -> Stream.of(marks).anyMatch(item::is));
     }
 
     /** Describes the differences among members whose census is {@link #marked}. Items that the same members lack share a sentence. */
@@ -88,15 +93,19 @@ public final class MemberDifferences {
         SortedMap<String, List<String>> items = new TreeMap<>();
         List<String> named = new ArrayList<>();
         for (NodeObservation own : members) {
-            own.census().forEach((query, census) -> census.stream()
-                    .filter(item -> item.is(Mark.UNEVEN) && !named.contains(item.name()))
-                    .forEach(item -> {
-                        named.add(item.name());
-                        items.computeIfAbsent(
-                                        contrast(own.node(), item, allPeers(own, query).toList()),
-                                        any -> new ArrayList<>())
-                                .add("'" + item.name() + "'");
-                    }));
+            own.census()
+                    .forEach((query, census) -> census.stream()
+                            .filter(item -> item.is(Mark.UNEVEN) && !named.contains(item.name()))
+                            .forEach(item -> {
+                                named.add(item.name());
+                                items.computeIfAbsent(
+                                                contrast(
+                                                        own.node(),
+                                                        item,
+                                                        allPeers(own, query).toList()),
+                                                any -> new ArrayList<>())
+                                        .add("'" + item.name() + "'");
+                            }));
         }
         return items.entrySet().stream()
                 .map(e -> "the members differ: " + e.getKey().formatted(NameLists.text(e.getValue())))

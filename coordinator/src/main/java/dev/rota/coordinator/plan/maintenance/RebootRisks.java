@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.internal.census.Census;
 import dev.rota.internal.census.CensusItem;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,9 @@ final class RebootRisks {
                 .filter(unit -> QUORUM_UNITS.entrySet().stream()
                         .anyMatch(product -> unit.matches(product.getValue() + "(@.*)?\\.service")
                                 && recipes.stream().noneMatch(recipe -> recipe.contains(product.getKey()))))
-                .map(unit -> unit + " may be part of a quorum, which Rota cannot protect during the reboot unless you join it too");
+                .map(
+                        unit -> unit
+                                + " may be part of a quorum, which Rota cannot protect during the reboot unless you join it too");
         return Stream.concat(disabled, unjoined).toList();
     }
 

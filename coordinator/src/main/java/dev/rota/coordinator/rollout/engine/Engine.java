@@ -150,7 +150,8 @@ public final class Engine {
 
         @Override
         public Transition rechecked(Event.Rechecked e) {
-            RolloutState s = state.with(state.monitoring().without(e.recovered())).counted(e.census());
+            RolloutState s =
+                    state.with(state.monitoring().without(e.recovered())).counted(e.census());
             return new Accepted(e.problems().isEmpty() ? s : FailureHandler.hold(s, OutsideChanges.hold(s, e)));
         }
 

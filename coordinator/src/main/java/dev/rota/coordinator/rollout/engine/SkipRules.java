@@ -196,7 +196,9 @@ public final class SkipRules {
         if (stuck.gate().equals(Optional.of(GatePurpose.SMOKE)) || SmokeEvaluation.acceptable(s, node)) {
             return s.status() instanceof Held h && h.is(HoldCode.CENSUS_DIFFERS)
                     ? "accept these differences and continue"
-                            + (stuck.gate().equals(Optional.of(GatePurpose.VERIFY)) ? ", so that the other nodes may lose the same" : "")
+                            + (stuck.gate().equals(Optional.of(GatePurpose.VERIFY))
+                                    ? ", so that the other nodes may lose the same"
+                                    : "")
                             + "; the result records them"
                     : "accept these failures for the rest of the rollout; other failures still hold it";
         }

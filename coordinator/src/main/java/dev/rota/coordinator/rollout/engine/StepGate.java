@@ -1,7 +1,5 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.turn.CensusComparison;
-import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
@@ -20,6 +18,8 @@ import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.CensusBaselines;
+import dev.rota.coordinator.rollout.turn.CensusComparison;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.Waits;
 import java.time.Duration;
@@ -169,7 +169,13 @@ enum StepGate implements GateStrategy {
 
         @Override
         RolloutState passed(RolloutState s, Gating g, Plan.PlannedStep step, Event.GateObserved e) {
-            return super.passed(Optional.ofNullable(e.view().get(e.node())).map(own -> CensusBaselines.atFinalize(s, own)).orElse(s), g, step, e);
+            return super.passed(
+                    Optional.ofNullable(e.view().get(e.node()))
+                            .map(own -> CensusBaselines.atFinalize(s, own))
+                            .orElse(s),
+                    g,
+                    step,
+                    e);
         }
 
         @Override

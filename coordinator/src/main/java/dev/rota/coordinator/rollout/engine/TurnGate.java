@@ -1,12 +1,12 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.coordinator.rollout.turn.MetricCheck;
 import dev.rota.coordinator.rollout.turn.MetricEvaluation;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;

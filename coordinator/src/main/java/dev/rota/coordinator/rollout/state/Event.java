@@ -1,12 +1,11 @@
 package dev.rota.coordinator.rollout.state;
 
-import java.util.Map;
-import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -118,7 +118,12 @@ public sealed interface Event {
      * @param recovered the problems of the baseline that are gone
      * @param census the baselines that were taken, by node
      */
-    record Rechecked(String node, List<GateProblem> problems, List<BaselineProblem> recovered, Map<String, CensusBaseline> census, Instant at)
+    record Rechecked(
+            String node,
+            List<GateProblem> problems,
+            List<BaselineProblem> recovered,
+            Map<String, CensusBaseline> census,
+            Instant at)
             implements Event {
         public Rechecked {
             census = Map.copyOf(census);

@@ -1,12 +1,11 @@
 package dev.rota.coordinator.rollout.state;
 
-import java.util.Map;
-import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -69,7 +69,7 @@ public record RolloutState(
         String closing,
         List<Amendment> amendments,
         Optional<NodeRollback.Ban> rollbackBan,
- SortedMap<String, CensusBaseline> census)
+        SortedMap<String, CensusBaseline> census)
         implements WithRolloutState {
     /** Phases that change a node's state. */
     private static final Set<Phase> EFFECTS = EnumSet.of(
@@ -94,7 +94,7 @@ public record RolloutState(
         skipped = List.copyOf(skipped);
         compensations = List.copyOf(compensations);
         amendments = List.copyOf(amendments);
- census = ImmutableSorted.copyOf(census);
+        census = ImmutableSorted.copyOf(census);
     }
 
     /** A rollout before its first event. */
@@ -132,7 +132,8 @@ public record RolloutState(
                 CalendarAdmission.FREE,
                 "",
                 List.of(),
-                Optional.empty(), new TreeMap<>());
+                Optional.empty(),
+                new TreeMap<>());
     }
 
     /** The hop the current batch belongs to; the last one after the last batch. */
@@ -316,7 +317,9 @@ public record RolloutState(
 
     /** Replaces the baselines of these nodes. */
     public RolloutState counted(Map<String, CensusBaseline> baselines) {
-        return baselines.isEmpty() ? this : withCensus(ImmutableSorted.copyOf(census).plusAll(baselines));
+        return baselines.isEmpty()
+                ? this
+                : withCensus(ImmutableSorted.copyOf(census).plusAll(baselines));
     }
 
     public RolloutState closing(String why) {

@@ -1,17 +1,17 @@
 package dev.rota.coordinator.rollout.turn;
 
-import dev.rota.coordinator.domain.StepReport.Outcome;
-import dev.rota.internal.census.Census;
-import dev.rota.internal.census.CensusItem;
-import dev.rota.internal.census.CensusItem.Mark;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
-import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
+import dev.rota.internal.census.CensusItem.Mark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,7 +52,10 @@ public final class CensusBaselines {
     /** Whether a take-out gate needs a census, because the last gate has not left a baseline on which all members agree. */
     static boolean dueAtTakeOut(RolloutState s, String node) {
         return active(s)
-                && (of(s, node).filter(baseline -> baseline.batch() == s.batch()).isEmpty() || uneven(s, node));
+                && (of(s, node)
+                                .filter(baseline -> baseline.batch() == s.batch())
+                                .isEmpty()
+                        || uneven(s, node));
     }
 
     /** Whether a member has lacked an item of the node's baseline. */
@@ -63,7 +66,8 @@ public final class CensusBaselines {
     /** Whether a take-out gate must observe once more, to tell a difference between members from ordinary use. */
     public static boolean unconfirmed(RolloutState s, String node, Gating gate, Instant now) {
         return gate.passingSince()
-                .map(since -> now.isBefore(since.plus(CONFIRMATION)) && MemberDifferences.any(queries(s, node), Mark.UNEVEN_TWICE))
+                .map(since -> now.isBefore(since.plus(CONFIRMATION))
+                        && MemberDifferences.any(queries(s, node), Mark.UNEVEN_TWICE))
                 .orElseGet(() -> MemberDifferences.any(queries(s, node), Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE));
     }
 
@@ -86,7 +90,8 @@ public final class CensusBaselines {
     /** Takes the baseline at the finalize gate. That step changes all members at once and so has no control; only totals are compared. */
     public static RolloutState atFinalize(RolloutState s, NodeObservation own) {
         Map<String, Census> totals = new TreeMap<>(own.census());
-        totals.replaceAll((query, census) -> census.with(census.stream().filter(i -> i.shared() && i.count().isPresent())));
+        totals.replaceAll((query, census) ->
+                census.with(census.stream().filter(i -> i.shared() && i.count().isPresent())));
         return active(s) ? s.counted(Map.of(FINALIZE, CensusBaseline.of(s.batch(), totals))) : s;
     }
 
@@ -96,7 +101,8 @@ public final class CensusBaselines {
                 .filter(baseline -> baseline.batch() == s.batch()
                         && s.batchNodes()
                                 .flatMap(node -> s.historyOf(node).stream())
-                                .anyMatch(r -> r.batch() == s.batch() && r.gate().isEmpty() && r.outcome() == Outcome.DONE));
+                                .anyMatch(r ->
+                                        r.batch() == s.batch() && r.gate().isEmpty() && r.outcome() == Outcome.DONE));
     }
 
     /** Whether a step must wait for a census. Full stops and recoveries have no take-out gate that takes one. */
@@ -108,7 +114,9 @@ public final class CensusBaselines {
         }
         return s.hop().mode() == Mode.FULL_STOP
                 && (phase == Phase.DRAIN || phase == Phase.LEAVE || phase == Phase.STOP)
-                && of(s, node).filter(baseline -> phase != Phase.DRAIN || baseline.batch() == s.batch()).isEmpty();
+                && of(s, node)
+                        .filter(baseline -> phase != Phase.DRAIN || baseline.batch() == s.batch())
+                        .isEmpty();
     }
 
     /**
@@ -118,7 +126,8 @@ public final class CensusBaselines {
      */
     public static Map<String, CensusBaseline> before(
             RolloutState s, Map<String, NodeObservation> view, Optional<RolloutState> origin) {
-        Stream<String> nodes = Stream.concat(s.batchNodes(), s.nodes().keySet().stream().filter(n -> of(s, n).isEmpty()));
+        Stream<String> nodes =
+                Stream.concat(s.batchNodes(), s.nodes().keySet().stream().filter(n -> of(s, n).isEmpty()));
         SortedMap<String, CensusBaseline> taken = taken(s, nodes, s.batch(), view);
         if (recovers(s)) {
             taken.replaceAll((node, now) -> CensusBaseline.of(s.batch(), recovered(s, node, now.queries(), origin)));
@@ -145,7 +154,8 @@ public final class CensusBaselines {
      */
     private static Map<String, Census> recovered(
             RolloutState s, String node, SortedMap<String, Census> now, Optional<RolloutState> origin) {
-        Optional<RolloutState> undone = origin.filter(r -> r.hop().firstBatch() == 0 && r.census().containsKey(node));
+        Optional<RolloutState> undone =
+                origin.filter(r -> r.hop().firstBatch() == 0 && r.census().containsKey(node));
         if (undone.isEmpty()) {
             return origin.isPresent() ? Map.of() : now.subMap(Census.HOST, Census.HOST + "\0");
         }

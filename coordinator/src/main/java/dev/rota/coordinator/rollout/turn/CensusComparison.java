@@ -1,20 +1,20 @@
 package dev.rota.coordinator.rollout.turn;
 
-import dev.rota.coordinator.domain.plan.Operation;
-import dev.rota.internal.census.Census;
-import dev.rota.internal.census.CensusItem;
-import dev.rota.internal.census.CensusItem.Mark;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences.Peer;
-import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
+import dev.rota.internal.census.CensusItem.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +52,14 @@ public final class CensusComparison {
         if (s.census().isEmpty() || finalized.isPresent()) {
             finalized.ifPresent(totals -> turn.stream()
                     .flatMap(node -> Optional.ofNullable(view.get(node)).stream())
-                    .forEach(own -> totals.queries().forEach((query, before) -> c.compare(own, query, before.stream(), List.of(), true))));
+                    .forEach(own -> totals.queries()
+                            .forEach((query, before) -> c.compare(own, query, before.stream(), List.of(), true))));
             return c;
         }
         List<String> firsts = turn.stream().filter(n -> comparedFirst(s, n)).toList();
         MemberDifferences untouched = members(view, n -> s.facts().serving(n) && !s.changed(n) && !turn.contains(n));
-        MemberDifferences earlier = members(view, n -> s.facts().serving(n) && (!turn.contains(n) || firsts.contains(n)));
+        MemberDifferences earlier =
+                members(view, n -> s.facts().serving(n) && (!turn.contains(n) || firsts.contains(n)));
         for (NodeObservation own : view.values()) {
             boolean inTurn = turn.contains(own.node());
             if (!inTurn && !(s.changed(own.node()) && s.facts().serving(own.node()))) {
@@ -73,7 +75,8 @@ public final class CensusComparison {
                             controls.isEmpty() ? earlier.peers(own, query) : controls,
                             true);
                 } else if (!controls.isEmpty()) {
-                    c.compare(own, query, before.stream().filter(i -> i.shared() && !i.is(Mark.UNEVEN)), controls, false);
+                    c.compare(
+                            own, query, before.stream().filter(i -> i.shared() && !i.is(Mark.UNEVEN)), controls, false);
                 }
             });
         }
@@ -83,13 +86,19 @@ public final class CensusComparison {
     /** Whether the node has started before the others of its group in a full stop, so that they will copy from it. */
     public static boolean startsFirst(RolloutState s, String node) {
         Predicate<Plan.Batch> startsOther = batch -> batch.lanes().stream()
-                .anyMatch(lane -> !lane.node().equals(node) && starts(lane) && s.plan().groupOf(node).has(lane.node()));
+                .anyMatch(lane -> !lane.node().equals(node)
+                        && starts(lane)
+                        && s.plan().groupOf(node).has(lane.node()));
         return CensusBaselines.of(s, node).isPresent()
                 && s.hop().mode() == Mode.FULL_STOP
                 && s.rollbacks().isEmpty()
                 && !s.plan().operation().recovers()
-                && s.currentBatch().flatMap(batch -> batch.lane(node)).filter(CensusComparison::starts).isPresent()
-                && s.plan().batches().subList(s.hop().firstBatch(), s.batch() + 1).stream().noneMatch(startsOther)
+                && s.currentBatch()
+                        .flatMap(batch -> batch.lane(node))
+                        .filter(CensusComparison::starts)
+                        .isPresent()
+                && s.plan().batches().subList(s.hop().firstBatch(), s.batch() + 1).stream()
+                        .noneMatch(startsOther)
                 && s.laterBatches().anyMatch(startsOther);
     }
 
@@ -100,13 +109,14 @@ public final class CensusComparison {
     /** Compares a node that {@linkplain #startsFirst starts first}. It is drained and alone, so only the shared items count. */
     public static CensusComparison ofFirst(RolloutState s, Map<String, NodeObservation> view, String node) {
         CensusComparison c = new CensusComparison(s, view);
-        Optional.ofNullable(view.get(node)).ifPresent(own -> c.baseline(node).forEach((query, before) -> {
-            if (own.census().containsKey(query)) {
-                c.compare(own, query, before.stream().filter(CensusItem::shared), List.of(), true);
-            } else if (before.stream().anyMatch(CensusItem::shared)) {
-                c.add(node + "/" + query, node, node + " has no result for the census '" + query + "'");
-            }
-        }));
+        Optional.ofNullable(view.get(node))
+                .ifPresent(own -> c.baseline(node).forEach((query, before) -> {
+                    if (own.census().containsKey(query)) {
+                        c.compare(own, query, before.stream().filter(CensusItem::shared), List.of(), true);
+                    } else if (before.stream().anyMatch(CensusItem::shared)) {
+                        c.add(node + "/" + query, node, node + " has no result for the census '" + query + "'");
+                    }
+                }));
         return c;
     }
 
@@ -126,22 +136,25 @@ public final class CensusComparison {
             return;
         }
         MemberDifferences members = members(view, state.facts()::serving);
-        baseline(node).forEach((query, census) -> census.stream()
-                .filter(item -> item.is(Mark.UNEVEN))
-                .forEach(item -> {
-                    List<Peer> successors = members.peers(own, query);
-                    if (successors.stream().anyMatch(peer -> peer.lacks(item))) {
-                        add(
-                                key(node, query, item),
-                                node,
-                                "the master's role would move, and "
-                                        + MemberDifferences.contrast(node, item, successors).formatted("'" + item.name() + "'"));
-                    }
-                }));
+        baseline(node)
+                .forEach((query, census) -> census.stream()
+                        .filter(item -> item.is(Mark.UNEVEN))
+                        .forEach(item -> {
+                            List<Peer> successors = members.peers(own, query);
+                            if (successors.stream().anyMatch(peer -> peer.lacks(item))) {
+                                add(
+                                        key(node, query, item),
+                                        node,
+                                        "the master's role would move, and "
+                                                + MemberDifferences.contrast(node, item, successors)
+                                                        .formatted("'" + item.name() + "'"));
+                            }
+                        }));
     }
 
     static MemberDifferences members(Map<String, NodeObservation> view, Predicate<String> which) {
-        return new MemberDifferences(view.values().stream().filter(o -> which.test(o.node())).toList());
+        return new MemberDifferences(
+                view.values().stream().filter(o -> which.test(o.node())).toList());
     }
 
     private Map<String, Census> baseline(String node) {
@@ -149,17 +162,21 @@ public final class CensusComparison {
     }
 
     /** An item that a control has lost too was removed by ordinary use. One that the controls never had can have none. */
-    private void compare(NodeObservation own, String query, Stream<CensusItem> items, List<Peer> controls, boolean counted) {
+    private void compare(
+            NodeObservation own, String query, Stream<CensusItem> items, List<Peer> controls, boolean counted) {
         Census now = own.census().get(query);
         if (now == null) {
             return;
         }
         String node = own.node();
-        boolean otherRelease = !state.versionBefore(node).equals(state.hop().to()) || state.plan().operation() instanceof Operation.Finalize;
+        boolean otherRelease = !state.versionBefore(node).equals(state.hop().to())
+                || state.plan().operation() instanceof Operation.Finalize;
         items.forEach(item -> {
             List<Peer> usable = item.shared() && !item.is(Mark.UNEVEN) ? controls : List.of();
             boolean fleeting = item.is(Mark.VOLATILE)
-                    || Optional.ofNullable(now.items().get(item.name())).filter(i -> i.is(Mark.VOLATILE)).isPresent();
+                    || Optional.ofNullable(now.items().get(item.name()))
+                            .filter(i -> i.is(Mark.VOLATILE))
+                            .isPresent();
             if (fleeting && usable.isEmpty()) {
                 return;
             } else if (counted) {
@@ -172,7 +189,9 @@ public final class CensusComparison {
                             key(node, query, item),
                             node,
                             "'" + item.name() + "' " + loss + " on " + node
-                                    + (usable.isEmpty() ? "" : ", but not on " + usable.get(0).node())));
+                                    + (usable.isEmpty()
+                                            ? ""
+                                            : ", but not on " + usable.get(0).node())));
         });
     }
 

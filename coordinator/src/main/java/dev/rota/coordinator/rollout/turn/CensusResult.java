@@ -1,10 +1,10 @@
 package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
-import dev.rota.coordinator.domain.StepReport.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,13 +46,15 @@ public final class CensusResult {
             if (r.gate().equals(Optional.of(GatePurpose.SMOKE)) && passed) {
                 judged.add(r.node());
             }
-            if (!facts(r, CensusComparison.COMPARED).isEmpty() || !facts(r, CensusComparison.FACT).isEmpty()) {
+            if (!facts(r, CensusComparison.COMPARED).isEmpty()
+                    || !facts(r, CensusComparison.FACT).isEmpty()) {
                 open = !passed && !facts(r, CensusComparison.FACT).isEmpty();
             } else if (r.gate().equals(Optional.of(GatePurpose.TAKE_OUT)) && passed && !r.back()) {
                 open = false;
             }
-            facts(r, CensusComparison.COMPARED).forEach((key, count) -> counts.merge(
-                    key.substring(CensusComparison.COMPARED.length()), Integer.parseInt(count), Math::max));
+            facts(r, CensusComparison.COMPARED)
+                    .forEach((key, count) -> counts.merge(
+                            key.substring(CensusComparison.COMPARED.length()), Integer.parseInt(count), Math::max));
         }
         SortedSet<String> nodes = new TreeSet<>();
         SortedSet<String> kinds = new TreeSet<>();
@@ -60,15 +62,18 @@ public final class CensusResult {
             nodes.add(key.substring(0, key.indexOf('/')));
             kinds.add(key.substring(key.indexOf('/') + 1));
         }
-        List<String> left = judged.stream().filter(node -> !nodes.contains(node)).toList();
+        List<String> left =
+                judged.stream().filter(node -> !nodes.contains(node)).toList();
         String uncompared = left.isEmpty() ? "" : "nothing was compared on " + NameLists.text(left);
         if (nodes.isEmpty()) {
             return uncompared;
         }
         int items = counts.values().stream().mapToInt(Integer::intValue).sum();
         int accepted = accepted(s).size();
-        String verdict = accepted == 0 ? "no loss" : accepted + (accepted == 1 ? " difference" : " differences") + " accepted";
+        String verdict =
+                accepted == 0 ? "no loss" : accepted + (accepted == 1 ? " difference" : " differences") + " accepted";
         return (open ? "a difference was found" : verdict) + " in " + items + (items == 1 ? " item" : " items") + " on "
-                + NameLists.text(nodes) + " (" + NameLists.text(kinds) + ")" + (left.isEmpty() ? "" : "; " + uncompared);
+                + NameLists.text(nodes) + " (" + NameLists.text(kinds) + ")"
+                + (left.isEmpty() ? "" : "; " + uncompared);
     }
 }

@@ -61,7 +61,8 @@ public final class SmokeEvaluation {
     private SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view, List<String> judged) {
         this.state = state;
         this.view = view;
-        this.census = CensusComparison.afterTurn(state, view, state.currentBatch().isPresent() ? judged : List.of());
+        this.census =
+                CensusComparison.afterTurn(state, view, state.currentBatch().isPresent() ? judged : List.of());
         Predicate<BaselineProblem> tolerated = tolerated(state);
         // No take-out gate follows that would notice a finished node's failure.
         boolean last = !judged.isEmpty() && state.laterBatches().noneMatch(later -> later.has(Phase.VERIFY));
@@ -94,7 +95,9 @@ public final class SmokeEvaluation {
         if (s.plan().operation().recovers() || !s.rollbacks().isEmpty()) {
             return false;
         }
-        return outdated(s, gate.since()) || CensusBaselines.dueAtTakeOut(s, node) || !gate.trace().changes().stream().allMatch(GateTrace.Change::holds);
+        return outdated(s, gate.since())
+                || CensusBaselines.dueAtTakeOut(s, node)
+                || !gate.trace().changes().stream().allMatch(GateTrace.Change::holds);
     }
 
     /** Whether the last verdict, or the baseline, is too old, or was followed by anything but steps. */
@@ -128,9 +131,12 @@ public final class SmokeEvaluation {
     /** Whether the node is stuck at the gate of a step because of tests or a census, which an operator can accept. */
     public static boolean acceptable(RolloutState s, String node) {
         return s.node(node) instanceof NodeState.Stuck stuck
-                && stuck.gate().filter(gate -> gate == GatePurpose.TAKE_OUT || gate == GatePurpose.VERIFY).isPresent()
+                && stuck.gate()
+                        .filter(gate -> gate == GatePurpose.TAKE_OUT || gate == GatePurpose.VERIFY)
+                        .isPresent()
                 && lastRecord(s, node)
-                        .filter(r -> r.facts().keySet().stream().anyMatch(fact -> fact.startsWith(FACT) || fact.startsWith(CensusComparison.FACT)))
+                        .filter(r -> r.facts().keySet().stream()
+                                .anyMatch(fact -> fact.startsWith(FACT) || fact.startsWith(CensusComparison.FACT)))
                         .isPresent();
     }
 

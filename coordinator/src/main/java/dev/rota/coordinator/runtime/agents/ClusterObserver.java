@@ -1,20 +1,20 @@
 package dev.rota.coordinator.runtime.agents;
 
-import java.util.TreeMap;
-import java.util.Set;
-import dev.rota.coordinator.domain.monitoring.MemberDifferences;
-import dev.rota.internal.census.CensusItem.Mark;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
 import dev.rota.coordinator.runtime.monitoring.MetricQueries;
+import dev.rota.internal.census.CensusItem.Mark;
 import dev.rota.wire.agent.v1.Observe;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -61,8 +61,14 @@ public final class ClusterObserver {
     /** Surveys the cluster with the additional queries in {@code also}. */
     public CompletableFuture<Report> survey(Inventory.Cluster cluster, Observe also) {
         CompletableFuture<Report> result = new CompletableFuture<>();
-        Consumer<Optional<String>> survey = failure ->
-                looks.survey(cluster.nodeNames(), also, nodes -> compareMembers(nodes, nodes, List.of(Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE), compared -> result.complete(new Report(compared, failure))));
+        Consumer<Optional<String>> survey = failure -> looks.survey(
+                cluster.nodeNames(),
+                also,
+                nodes -> compareMembers(
+                        nodes,
+                        nodes,
+                        List.of(Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE),
+                        compared -> result.complete(new Report(compared, failure))));
         var record = recorder.surveyBegins(cluster.name());
         return CompletableFuture.runAsync(() -> probe(cluster, survey), loop)
                 .thenCompose(started -> result)
@@ -83,10 +89,12 @@ public final class ClusterObserver {
         MemberDifferences members = new MemberDifferences(latest.values());
         SortedMap<String, NodeObservation> marked = new TreeMap<>(survey);
         marked.replaceAll((node, o) -> Optional.ofNullable(latest.get(node))
-                .filter(own -> own.healthy() && own.census().keySet().equals(o.census().keySet()))
+                .filter(own ->
+                        own.healthy() && own.census().keySet().equals(o.census().keySet()))
                 .map(own -> o.withCensus(members.marked(own, o.census())))
                 .orElse(o));
-        if (!pending.isEmpty() && marked.values().stream().anyMatch(o -> MemberDifferences.any(o.census(), pending.get(0)))) {
+        if (!pending.isEmpty()
+                && marked.values().stream().anyMatch(o -> MemberDifferences.any(o.census(), pending.get(0)))) {
             looks.start(
                     survey.keySet(),
                     Observe.newBuilder().setCensus(true),

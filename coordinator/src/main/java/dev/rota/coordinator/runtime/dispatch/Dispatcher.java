@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.coordinator.rollout.turn.CensusComparison;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -39,6 +38,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
+import dev.rota.coordinator.rollout.turn.CensusComparison;
 import dev.rota.coordinator.rollout.turn.Waits;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
@@ -665,7 +665,7 @@ public final class Dispatcher {
                         || look.purpose() == GatePurpose.VERIFY
                         || look.purpose() == GatePurpose.STOP)
                 .setSmoke(look.smoke())
-.setCensus(look.purpose() == GatePurpose.VERIFY && CensusComparison.startsFirst(rollout, look.node()))
+                .setCensus(look.purpose() == GatePurpose.VERIFY && CensusComparison.startsFirst(rollout, look.node()))
                 .setPatches(rollout.plan().patch().isPresent())
                 .setInstalls(!rollout.plan().operation().keepsReleaseAndData())
                 .setVoters(rollout.plan().safeguards().votersListed());

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.plan.ClusterSurvey;

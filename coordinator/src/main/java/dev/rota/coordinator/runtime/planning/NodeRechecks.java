@@ -1,12 +1,11 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.domain.monitoring.CensusBaseline;
-import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.port.Clock;
@@ -17,6 +16,7 @@ import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.coordinator.rollout.turn.ExpectedNode;
 import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
@@ -232,7 +232,9 @@ public final class NodeRechecks implements StepAdmission {
         boolean doubtful =
                 !round.suspicions.containsAll(suspicions) || (!covered && (unseen || !round.found.isEmpty()));
         boolean uncounted = counts
-                && !(round.counted && (round.asked.batch() == r.batch() || r.plan().operation().recovers()));
+                && !(round.counted
+                        && (round.asked.batch() == r.batch()
+                                || r.plan().operation().recovers()));
         if (doubtful || uncounted || (allStopped && !covered)) {
             survey(r, doubtful, counts, suspicions, underWay);
             return false;
@@ -283,7 +285,8 @@ public final class NodeRechecks implements StepAdmission {
     }
 
     /** Unless it is {@code full}, it asks only what runs, and takes the census if it {@code counts}. */
-    private void survey(RolloutState r, boolean full, boolean counts, List<GateProblem> suspicions, Predicate<String> underWay) {
+    private void survey(
+            RolloutState r, boolean full, boolean counts, List<GateProblem> suspicions, Predicate<String> underWay) {
         Round round = new Round(r);
         round.counted = counts;
         round.suspicions.addAll(suspicions);
@@ -296,7 +299,14 @@ public final class NodeRechecks implements StepAdmission {
         boolean smoke =
                 full && r.monitoring().known().stream().anyMatch(k -> k.code().equals(BaselineProblem.SMOKE_FAILED));
         looks.start(
-                nodes(r), Observe.newBuilder().setSurvey(full).setSmoke(smoke).setCensus(counts).setStopped(true), Set.of(), view -> {
+                nodes(r),
+                Observe.newBuilder()
+                        .setSurvey(full)
+                        .setSmoke(smoke)
+                        .setCensus(counts)
+                        .setStopped(true),
+                Set.of(),
+                view -> {
                     round.complete(view, busy);
                     answered.run();
                 });

@@ -1,11 +1,10 @@
 package dev.rota.coordinator.runtime.planning;
 
-import java.util.stream.Stream;
-import dev.rota.coordinator.domain.inventory.SmokeReport;
-import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Gives plans their smoke gates, and rollouts the failures that do not count against them. */
 final class SmokeBaseline {
@@ -41,10 +41,13 @@ final class SmokeBaseline {
     }
 
     /** A query that failed may work by the time of the turn, and the nodes of a rollback may all be down. */
-    private static Plan withCensus(Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
+    private static Plan withCensus(
+            Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
         Stream<String> surveyed = survey.values().stream()
-                .flatMap(o -> Stream.concat(o.census().keySet().stream(), o.smoke().stream().flatMap(SmokeReport::failedCensus)));
-        List<String> titles = Stream.concat(surveyed, origin.stream().flatMap(r -> r.plan().oversight().census().stream()))
+                .flatMap(o -> Stream.concat(
+                        o.census().keySet().stream(), o.smoke().stream().flatMap(SmokeReport::failedCensus)));
+        List<String> titles = Stream.concat(
+                        surveyed, origin.stream().flatMap(r -> r.plan().oversight().census().stream()))
                 .distinct()
                 .limit(MAX_NAMES)
                 .toList();
@@ -55,7 +58,8 @@ final class SmokeBaseline {
                     + ", so upgrade and start every coordinator ('rota coordinators list')"));
         }
         return plan.withOversight(plan.oversight().withCensus(titles))
-                .withWarnings(plan.operation().recovers() ? List.of() : new MemberDifferences(survey.values()).warnings());
+                .withWarnings(
+                        plan.operation().recovers() ? List.of() : new MemberDifferences(survey.values()).warnings());
     }
 
     /**

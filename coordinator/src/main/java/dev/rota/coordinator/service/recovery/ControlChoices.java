@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.recovery;
 
-import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -26,6 +25,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.OutsideChanges;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
@@ -146,8 +146,12 @@ public record ControlChoices(LiveRolloutViews views, RolloutCommands commands, R
                         DiagnosticCode.MANUAL_STEP.name(), "do the manual steps that 'rota why " + r.id() + "' shows");
             case WAIVE_EVIDENCE -> c.partial(true).lastResort = true;
             case SKIP ->
-                c.partial(s.nodes().anyMatch(after::leftOut)).lastResort |= WindowCloseRules.stuck(r).entrySet().stream()
-                        .anyMatch(e -> UNSAFE_TO_IGNORE.contains(e.getValue().phase()) || TurnGates.holds(e.getValue()) || SmokeEvaluation.acceptable(r, e.getKey()));
+                c.partial(s.nodes().anyMatch(after::leftOut)).lastResort |=
+                        WindowCloseRules.stuck(r).entrySet().stream()
+                                .anyMatch(e ->
+                                        UNSAFE_TO_IGNORE.contains(e.getValue().phase())
+                                                || TurnGates.holds(e.getValue())
+                                                || SmokeEvaluation.acceptable(r, e.getKey()));
             default -> {}
         }
         after.nodes().forEach((node, now) -> {

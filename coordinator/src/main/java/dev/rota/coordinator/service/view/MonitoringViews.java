@@ -39,7 +39,8 @@ public final class MonitoringViews {
         var b = dev.rota.wire.operator.v1.Oversight.newBuilder()
                 .setBlockedLimitMs((int) o.blockedLimit().toMillis())
                 .setBetweenStableMs((int) o.betweenStable().toMillis())
-                .addAllSmokeTests(o.smokeTests()).addAllCensus(o.census())
+                .addAllSmokeTests(o.smokeTests())
+                .addAllCensus(o.census())
                 .addAllAlreadyBroken(wire(o.known()));
         o.probe().ifPresent(p -> b.setProbe(wire(p)));
         o.metrics().ifPresent(m -> {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -23,6 +22,7 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
@@ -75,8 +75,8 @@ public final class RolloutViews {
                 .setScope(PlanViews.scope(p))
                 .addAllRemaining(PlanViews.remaining(p, s::leftOut))
                 .addAllSkipped(RolloutDescriptions.skips(s))
-.setCensus(CensusResult.summary(s))
-.addAllAcceptedDifferences(CensusResult.accepted(s).values())
+                .setCensus(CensusResult.summary(s))
+                .addAllAcceptedDifferences(CensusResult.accepted(s).values())
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));
         p.path().forEach(v -> b.addPath(v.text()));

@@ -95,7 +95,7 @@ public final class PlanFacts {
                         + ", probed every " + setting(gate.getEveryMs()) + ", first after "
                         + setting(gate.getWaitMs()));
         add("Smoke tests", PlanSummary.smokeTests(plan));
-add("Census", PlanSummary.census(plan));
+        add("Census", PlanSummary.census(plan));
         add("On failure", PlanSummary.failure(plan));
         if (PlanSummary.hops(plan).stream().anyMatch(hop -> hop.getMode().equals("soft"))) {
             add("Turns", PlanSummary.bounds(plan));

@@ -1,8 +1,5 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.wire.operator.v1.DiagnoseRequest;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
@@ -10,6 +7,9 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.turn.CensusResult;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.operator.v1.DiagnoseRequest;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,8 +42,19 @@ class CensusTest {
 
     private static List<String> doctorsWarnings(Scripted s) {
         try {
-            return s.session().client().call("Diagnose", (services, id) -> services.api().doctor()
-                    .diagnose(Client.ADMIN, DiagnoseRequest.newBuilder().setCluster("shop").build(), Duration.ZERO)).getWarningsList();
+            return s.session()
+                    .client()
+                    .call(
+                            "Diagnose",
+                            (services, id) -> services.api()
+                                    .doctor()
+                                    .diagnose(
+                                            Client.ADMIN,
+                                            DiagnoseRequest.newBuilder()
+                                                    .setCluster("shop")
+                                                    .build(),
+                                            Duration.ZERO))
+                    .getWarningsList();
         } catch (Refusal e) {
             throw new AssertionError(e);
         }
@@ -57,26 +68,32 @@ class CensusTest {
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n2", "n3"})
     void anItemThatATurnLosesHoldsTheRolloutWhateverItsFailurePolicy(String node) {
-        run(s -> {
-            s.run("lose-plugin " + node, UPGRADE + " --on-failure rollback-all");
-            assertHeld(s, node, "plugin search");
-            assertThat(rollout(s).rollbacks()).isEmpty();
-            s.run("heal", "rota rollouts retry shop");
-            assertSucceeds(s);
-            assertThat(CensusResult.summary(rollout(s))).startsWith("no loss").contains("n1, n2, n3", "plugin");
-        }, Trait.DOWNGRADE);
+        run(
+                s -> {
+                    s.run("lose-plugin " + node, UPGRADE + " --on-failure rollback-all");
+                    assertHeld(s, node, "plugin search");
+                    assertThat(rollout(s).rollbacks()).isEmpty();
+                    s.run("heal", "rota rollouts retry shop");
+                    assertSucceeds(s);
+                    assertThat(CensusResult.summary(rollout(s)))
+                            .startsWith("no loss")
+                            .contains("n1, n2, n3", "plugin");
+                },
+                Trait.DOWNGRADE);
     }
 
     @Test
     void anAcceptedLossIsRecordedAndHoldsNoOtherNode() {
-        run(s -> {
-            s.run("lose-plugin n1", "lose-plugin n2", "lose-plugin n3", UPGRADE);
-            assertHeld(s, "n2", "plugin search");
-            s.run("leader killed", "sleep 30", SKIP);
-            assertSucceeds(s);
-            assertThat(CensusResult.accepted(rollout(s))).hasSize(1);
-            assertThat(CensusResult.summary(rollout(s))).startsWith("1 difference accepted");
-        }, Trait.MASTER);
+        run(
+                s -> {
+                    s.run("lose-plugin n1", "lose-plugin n2", "lose-plugin n3", UPGRADE);
+                    assertHeld(s, "n2", "plugin search");
+                    s.run("leader killed", "sleep 30", SKIP);
+                    assertSucceeds(s);
+                    assertThat(CensusResult.accepted(rollout(s))).hasSize(1);
+                    assertThat(CensusResult.summary(rollout(s))).startsWith("1 difference accepted");
+                },
+                Trait.MASTER);
     }
 
     @Test
@@ -116,14 +133,16 @@ class CensusTest {
 
     @Test
     void thingsThatComeAndGoCauseNeitherAHoldNorAWarning() {
-        run(s -> {
-            s.run("churn");
-            for (int round = 0; round < 5; round++) {
-                s.run("rota restart shop --apply");
-                assertThat(s.plan().getWarningsList()).isEmpty();
-                assertSucceeds(s);
-            }
-        }, Trait.MASTER);
+        run(
+                s -> {
+                    s.run("churn");
+                    for (int round = 0; round < 5; round++) {
+                        s.run("rota restart shop --apply");
+                        assertThat(s.plan().getWarningsList()).isEmpty();
+                        assertSucceeds(s);
+                    }
+                },
+                Trait.MASTER);
     }
 
     @ParameterizedTest
@@ -137,78 +156,105 @@ class CensusTest {
 
     @Test
     void aSingleServerIsComparedWithWhatItHadWhenItsWaitEnded() {
-        run(s -> {
-            s.run("rota freezes add sale", UPGRADE, "sleep 5", "replace-account", "lose-plugin n1", "rota freezes remove sale");
-            assertHeld(s, "n1", "plugin search");
-        }, Trait.COMPOSE, Trait.FULL_STOP, Trait.STOPPED_BACKUP, Trait.RESTORE);
+        run(
+                s -> {
+                    s.run(
+                            "rota freezes add sale",
+                            UPGRADE,
+                            "sleep 5",
+                            "replace-account",
+                            "lose-plugin n1",
+                            "rota freezes remove sale");
+                    assertHeld(s, "n1", "plugin search");
+                },
+                Trait.COMPOSE,
+                Trait.FULL_STOP,
+                Trait.STOPPED_BACKUP,
+                Trait.RESTORE);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFullStopComparesItsFirstNodeBeforeAnotherStarts(boolean shrinks) {
-        Trait[] traits = shrinks ? new Trait[] {Trait.FULL_STOP, Trait.JOIN, Trait.SHRINK} : new Trait[] {Trait.FULL_STOP};
-        run(s -> {
-            s.run("lose-plugin n3", UPGRADE);
-            assertHeld(s, "n3", "plugin search");
-            assertThat(List.of("n1", "n2")).noneMatch(node -> rollout(s).begun(node, Phase.START));
-            s.run(SKIP);
-            assertSucceeds(s);
-            assertThat(CensusResult.accepted(rollout(s))).hasSize(1);
-        }, traits);
+        Trait[] traits =
+                shrinks ? new Trait[] {Trait.FULL_STOP, Trait.JOIN, Trait.SHRINK} : new Trait[] {Trait.FULL_STOP};
+        run(
+                s -> {
+                    s.run("lose-plugin n3", UPGRADE);
+                    assertHeld(s, "n3", "plugin search");
+                    assertThat(List.of("n1", "n2")).noneMatch(node -> rollout(s).begun(node, Phase.START));
+                    s.run(SKIP);
+                    assertSucceeds(s);
+                    assertThat(CensusResult.accepted(rollout(s))).hasSize(1);
+                },
+                traits);
     }
 
     @Test
     void theMasterStaysUntilItsSuccessorsHaveItsItems() {
-        run(s -> {
-            String master = s.world().shop().masters().iterator().next();
-            s.world().census().set(master, "user app");
-            assertThat(doctorsWarnings(s)).singleElement().asString().contains("'user app'");
-            s.run(UPGRADE);
-            assertThat(s.plan().getWarningsList()).singleElement().asString().contains("'user app'", master);
-            assertHeld(s, master, "user app");
-            assertThat(rollout(s).changed(master)).isFalse();
+        run(
+                s -> {
+                    String master = s.world().shop().masters().iterator().next();
+                    s.world().census().set(master, "user app");
+                    assertThat(doctorsWarnings(s)).singleElement().asString().contains("'user app'");
+                    s.run(UPGRADE);
+                    assertThat(s.plan().getWarningsList())
+                            .singleElement()
+                            .asString()
+                            .contains("'user app'", master);
+                    assertHeld(s, master, "user app");
+                    assertThat(rollout(s).changed(master)).isFalse();
 
-            s.world().census().set("all", "user app");
-            s.run("rota rollouts retry shop");
-            assertSucceeds(s);
-        }, Trait.MASTER);
+                    s.world().census().set("all", "user app");
+                    s.run("rota rollouts retry shop");
+                    assertSucceeds(s);
+                },
+                Trait.MASTER);
     }
 
     @Test
     void aPassiveMemberIsNeitherSuccessorNorControl() {
-        run(s -> {
-            s.world().census().set("all", "user app");
-            s.world().census().set("n2", "!passive", "user old");
-            s.run(UPGRADE);
-            assertThat(s.plan().getWarningsList()).isEmpty();
-            assertSucceeds(s);
-        }, Trait.MASTER);
+        run(
+                s -> {
+                    s.world().census().set("all", "user app");
+                    s.world().census().set("n2", "!passive", "user old");
+                    s.run(UPGRADE);
+                    assertThat(s.plan().getWarningsList()).isEmpty();
+                    assertSucceeds(s);
+                },
+                Trait.MASTER);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCountThatCollapsesInFinalizeHolds(boolean deferred) {
-        run(s -> {
-            s.world().census().set("all", "exchanges=40");
-            s.run(UPGRADE + (deferred ? " --defer-finalize" : ""));
-            if (deferred) {
-                s.run("settle", "rota rollouts finalize UPGRADE");
-            }
-            s.run("until finalize");
-            s.world().census().set("all", "exchanges=0");
-            assertHeld(s, "n1", "exchanges");
-            assertThat(s.session().run("rota rollouts rollback shop").refused()).isTrue();
-            s.run(SKIP);
-            assertSucceeds(s);
-        }, Trait.FINALIZE, Trait.DOWNGRADE);
+        run(
+                s -> {
+                    s.world().census().set("all", "exchanges=40");
+                    s.run(UPGRADE + (deferred ? " --defer-finalize" : ""));
+                    if (deferred) {
+                        s.run("settle", "rota rollouts finalize UPGRADE");
+                    }
+                    s.run("until finalize");
+                    s.world().census().set("all", "exchanges=0");
+                    assertHeld(s, "n1", "exchanges");
+                    assertThat(s.session().run("rota rollouts rollback shop").refused())
+                            .isTrue();
+                    s.run(SKIP);
+                    assertSucceeds(s);
+                },
+                Trait.FINALIZE,
+                Trait.DOWNGRADE);
     }
 
     @Test
     void aRollbackMustKeepWhatWasThereBeforeAndAfterTheUpgrade() {
-        run(s -> {
-            s.run(UPGRADE, "settle", "replace-account", "lose-plugin n2");
-            s.run("rota plan shop --rollback-of shop-1 --apply");
-            assertHeld(s, "n2", "plugin search");
-        }, Trait.DOWNGRADE);
+        run(
+                s -> {
+                    s.run(UPGRADE, "settle", "replace-account", "lose-plugin n2");
+                    s.run("rota plan shop --rollback-of shop-1 --apply");
+                    assertHeld(s, "n2", "plugin search");
+                },
+                Trait.DOWNGRADE);
     }
 }

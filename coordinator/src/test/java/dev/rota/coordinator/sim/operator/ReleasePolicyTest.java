@@ -239,7 +239,8 @@ class ReleasePolicyTest {
                 false,
                 List.of(),
                 Optional.empty(),
-                Optional.empty(), new TreeMap<>());
+                Optional.empty(),
+                new TreeMap<>());
         LiveNode node = new LiveNode(
                 true,
                 Optional.empty(),

@@ -198,6 +198,9 @@ class RollbackCommandTest {
     /** The simulation's oracle compares the lost writes with the announced time. */
     @Test
     void theLossIsCountedFromTheStartOfABackupWhoseResultCameLate() {
-        after("shared restore full-stop", "up; until backup; outage 50; until stop", s -> assertReturns(s, ROLLBACK + " --accept-loss", 1));
+        after(
+                "shared restore full-stop",
+                "up; until backup; outage 50; until stop",
+                s -> assertReturns(s, ROLLBACK + " --accept-loss", 1));
     }
 }

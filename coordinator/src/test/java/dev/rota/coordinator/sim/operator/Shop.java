@@ -1,6 +1,5 @@
 package dev.rota.coordinator.sim.operator;
 
-import java.util.function.Consumer;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.sim.Breach;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 

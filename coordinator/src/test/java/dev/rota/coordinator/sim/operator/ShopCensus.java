@@ -114,7 +114,10 @@ final class ShopCensus {
                     && r.plan().operation().kind() != OperationKind.RELOAD
                     && r.plan().oversight().takesCensus()
                     && r.monitoring().known().stream().noneMatch(k -> k.node().equals(node))
-                    && world.shop().server(node).filter(s -> !s.disturbed && !s.mute).isPresent()) {
+                    && world.shop()
+                            .server(node)
+                            .filter(s -> !s.disturbed && !s.mute)
+                            .isPresent()) {
                 throw new Breach("a rollout succeeds although a node has lost an item", r.id() + ", " + node);
             }
         });

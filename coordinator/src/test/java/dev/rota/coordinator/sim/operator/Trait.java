@@ -116,7 +116,16 @@ enum Trait {
             case QUORUM -> 15;
             case THREE_COORDINATORS -> 10;
             case BREAKS_OLD_NODES, REJECTS_NEWER_DATA -> 0;
-            case COMPOSE, STAGING, ROLES, SHARDS, SHARED_HOSTS, OVERWRITES, OLD_AGENTS, LONG_WAITS, DATA_VERSION, CENSUS -> 0;
+            case COMPOSE,
+                    STAGING,
+                    ROLES,
+                    SHARDS,
+                    SHARED_HOSTS,
+                    OVERWRITES,
+                    OLD_AGENTS,
+                    LONG_WAITS,
+                    DATA_VERSION,
+                    CENSUS -> 0;
         };
     }
 }
