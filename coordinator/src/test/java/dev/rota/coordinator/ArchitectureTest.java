@@ -85,6 +85,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat(resideInAnyPackage(CORE)
                     .or(resideInAnyPackage(
                             "dev.rota.contract",
+                            "dev.rota.internal.census",
                             "java.lang",
                             "java.lang.invoke",
                             "java.lang.runtime",

@@ -116,9 +116,8 @@ final class Churn implements AutoCloseable {
         scene.rota("rollouts", "skip", scene.cluster()).orThrow("skip");
         scene.expect(Scene.DONE, scene.rota("rollouts", "watch", scene.cluster()));
         assertThat(Json.list(scene.rollout(), "acceptedDifferences"))
-                .singleElement()
-                .asString()
-                .contains(item);
+                .isNotEmpty()
+                .allMatch(difference -> difference.toString().contains(item));
     }
 
     @Override

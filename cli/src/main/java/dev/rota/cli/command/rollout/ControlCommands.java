@@ -172,7 +172,7 @@ public final class ControlCommands {
             name = "skip",
             header = "Skip the node or step at which a rollout is held.",
             description = "Continue without the held node, if the rollout has not changed it yet, or without a failed"
-                    + " announcement or cleanup. Nothing else can be skipped.",
+                    + " announcement or cleanup. Also accepts failed smoke tests or metrics, and differences in the census.",
             footer = "  rota rollouts skip chat")
     public static final class Skip extends Control {
         public Skip() {

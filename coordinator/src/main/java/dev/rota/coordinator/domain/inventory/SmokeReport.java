@@ -27,6 +27,11 @@ public record SmokeReport(List<String> tests, SortedMap<String, String> failures
         return failure.substring(0, failure.lastIndexOf('/'));
     }
 
+    /** The name under which agents report that a census query failed. */
+    public static String failureOfCensus(String title) {
+        return "census " + title + NO_RESULT;
+    }
+
     private static String censusTitle(String failure) {
         return untested(failure).replaceFirst("^census ", "");
     }

@@ -37,6 +37,9 @@ public final class CensusComparison {
     private final Map<String, NodeObservation> view;
     private final Set<String> accepted;
     private final SortedMap<String, GateProblem> differences = new TreeMap<>();
+    /** The losses that were accepted on another node. */
+    private final SortedMap<String, String> repeated = new TreeMap<>();
+
     private final SortedMap<String, Integer> compared = new TreeMap<>();
 
     private CensusComparison(RolloutState state, Map<String, NodeObservation> view) {
@@ -114,7 +117,7 @@ public final class CensusComparison {
                     if (own.census().containsKey(query)) {
                         c.compare(own, query, before.stream().filter(CensusItem::shared), List.of(), true);
                     } else if (before.stream().anyMatch(CensusItem::shared)) {
-                        c.add(node + "/" + query, node, node + " has no result for the census '" + query + "'");
+                        c.add(FACT + node + "/" + query, node, node + " has no result for the census '" + query + "'");
                     }
                 }));
         return c;
@@ -143,8 +146,7 @@ public final class CensusComparison {
                             List<Peer> successors = members.peers(own, query);
                             if (successors.stream().anyMatch(peer -> peer.lacks(item))) {
                                 add(
-                                        key(node, query, item),
-                                        node,
+                                        node, query, item,
                                         "the master's role would move, and "
                                                 + MemberDifferences.contrast(node, item, successors)
                                                         .formatted("'" + item.name() + "'"));
@@ -186,8 +188,7 @@ public final class CensusComparison {
                     .filter(loss -> usable.stream().allMatch(control -> keeps(control, item, now)))
                     .filter(loss -> !item.is(Mark.MASTER) || !movedToPeer(own, query, item, otherRelease))
                     .ifPresent(loss -> add(
-                            key(node, query, item),
-                            node,
+                            node, query, item,
                             "'" + item.name() + "' " + loss + " on " + node
                                     + (usable.isEmpty()
                                             ? ""
@@ -195,12 +196,11 @@ public final class CensusComparison {
         });
     }
 
-    /** Whether a control still has the item, and a count that is far above the node's. */
+    /** Whether a control has the item, and the node's census is a loss compared with the control's too. */
     private static boolean keeps(Peer control, CensusItem item, Census now) {
-        return control.census().loss(item, false).isEmpty()
-                && Optional.ofNullable(control.census().items().get(item.name()))
-                        .flatMap(theirs -> now.loss(theirs, false))
-                        .isPresent();
+        return Optional.ofNullable(control.census().items().get(item.name()))
+                .flatMap(theirs -> now.loss(theirs, false))
+                .isPresent();
     }
 
     private boolean movedToPeer(NodeObservation own, String query, CensusItem item, boolean otherRelease) {
@@ -210,15 +210,27 @@ public final class CensusComparison {
                 .anyMatch(census -> census.loss(item, otherRelease).isEmpty());
     }
 
-    /** What a release removes is accepted once for all nodes. A count, or an item of one node, is accepted for that node. */
-    private static String key(String node, String query, CensusItem item) {
-        boolean everywhere = item.count().isEmpty() && !query.equals(Census.HOST);
-        return (everywhere ? "*" : node) + "/" + query + "/" + item.name();
+    /** The name of the fact about an item. */
+    static String key(String node, String query, CensusItem item) {
+        return FACT + node + "/" + query + "/" + item.name();
+    }
+
+    /** What a release removes is accepted once for all nodes. A count, or an item of the host, is accepted for one node. */
+    private void add(String node, String query, CensusItem item, String sentence) {
+        String key = key(node, query, item);
+        boolean acceptedElsewhere = item.count().isEmpty()
+                && !query.equals(Census.HOST)
+                && state.nodes().keySet().stream().anyMatch(other -> accepted.contains(key(other, query, item)));
+        if (acceptedElsewhere && !accepted.contains(key)) {
+            repeated.put(key, sentence);
+        } else {
+            add(key, node, sentence);
+        }
     }
 
     private void add(String key, String node, String sentence) {
-        if (!accepted.contains(FACT + key)) {
-            differences.putIfAbsent(FACT + key, new GateProblem(HoldCode.CENSUS_DIFFERS, sentence, node));
+        if (!accepted.contains(key)) {
+            differences.put(key, new GateProblem(HoldCode.CENSUS_DIFFERS, sentence, node));
         }
     }
 
@@ -229,7 +241,7 @@ public final class CensusComparison {
 
     /** The differences and the numbers of compared items, as facts of a gate's record. */
     public SortedMap<String, String> facts() {
-        SortedMap<String, String> facts = new TreeMap<>();
+        SortedMap<String, String> facts = new TreeMap<>(repeated);
         differences.forEach((key, problem) -> facts.put(key, problem.sentence()));
         compared.forEach((key, count) -> facts.put(key, count.toString()));
         return facts;

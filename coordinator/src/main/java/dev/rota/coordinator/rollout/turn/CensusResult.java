@@ -1,5 +1,12 @@
 package dev.rota.coordinator.rollout.turn;
 
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.Map;
+import java.util.ArrayList;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -12,49 +19,62 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads from a rollout's history what its census has compared, and which differences were accepted. */
+/** Reads from a rollout's history what its census has compared, and what became of the differences. */
 public final class CensusResult {
     private CensusResult() {}
 
     /** The sentences of the accepted differences, each with its operator, by the name of its fact. */
     public static SortedMap<String, String> accepted(RolloutState s) {
         SortedMap<String, String> accepted = new TreeMap<>();
-        if (s.plan().oversight().takesCensus()) {
-            for (StepRecord r : s.history()) {
-                Optional.ofNullable(r.facts().get(TurnGates.SKIPPED))
-                        .ifPresent(by -> facts(r, CensusComparison.FACT)
-                                .forEach((key, sentence) -> accepted.put(key, sentence + " (accepted by " + by + ")")));
+        for (StepRecord r : gates(s)) {
+            if (passed(r)) {
+                String note = Optional.ofNullable(r.facts().get(TurnGates.SKIPPED))
+                        .map(by -> " (accepted by " + by + ")")
+                        .orElse(" (accepted on another node)");
+                facts(r, CensusComparison.FACT).forEach((key, sentence) -> accepted.put(key, sentence + note));
             }
         }
         return accepted;
     }
 
-    private static SortedMap<String, String> facts(StepRecord r, String prefix) {
-        return r.facts().subMap(prefix, prefix + Character.MAX_VALUE);
+    /** The differences that the last gate to find any has left neither accepted nor repaired. */
+    private static SortedMap<String, String> unresolved(RolloutState s) {
+        SortedMap<String, String> open = new TreeMap<>();
+        String holder = "";
+        for (StepRecord r : gates(s)) {
+            if (!passed(r) && !facts(r, CensusComparison.FACT).isEmpty()) {
+                open = new TreeMap<>(facts(r, CensusComparison.FACT));
+                holder = r.node();
+            } else if (passed(r) && !r.back() && r.node().equals(holder)) {
+                open.clear();
+            }
+        }
+        return open;
+    }
+
+    /** The unresolved losses of a rollout that these observations still show. */
+    public static List<String> stillMissing(RolloutState s, Map<String, NodeObservation> view) {
+        SortedMap<String, String> open = unresolved(s);
+        List<String> missing = new ArrayList<>();
+        for (NodeObservation o : open.isEmpty() ? List.<NodeObservation>of() : view.values()) {
+            CensusBaselines.of(s, o.node()).ifPresent(baseline -> baseline.queries().forEach((query, before) -> before.stream()
+                    .filter(item -> Optional.ofNullable(o.census().get(query)).flatMap(now -> now.loss(item, false)).isPresent())
+                    .flatMap(item -> Optional.ofNullable(open.get(CensusComparison.key(o.node(), query, item))).stream())
+                    .forEach(missing::add)));
+        }
+        return missing;
     }
 
     /** One line about the turns whose gates are over; empty before the first. */
     public static String summary(RolloutState s) {
-        if (!s.plan().oversight().takesCensus()) {
-            return "";
-        }
         SortedMap<String, Integer> counts = new TreeMap<>();
-        SortedSet<String> judged = new TreeSet<>();
-        boolean open = false;
-        for (StepRecord r : s.history()) {
-            boolean passed = r.outcome() == Outcome.DONE || r.facts().containsKey(TurnGates.SKIPPED);
-            if (r.gate().equals(Optional.of(GatePurpose.SMOKE)) && passed) {
-                judged.add(r.node());
+        SortedSet<String> uncompared = new TreeSet<>();
+        for (StepRecord r : gates(s)) {
+            if (r.gate().equals(Optional.of(GatePurpose.SMOKE)) && passed(r)) {
+                uncompared.add(r.node());
             }
-            if (!facts(r, CensusComparison.COMPARED).isEmpty()
-                    || !facts(r, CensusComparison.FACT).isEmpty()) {
-                open = !passed && !facts(r, CensusComparison.FACT).isEmpty();
-            } else if (r.gate().equals(Optional.of(GatePurpose.TAKE_OUT)) && passed && !r.back()) {
-                open = false;
-            }
-            facts(r, CensusComparison.COMPARED)
-                    .forEach((key, count) -> counts.merge(
-                            key.substring(CensusComparison.COMPARED.length()), Integer.parseInt(count), Math::max));
+            facts(r, CensusComparison.COMPARED).forEach((key, count) -> counts.merge(
+                    key.substring(CensusComparison.COMPARED.length()), Integer.parseInt(count), Math::max));
         }
         SortedSet<String> nodes = new TreeSet<>();
         SortedSet<String> kinds = new TreeSet<>();
@@ -62,18 +82,52 @@ public final class CensusResult {
             nodes.add(key.substring(0, key.indexOf('/')));
             kinds.add(key.substring(key.indexOf('/') + 1));
         }
-        List<String> left =
-                judged.stream().filter(node -> !nodes.contains(node)).toList();
-        String uncompared = left.isEmpty() ? "" : "nothing was compared on " + NameLists.text(left);
-        if (nodes.isEmpty()) {
-            return uncompared;
-        }
-        int items = counts.values().stream().mapToInt(Integer::intValue).sum();
+        uncompared.removeAll(nodes);
+        nodes.forEach(node -> withoutBaseline(s, node).forEach(query -> uncompared.add("'" + query + "' of " + node)));
+
+        List<String> parts = new ArrayList<>();
+        SortedMap<String, String> open = unresolved(s);
         int accepted = accepted(s).size();
-        String verdict =
-                accepted == 0 ? "no loss" : accepted + (accepted == 1 ? " difference" : " differences") + " accepted";
-        return (open ? "a difference was found" : verdict) + " in " + items + (items == 1 ? " item" : " items") + " on "
-                + NameLists.text(nodes) + " (" + NameLists.text(kinds) + ")"
-                + (left.isEmpty() ? "" : "; " + uncompared);
+        if (!open.isEmpty()) {
+            parts.add("unresolved: " + NameLists.sentences(open.values()));
+        }
+        if (accepted > 0) {
+            parts.add(accepted + (accepted == 1 ? " difference" : " differences") + " accepted");
+        }
+        if (!nodes.isEmpty()) {
+            int items = counts.values().stream().mapToInt(Integer::intValue).sum();
+            parts.add((parts.isEmpty() ? "no loss in " : "compared ") + items + (items == 1 ? " item" : " items") + " on "
+                    + NameLists.text(nodes) + " (" + NameLists.text(kinds) + ")");
+        }
+        if (!uncompared.isEmpty()) {
+            parts.add("not compared: " + NameLists.text(uncompared));
+        }
+        return String.join("; ", parts);
+    }
+
+    /** The node's queries that failed before its turn, or whose failure an operator has skipped. */
+    private static Stream<String> withoutBaseline(RolloutState s, String node) {
+        Predicate<BaselineProblem> tolerated = SmokeEvaluation.tolerated(s);
+        return s.plan().oversight().census().stream()
+                .filter(query -> {
+                    String test = SmokeReport.failureOfCensus(query);
+                    boolean failedBefore = s.monitoring().known().stream().anyMatch(k -> k.node().equals(node) && k.test().equals(test))
+                            && CensusBaselines.of(s, node).filter(b -> b.lines().containsKey(query)).isEmpty();
+                    return failedBefore || tolerated.test(new BaselineProblem(node, BaselineProblem.SMOKE_FAILED, "", test));
+                });
+    }
+
+    private static List<StepRecord> gates(RolloutState s) {
+        return s.plan().oversight().takesCensus()
+                ? s.history().stream().filter(r -> r.gate().isPresent()).toList()
+                : List.of();
+    }
+
+    private static boolean passed(StepRecord r) {
+        return r.outcome() == Outcome.DONE || r.facts().containsKey(TurnGates.SKIPPED);
+    }
+
+    private static SortedMap<String, String> facts(StepRecord r, String prefix) {
+        return r.facts().subMap(prefix, prefix + Character.MAX_VALUE);
     }
 }

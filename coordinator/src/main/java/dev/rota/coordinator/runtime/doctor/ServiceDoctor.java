@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -111,6 +112,12 @@ public final class ServiceDoctor {
             inService.forEach(this::node);
             mixed(cluster, report).ifPresent(warnings::add);
             warnings.addAll(new MemberDifferences(report.nodes().values()).warnings());
+            state.get().inOrder().stream()
+                    .filter(r -> r.plan().cluster().equals(cluster.name()))
+                    .reduce((earlier, later) -> later)
+                    .filter(r -> r.status().ended())
+                    .ifPresent(r -> CensusResult.stillMissing(r, report.nodes())
+                            .forEach(loss -> warnings.add("since rollout " + r.id() + ": " + loss)));
             if (inService.size() == cluster.nodes().size()) {
                 MembershipCheck.disagreements(cluster, report.nodes()).stream()
                         .limit(1)

@@ -90,8 +90,8 @@ class CensusTest {
                     assertHeld(s, "n2", "plugin search");
                     s.run("leader killed", "sleep 30", SKIP);
                     assertSucceeds(s);
-                    assertThat(CensusResult.accepted(rollout(s))).hasSize(1);
-                    assertThat(CensusResult.summary(rollout(s))).startsWith("1 difference accepted");
+                    assertThat(CensusResult.accepted(rollout(s))).hasSize(3);
+                    assertThat(CensusResult.summary(rollout(s))).startsWith("3 differences accepted");
                 },
                 Trait.MASTER);
     }
@@ -128,6 +128,33 @@ class CensusTest {
             s.run(UPGRADE, "until stop");
             s.world().census().set("all", "keys=3");
             assertSucceeds(s);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keys=1000,keys=400,other", "keys=1000,keys=400,keys=0", "keys=#rw,keys=#ro,other"})
+    void aSmallerChangeOnTheControlsExcusesNoLoss(String before, String controls, String node) {
+        run(s -> {
+            s.world().census().set("all", before);
+            s.run(UPGRADE, "until stop");
+            s.world().census().set("all", controls);
+            s.world().census().set("n1", node);
+            assertHeld(s, "n1", "keys");
+        });
+    }
+
+    @Test
+    void aLossStaysInTheResultAndTheDiagnosisAfterAnAbort() {
+        run(s -> {
+            s.world().census().set("all", "node: disk a");
+            s.run("rota restart shop --apply", "until stop");
+            s.world().census().set("n1");
+            assertHeld(s, "n1", "disk a");
+            s.run("rota rollouts abort shop", "settle");
+            assertThat(CensusResult.summary(rollout(s))).contains("'disk a'");
+            assertThat(doctorsWarnings(s)).singleElement().asString().contains("'disk a'", "n1");
+            s.world().census().set("n1", "node: disk a");
+            assertThat(doctorsWarnings(s)).isEmpty();
         });
     }
 
