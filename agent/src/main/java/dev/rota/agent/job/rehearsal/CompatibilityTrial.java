@@ -69,7 +69,7 @@ final class CompatibilityTrial {
             if (noControl.isEmpty()) {
                 var unused = rewrittenRows();
                 listing(Stage.CENSUS).ifPresent(comparison::addControl);
-                var known = newErrors();
+                var unusedErrors = newErrors();
             }
             Optional<String> running = obstacle(Stage.STOP);
             noControl = noControl.or(() -> running);

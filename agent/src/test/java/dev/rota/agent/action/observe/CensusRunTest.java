@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.rota.agent.action.Bench;
 import dev.rota.internal.census.Census;
+import dev.rota.internal.census.CensusItem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
@@ -43,14 +44,14 @@ class CensusRunTest {
         Census census = CensusRun.read(
                 "\uFEFFusers = 3\r\n\r\n  node, versioned: port\t80 \n!passive\nrights=#on >hunter2\ncn=a,dc=b=7\n");
 
+        String rights = census.stream()
+                .filter(CensusItem::defined)
+                .findAny()
+                .orElseThrow()
+                .value();
         assertThat(census.text().lines())
-                .containsExactly(
-                        "!passive",
-                        "cn=a,dc=b=7",
-                        "node,versioned: port 80",
-                        "rights=" + census.items().get("rights").value(),
-                        "users=3");
-        assertThat(census.items().get("rights").value()).matches("#[0-9a-f]{4}");
+                .containsExactly("!passive", "cn=a,dc=b=7", "node,versioned: port 80", "rights=" + rights, "users=3");
+        assertThat(rights).matches("#[0-9a-f]{4}");
         assertThat(Census.parse(census.text())).isEqualTo(census);
     }
 

@@ -171,8 +171,9 @@ public final class ControlCommands {
     @Command(
             name = "skip",
             header = "Skip the node or step at which a rollout is held.",
-            description = "Continue without the held node, if the rollout has not changed it yet, or without a failed"
-                    + " announcement or cleanup. Also accepts failed smoke tests or metrics, and differences in the census.",
+            description =
+                    "Continue without the held node, if the rollout has not changed it yet, or without a failed"
+                            + " announcement or cleanup. Also accepts failed smoke tests or metrics, and differences in the census.",
             footer = "  rota rollouts skip chat")
     public static final class Skip extends Control {
         public Skip() {

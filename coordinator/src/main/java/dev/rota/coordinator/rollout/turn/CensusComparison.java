@@ -146,7 +146,9 @@ public final class CensusComparison {
                             List<Peer> successors = members.peers(own, query);
                             if (successors.stream().anyMatch(peer -> peer.lacks(item))) {
                                 add(
-                                        node, query, item,
+                                        node,
+                                        query,
+                                        item,
                                         "the master's role would move, and "
                                                 + MemberDifferences.contrast(node, item, successors)
                                                         .formatted("'" + item.name() + "'"));
@@ -188,7 +190,9 @@ public final class CensusComparison {
                     .filter(loss -> usable.stream().allMatch(control -> keeps(control, item, now)))
                     .filter(loss -> !item.is(Mark.MASTER) || !movedToPeer(own, query, item, otherRelease))
                     .ifPresent(loss -> add(
-                            node, query, item,
+                            node,
+                            query,
+                            item,
                             "'" + item.name() + "' " + loss + " on " + node
                                     + (usable.isEmpty()
                                             ? ""

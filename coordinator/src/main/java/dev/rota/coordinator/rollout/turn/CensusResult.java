@@ -1,23 +1,23 @@
 package dev.rota.coordinator.rollout.turn;
 
-import dev.rota.coordinator.domain.monitoring.BaselineProblem;
-import dev.rota.coordinator.domain.inventory.SmokeReport;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.Map;
-import java.util.ArrayList;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads from a rollout's history what its census has compared, and what became of the differences. */
 public final class CensusResult {
@@ -57,10 +57,17 @@ public final class CensusResult {
         SortedMap<String, String> open = unresolved(s);
         List<String> missing = new ArrayList<>();
         for (NodeObservation o : open.isEmpty() ? List.<NodeObservation>of() : view.values()) {
-            CensusBaselines.of(s, o.node()).ifPresent(baseline -> baseline.queries().forEach((query, before) -> before.stream()
-                    .filter(item -> Optional.ofNullable(o.census().get(query)).flatMap(now -> now.loss(item, false)).isPresent())
-                    .flatMap(item -> Optional.ofNullable(open.get(CensusComparison.key(o.node(), query, item))).stream())
-                    .forEach(missing::add)));
+            CensusBaselines.of(s, o.node())
+                    .ifPresent(baseline -> baseline.queries()
+                            .forEach((query, before) -> before.stream()
+                                    .filter(item -> Optional.ofNullable(
+                                                    o.census().get(query))
+                                            .flatMap(now -> now.loss(item, false))
+                                            .isPresent())
+                                    .flatMap(item ->
+                                            Optional.ofNullable(open.get(CensusComparison.key(o.node(), query, item)))
+                                                    .stream())
+                                    .forEach(missing::add)));
         }
         return missing;
     }
@@ -73,8 +80,9 @@ public final class CensusResult {
             if (r.gate().equals(Optional.of(GatePurpose.SMOKE)) && passed(r)) {
                 uncompared.add(r.node());
             }
-            facts(r, CensusComparison.COMPARED).forEach((key, count) -> counts.merge(
-                    key.substring(CensusComparison.COMPARED.length()), Integer.parseInt(count), Math::max));
+            facts(r, CensusComparison.COMPARED)
+                    .forEach((key, count) -> counts.merge(
+                            key.substring(CensusComparison.COMPARED.length()), Integer.parseInt(count), Math::max));
         }
         SortedSet<String> nodes = new TreeSet<>();
         SortedSet<String> kinds = new TreeSet<>();
@@ -96,8 +104,8 @@ public final class CensusResult {
         }
         if (!nodes.isEmpty()) {
             int items = counts.values().stream().mapToInt(Integer::intValue).sum();
-            parts.add((parts.isEmpty() ? "no loss in " : "compared ") + items + (items == 1 ? " item" : " items") + " on "
-                    + NameLists.text(nodes) + " (" + NameLists.text(kinds) + ")");
+            parts.add((parts.isEmpty() ? "no loss in " : "compared ") + items + (items == 1 ? " item" : " items")
+                    + " on " + NameLists.text(nodes) + " (" + NameLists.text(kinds) + ")");
         }
         if (!uncompared.isEmpty()) {
             parts.add("not compared: " + NameLists.text(uncompared));
@@ -108,13 +116,15 @@ public final class CensusResult {
     /** The node's queries that failed before its turn, or whose failure an operator has skipped. */
     private static Stream<String> withoutBaseline(RolloutState s, String node) {
         Predicate<BaselineProblem> tolerated = SmokeEvaluation.tolerated(s);
-        return s.plan().oversight().census().stream()
-                .filter(query -> {
-                    String test = SmokeReport.failureOfCensus(query);
-                    boolean failedBefore = s.monitoring().known().stream().anyMatch(k -> k.node().equals(node) && k.test().equals(test))
-                            && CensusBaselines.of(s, node).filter(b -> b.lines().containsKey(query)).isEmpty();
-                    return failedBefore || tolerated.test(new BaselineProblem(node, BaselineProblem.SMOKE_FAILED, "", test));
-                });
+        return s.plan().oversight().census().stream().filter(query -> {
+            String test = SmokeReport.failureOfCensus(query);
+            boolean failedBefore = s.monitoring().known().stream()
+                            .anyMatch(k -> k.node().equals(node) && k.test().equals(test))
+                    && CensusBaselines.of(s, node)
+                            .filter(b -> b.lines().containsKey(query))
+                            .isEmpty();
+            return failedBefore || tolerated.test(new BaselineProblem(node, BaselineProblem.SMOKE_FAILED, "", test));
+        });
     }
 
     private static List<StepRecord> gates(RolloutState s) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -14,6 +13,7 @@ import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.loop.StateReader;

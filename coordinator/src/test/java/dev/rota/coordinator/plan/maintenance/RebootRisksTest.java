@@ -16,7 +16,9 @@ class RebootRisksTest {
     private static List<String> units(String host, String... recipes) {
         NodeObservation node = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2"))
                 .view()
-                .get("n1");
+                .values()
+                .iterator()
+                .next();
         return RebootRisks.of(node.withCensus(CensusBaseline.parse(Map.of(Census.HOST, host))), Set.of(recipes))
                 .stream()
                 .map(warning -> warning.substring(0, warning.indexOf(' ')))
