@@ -60,6 +60,10 @@ public final class CensusCost implements Benchmark {
         Path directory = Path.of(arguments[2]);
         String recipe = RecipeSource.read(Path.of(arguments[0]), "ejabberd")
                 .replaceFirst("(?m)^census: .*", part.equals("with") ? Matcher.quoteReplacement(RECORDED) : "");
+        if (!part.equals("with")) {
+            // A recipe with an unused script is refused.
+            recipe = recipe.replace("\nenvironment:\n", "\nenvironment:\n  UNUSED: \"${script.census-erl}\"\n");
+        }
         Path recipes = Files.createDirectory(directory.resolve(part + "-recipes"));
         Files.writeString(recipes.resolve("ejabberd.yaml"), recipe);
         try (Processes processes = new Processes(directory);
