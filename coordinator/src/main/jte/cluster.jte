@@ -82,7 +82,8 @@
   <div id="restart" data-live>
     @if(cluster.getActiveRollout().isEmpty() && cluster.getNodes() > 0)
       <section class="card">
-        @template.part.actions(frame = frame, actions = List.of(new Action("Plan a restart", "restart the nodes without changing their release", "rota restart " + cluster.getName(), path + "/restart", Action.Kind.DIRECT, "")))
+        @template.part.actions(frame = frame, actions = List.of(new Action("Plan a restart", "restart the nodes without changing their release", "rota restart " + cluster.getName(), path + "/restart", Action.Kind.DIRECT, ""),
+            new Action("Plan a reconfiguration", "activate the files that were edited on the nodes", "rota reconfigure " + cluster.getName(), path + "/reconfigure", Action.Kind.DIRECT, "")))
       </section>
     @endif
   </div>

@@ -14,7 +14,8 @@ public enum OperationKind {
     PATCH,
     REPAIR,
     FINALIZE,
-    SELF_UPGRADE;
+    SELF_UPGRADE,
+    RECONFIGURE;
 
     /** The name in scripts, scopes, replies and the journal. */
     public String label() {
@@ -28,7 +29,7 @@ public enum OperationKind {
     /** Whether windows and freezes can apply to it. */
     public boolean schedulable() {
         return switch (this) {
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, RECONFIGURE -> true;
             case REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -36,7 +37,7 @@ public enum OperationKind {
     /** Whether it can be a step of a script. */
     public boolean scriptable() {
         return switch (this) {
-            case UPGRADE, RESTART, RELOAD, PATCH -> true;
+            case UPGRADE, RESTART, RELOAD, PATCH, RECONFIGURE -> true;
             case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -44,7 +45,7 @@ public enum OperationKind {
     /** Whether every node keeps its release and data, however the rollout ends. */
     public boolean keepsReleaseAndData() {
         return switch (this) {
-            case RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> true;
+            case RESTART, RELOAD, PATCH, RECONFIGURE, REPAIR, FINALIZE -> true;
             case UPGRADE, ROLLBACK, RESTORE, SELF_UPGRADE -> false;
         };
     }

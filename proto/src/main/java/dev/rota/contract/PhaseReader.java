@@ -112,6 +112,11 @@ final class PhaseReader {
         return phases;
     }
 
+    /** The actions with which a running product activates its configuration. */
+    Recipe.PhaseSpec readReload(YamlNode node) {
+        return phase(Phase.RELOAD, node);
+    }
+
     /** The section {@code sql}, as a phase that migrates once. */
     Recipe.PhaseSpec readSql(YamlNode node) {
         YamlMap map = node.map();

@@ -174,7 +174,20 @@ public record Recipe(
             List<SecretFile> secrets,
             Optional<Rehearsal> rehearsal,
             Publication releases,
-            Optional<Query> dataVersion) {
+            Optional<Query> dataVersion,
+            Optional<Configuration> configuration) {
+        /** Without the section {@code configuration}. */
+        public Installation(
+                Optional<Query> discover,
+                Optional<Query> survey,
+                Optional<PhaseSpec> sql,
+                List<SecretFile> secrets,
+                Optional<Rehearsal> rehearsal,
+                Publication releases,
+                Optional<Query> dataVersion) {
+            this(discover, survey, sql, secrets, rehearsal, releases, dataVersion, Optional.empty());
+        }
+
         /** Without {@code version.data}. */
         public Installation(
                 Optional<Query> discover,
@@ -198,6 +211,11 @@ public record Recipe(
 
         public static final Installation NONE =
                 new Installation(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+    }
+
+    /** The section {@code configuration}, if the recipe has one. */
+    public Optional<Configuration> configuration() {
+        return installation.configuration();
     }
 
     /** The section {@code rehearsal}, if the recipe has one. */
@@ -586,6 +604,13 @@ public record Recipe(
     public Optional<PhaseSpec> phase(Phase phase, boolean back) {
         Optional<PhaseSpec> own = back ? Optional.ofNullable(rollback.get(phase)) : Optional.empty();
         return own.or(() -> Optional.ofNullable(phases.get(phase)));
+    }
+
+    /** The definition of a phase on a node that may be activating its configuration. */
+    public Optional<PhaseSpec> phase(Phase phase, boolean back, Optional<Activation> activation) {
+        return activation.isEmpty()
+                ? phase(phase, back)
+                : configuration().flatMap(c -> c.phase(this, activation.get(), phase, back));
     }
 
     /**

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -92,6 +93,7 @@ final class RecipeReader {
                 "health",
                 "smoke",
                 "census",
+                "configuration",
                 "doctor",
                 "installed",
                 "gate",
@@ -160,7 +162,7 @@ final class RecipeReader {
                 healthByRole ? List.of() : new ConditionReader(templates, membersKnown).list(required("health")),
                 templates.path(required("installed")),
                 GateReader.read(root.get("gate"), Recipe.GateSettings.DEFAULT),
-                phases,
+                root.has("configuration") ? withCheck(phases) : phases,
                 root.get("rollback")
                         .map(new PhaseReader(templates, membersKnown, isSystem())::readRollback)
                         .orElse(Map.of()),
@@ -184,7 +186,10 @@ final class RecipeReader {
                         root.get("releases")
                                 .map(n -> Publication.read(n.map(), templates))
                                 .orElse(Publication.NONE),
-                        version.get("data").map(n -> queries.capture(n, "version"))),
+                        version.get("data").map(n -> queries.capture(n, "version")),
+                        root.get("configuration")
+                                .map(n -> Configuration.read(
+                                        n, templates, new PhaseReader(templates, membersKnown, false)))),
                 availability);
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
@@ -192,6 +197,13 @@ final class RecipeReader {
             scripts.ifPresent(map -> ScriptReader.refuseUnused(map, templates.used()));
         }
         return recipe;
+    }
+
+    /** Every node validates its configuration in the phase {@code check}, before any is changed. */
+    private static Map<Phase, Recipe.PhaseSpec> withCheck(Map<Phase, Recipe.PhaseSpec> phases) {
+        Map<Phase, Recipe.PhaseSpec> all = new EnumMap<>(Map.of(Phase.CHECK, Configuration.empty(Phase.CHECK)));
+        all.putAll(phases);
+        return Collections.unmodifiableMap(all);
     }
 
     private Map<String, Recipe.Parameter> parameters() {

@@ -57,7 +57,9 @@ public enum StepCode {
     /** A fault of the agent itself. */
     INTERNAL,
     /** An abort of the rollout ended a wait for a condition. */
-    ABORTED;
+    ABORTED,
+    /** The product's edited configuration did not pass its validation. */
+    CONFIGURATION_INVALID;
 
     /** The code with that name; empty for one that only a newer agent knows. */
     public static Optional<StepCode> of(String name) {
@@ -93,7 +95,8 @@ public enum StepCode {
                     BAD_REQUEST,
                     STEP_CONFLICT,
                     INTERNAL,
-                    ABORTED -> false;
+                    ABORTED,
+                    CONFIGURATION_INVALID -> false;
         };
     }
 }

@@ -26,6 +26,8 @@ final class TemplateCheck {
         USER,
         /** Queries and conditions that also run outside a rollout. */
         NODE,
+        /** The validation of the configuration, which also runs outside a rollout. */
+        VALIDATION,
         /** A phase without a peer. */
         PHASE,
         /** A phase with a peer. */
@@ -44,6 +46,13 @@ final class TemplateCheck {
                 case SETUP -> Set.of(Values.NODE_NAME);
                 case USER -> Set.of(Values.NODE_NAME, Values.NODE_MEMBER);
                 case NODE -> Set.of(Values.NODE_NAME, Values.NODE_MEMBER, Values.STATE_DIR);
+                case VALIDATION ->
+                    Set.of(
+                            Values.NODE_NAME,
+                            Values.NODE_MEMBER,
+                            Values.STATE_DIR,
+                            Values.RELEASE_VERSION,
+                            Values.RELEASE_PREVIOUS);
                 case SQL ->
                     Stream.concat(PHASE.known().stream(), Stream.of(Values.SQL_DIR))
                             .collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package dev.rota.summary;
 
+import dev.rota.contract.Activation;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Lane;
@@ -27,7 +28,13 @@ public final class DowntimeForecast {
             return "none expected: only Rota restarts, and the products keep running";
         }
         String partial = partialOutages(plan);
-        if (stops.isEmpty() && plan.getModulesCount() > 0) {
+        List<String> masters = ConfigurationSummary.nodes(plan, Activation.MASTER_FIRST);
+        if (!masters.isEmpty()) {
+            return "no writes while the master " + String.join(", ", masters) + " restarts";
+        }
+        boolean reloads = plan.getConfigurationCount() > 0
+                && ConfigurationSummary.nodes(plan, Activation.RESTART).isEmpty();
+        if (stops.isEmpty() && (plan.getModulesCount() > 0 || reloads)) {
             return "none expected: no node leaves service";
         }
         if (stops.isEmpty()) {

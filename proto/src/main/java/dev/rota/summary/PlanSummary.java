@@ -84,7 +84,8 @@ public final class PlanSummary {
                 ? ""
                 : "retry " + (policy.getRetries() == 1 ? "once" : "up to " + policy.getRetries() + " times")
                         + " (backoff " + Durations.setting(policy.getBackoffMs()) + "), then ";
-        boolean onlyFullStop = plan.getMode().equals("full-stop") && plan.getHopsCount() <= 1;
+        boolean onlyFullStop =
+                plan.getMode().equals("full-stop") && plan.getHopsCount() <= 1 && plan.getConfigurationCount() != 1;
         boolean composeService = plan.getProduct().equals(Recipes.COMPOSE)
                 && OperationKind.of(plan.getOperation()).equals(Optional.of(OperationKind.UPGRADE))
                 && plan.getRollbackOf().isEmpty();

@@ -34,6 +34,8 @@ public final class RollbackStatement {
             case UPGRADE -> ofUpgrade(plan);
             case PATCH -> "not possible: packages are never downgraded";
             case SELF_UPGRADE -> "not possible: " + plan.getRollbackObstacle();
+            case RECONFIGURE ->
+                notes.stream().map(Undo::getSentence).findFirst().orElse("");
             case RESTART -> "not needed: the release and the data do not change";
             case RELOAD ->
                 lossless

@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
             RunCommand.class,
             CheckCommand.class,
             ObserveCommand.class,
+            ConfigurationCommand.class,
             TryCommand.class,
             RehearseCommand.class
         },

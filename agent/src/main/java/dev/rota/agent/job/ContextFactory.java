@@ -10,6 +10,7 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.contract.Activation;
 import dev.rota.contract.NodeRole;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -174,7 +175,7 @@ public record ContextFactory(
         }
         Optional<Recipe.PhaseSpec> phase = order.getModules()
                 ? recipe.modules().flatMap(m -> m.phase(id.phase(), order.getBack()))
-                : recipe.phase(id.phase(), order.getBack());
+                : recipe.phase(id.phase(), order.getBack(), Activation.of(order.getActivation()));
         return order.getUndo() ? phase.filter(p -> !p.undo().isEmpty()).map(Recipe.PhaseSpec::taken) : phase;
     }
 

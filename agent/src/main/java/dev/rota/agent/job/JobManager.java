@@ -8,6 +8,8 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.action.configuration.ConfigurationSteps;
+import dev.rota.agent.action.configuration.SnapshotStore;
 import dev.rota.agent.action.observe.SystemdUnits;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
@@ -75,6 +77,8 @@ public final class JobManager implements AutoCloseable {
     private final StaleModules stale;
     private final ModuleSteps moduleSteps;
     private final ModuleLister modules;
+    private final SnapshotStore snapshots;
+    private final ConfigurationSteps configuration;
     /** The unacknowledged steps. A running step has an empty result. */
     private final Map<JobId, Optional<StepResult>> open = new TreeMap<>();
 
@@ -112,6 +116,8 @@ public final class JobManager implements AutoCloseable {
         this.stale = new StaleModules(contexts.places());
         this.moduleSteps = new ModuleSteps(stale);
         this.modules = new ModuleLister(subjects, actions, prefetcher, stale);
+        this.snapshots = new SnapshotStore(contexts.places());
+        this.configuration = new ConfigurationSteps(snapshots);
         subjects.writeFiles();
         KnownSecrets.add(StepSecrets.current(subjects));
     }
@@ -308,6 +314,10 @@ public final class JobManager implements AutoCloseable {
         Recipe.PhaseSpec phase = found.get();
         StepContext context =
                 about.with(directory.clock(contexts.clock().instant())).step(order);
+        if ((order.getBack() || order.getLastGood())
+                && configuration.hasCopy(order.getValuesOrDefault(Values.RELEASE_VERSION, ""))) {
+            context = context.with(StepContext.CONFIGURATION_KEPT, "yes");
+        }
         prefetcher.yieldTo(context.artifact());
         makeBackupDirectory(context, phase, contexts.backup(order));
         Duration timeout =
@@ -353,7 +363,10 @@ public final class JobManager implements AutoCloseable {
         moduleSteps.begin(order, id.phase());
         JobState.Finished end;
         try {
-            end = runner.run();
+            end = phase.on() == Recipe.On.SELF
+                    ? new ConfiguredStep(configuration, directory, order, context, actions, reporter)
+                            .run(id.phase(), runner)
+                    : runner.run();
         } finally {
             moduleSteps.end(order, id.phase());
         }
@@ -401,6 +414,10 @@ public final class JobManager implements AutoCloseable {
 
     public ModuleLister modules() {
         return modules;
+    }
+
+    public SnapshotStore snapshots() {
+        return snapshots;
     }
 
     public StaleModules stale() {

@@ -2,6 +2,7 @@ package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
@@ -114,7 +115,14 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             rehearsals = manager.apply(this::sendIfWelcomed);
             clock = time;
             jobs = steps;
-            observations = new ObservationQueue(contexts, steps.stale(), pool, this::onThread, this::send, time);
+            observations = new ObservationQueue(
+                    contexts,
+                    steps.stale(),
+                    new ConfigurationMonitor(steps.snapshots()),
+                    pool,
+                    this::onThread,
+                    this::send,
+                    time);
             lists = pool;
             connect();
         });

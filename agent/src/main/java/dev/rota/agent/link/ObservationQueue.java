@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.observe.CensusRun;
 import dev.rota.agent.action.observe.EarlyChecks;
 import dev.rota.agent.action.observe.InstalledReleases;
@@ -18,6 +19,7 @@ import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
 import dev.rota.contract.Version;
+import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
 import java.io.IOException;
@@ -33,6 +35,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +55,7 @@ final class ObservationQueue {
     private static final Duration CHECKS_END = Duration.ofSeconds(23);
 
     private final StaleModules stale;
+    private final ConfigurationMonitor configuration;
     private final ExecutorService pool;
     private final Executor linkThread;
     private final Consumer<Observation> send;
@@ -61,12 +66,14 @@ final class ObservationQueue {
     ObservationQueue(
             ContextFactory contexts,
             StaleModules stale,
+            ConfigurationMonitor configuration,
             ExecutorService pool,
             Executor linkThread,
             Consumer<Observation> send,
             Clock clock) {
         this.revision = contexts;
         this.stale = stale;
+        this.configuration = configuration;
         this.pool = pool;
         this.linkThread = linkThread;
         this.send = send;
@@ -134,7 +141,9 @@ final class ObservationQueue {
 
         private void next() {
             looking = false;
-            if (!waiting.isEmpty()) {
+            if (waiting.isEmpty()) {
+                lanes.remove(also);
+            } else {
                 look();
             }
         }
@@ -142,6 +151,9 @@ final class ObservationQueue {
 
     private Observation observe(ContextFactory contexts, Observe also) throws InterruptedException, ExecutionException {
         Deadline checksEnd = Deadline.in(CHECKS_END.plusMinutes(also.getExtraMinutes()), clock);
+        if (also.hasVerifiedRollout()) {
+            configuration.verified(also.getVerifiedRollout());
+        }
         Optional<String> undiscovered = contexts.discover(also.getSurvey());
         StepContext context = contexts.observation();
         Optional<Future<List<String>>> log =
@@ -175,6 +187,8 @@ final class ObservationQueue {
         } else if (b.getExited() && also.getMaster()) {
             b.addAllLog(ProductLog.tail(context));
         }
+        Optional<Future<ConfigurationReport>> files =
+                ConfigurationMonitor.applies(context) ? configuration(contexts, also, b) : Optional.empty();
         boolean answers = b.getHealthy() || !b.getRunningVersion().isEmpty();
         Optional<CensusRun> counting =
                 also.getCensus() && answers ? Optional.of(new CensusRun(context, pool)) : Optional.empty();
@@ -220,6 +234,13 @@ final class ObservationQueue {
                     .addAllWarnings(survey.warnings())
                     .setBackups(BackupStore.inventory(contexts.places(), contexts.node(), survey.mounts()));
         }
+        if (files.isPresent() && (also.getSurvey() || also.getConfiguration())) {
+            try {
+                b.setConfiguration(files.get().get(checksEnd.remaining().toMillis(), TimeUnit.MILLISECONDS));
+            } catch (TimeoutException e) {
+                b.getConfigurationBuilder().setError("the check timed out");
+            }
+        }
         if (data.isPresent()) {
             b.setDataVersion(data.get().get());
         }
@@ -239,6 +260,32 @@ final class ObservationQueue {
             }
         }
         return b.build();
+    }
+
+    /** Starts what the request needs to know of the configuration. An unsolicited observation keeps its last good copy current. */
+    private Optional<Future<ConfigurationReport>> configuration(
+            ContextFactory contexts, Observe also, Observation.Builder seen) throws InterruptedException {
+        StepContext context = contexts.observation();
+        String running = seen.getRunningVersion();
+        boolean serves = seen.getHealthy() && !running.isEmpty();
+        if (also.getSurvey()
+                || (serves && also.equals(Observe.getDefaultInstance()) && configuration.due(context, running))) {
+            return Optional.of(pool.submit(() -> {
+                String release = running.isEmpty() ? installed(context).orElse("") : running;
+                return configuration.inspect(
+                        contexts.earlyCheck(release),
+                        new ConfigurationMonitor.Product(
+                                release,
+                                serves,
+                                () -> SmokeRun.of(context, pool, true)
+                                        .failures()
+                                        .isEmpty()),
+                        also.hasVerifiedRollout());
+            }));
+        }
+        return also.getConfiguration()
+                ? Optional.of(pool.submit(() -> configuration.digest(context)))
+                : Optional.empty();
     }
 
     private static Optional<String> installed(StepContext context) throws InterruptedException {

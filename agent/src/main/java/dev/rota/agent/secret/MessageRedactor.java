@@ -6,6 +6,7 @@ import dev.rota.secret.Redactor;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.Module;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 public final class MessageRedactor {
     /** The facts of a step that the coordinator acts on. */
     private static final Pattern STEP_FACT =
-            Pattern.compile("(backup|migration|module|patch)\\..*|replaced\\.\\d+\\.(path|bytes|until)");
+            Pattern.compile("(backup|configuration|migration|module|patch)\\..*|replaced\\.\\d+\\.(path|bytes|until)");
 
     /** A survey's value that hazards and release notes may be matched against. */
     private static final Pattern WORDS = Pattern.compile("[\\w.,+-]*");
@@ -143,6 +144,23 @@ public final class MessageRedactor {
                     .addAllFailedChecks(texts(o.getSmoke().getFailedChecksList()))
                     .clearFailures()
                     .putAllFailures(entries(o.getSmoke().getFailuresMap(), (test, cause) -> secrets.text(cause)));
+        }
+        if (o.hasConfiguration()) {
+            ConfigurationReport c = o.getConfiguration();
+            b.getConfigurationBuilder()
+                    .setDigest(secrets.name(c.getDigest()))
+                    .setActivation(secrets.name(c.getActivation()))
+                    .setError(secrets.text(c.getError()))
+                    .clearFiles()
+                    .putAllFiles(entries(c.getFilesMap(), (path, digest) -> secrets.name(digest)))
+                    .clearChanges()
+                    .putAllChanges(entries(c.getChangesMap(), (path, change) -> secrets.name(change)))
+                    .clearPending()
+                    .addAllPending(texts(c.getPendingList()))
+                    .clearProblems()
+                    .addAllProblems(texts(c.getProblemsList()))
+                    .clearExpiries()
+                    .addAllExpiries(texts(c.getExpiriesList()));
         }
         b.clearCensus();
         o.getCensusMap().forEach((title, lines) -> {

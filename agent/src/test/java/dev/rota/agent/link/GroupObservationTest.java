@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.job.ContextFactory;
@@ -113,7 +114,14 @@ class GroupObservationTest {
             @Override
             public void progress(StepProgress progress) {}
         })) {
-            new ObservationQueue(contexts, jobs.stale(), pool, Runnable::run, sent::complete, clock)
+            new ObservationQueue(
+                            contexts,
+                            jobs.stale(),
+                            new ConfigurationMonitor(jobs.snapshots()),
+                            pool,
+                            Runnable::run,
+                            sent::complete,
+                            clock)
                     .request(Observe.newBuilder()
                             .setRequestId(1)
                             .setMaster(true)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
@@ -98,7 +99,14 @@ class ObservationQueueTest {
             @Override
             public void progress(StepProgress progress) {}
         })) {
-            new ObservationQueue(contexts, jobs.stale(), pool, Runnable::run, sent::complete, clock)
+            new ObservationQueue(
+                            contexts,
+                            jobs.stale(),
+                            new ConfigurationMonitor(jobs.snapshots()),
+                            pool,
+                            Runnable::run,
+                            sent::complete,
+                            clock)
                     .request(
                             Observe.newBuilder().setRequestId(1).setSurvey(true).build());
 

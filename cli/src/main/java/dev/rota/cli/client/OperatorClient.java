@@ -116,6 +116,9 @@ public final class OperatorClient implements AutoCloseable {
     }
 
     public Plan createPlan(CreatePlanRequest request) {
+        if (request.hasReconfigure()) {
+            OptionSupport.requireLevel("'rota reconfigure'", OptionSupport.RECONFIGURATION_LEVEL, coordinators());
+        }
         if (request.getFromBackups()) {
             OptionSupport.requireDataRecord("--from-backups", coordinators());
         }

@@ -14,6 +14,7 @@ final class OptionSupport {
     private static final int FEATURE_LEVEL = 7;
     private static final int DATA_RECORD_LEVEL = 8;
     static final int OBSERVED_DATA_LEVEL = 9;
+    static final int RECONFIGURATION_LEVEL = 9;
 
     private OptionSupport() {}
 

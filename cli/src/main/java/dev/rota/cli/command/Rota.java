@@ -39,6 +39,7 @@ import dev.rota.cli.command.plan.ApplyCommand;
 import dev.rota.cli.command.plan.ApprovalCommands;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;
+import dev.rota.cli.command.plan.ReconfigureCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
@@ -76,6 +77,7 @@ public final class Rota {
             "patch",
             "reload",
             "restart",
+            "reconfigure",
             "apply",
             "rollouts",
             "windows",
@@ -184,6 +186,7 @@ public final class Rota {
             case "self-upgrade" -> new SelfUpgradeCommand();
             case "patch" -> new PatchCommand();
             case "reload" -> new ReloadCommand();
+            case "reconfigure" -> new ReconfigureCommand();
             case "restart" -> new RestartCommand();
             case "apply" -> new ApplyCommand();
             case "rollouts" ->

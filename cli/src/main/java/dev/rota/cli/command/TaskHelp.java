@@ -31,6 +31,7 @@ final class TaskHelp {
                     "Maintain",
                     "patch chat --security-only --apply",
                     "restart chat --apply",
+                    "reconfigure chat --apply",
                     "reload chat --modules mod_muc --apply",
                     "run sunday.yaml --wait"),
             new Task(

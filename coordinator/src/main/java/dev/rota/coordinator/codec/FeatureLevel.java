@@ -47,6 +47,9 @@ public final class FeatureLevel {
     /** The first level that stores how a rehearsal's census and log compare with its control run. */
     public static final int REHEARSED_CENSUS = 9;
 
+    /** The first level that stores reconfigurations. */
+    public static final int RECONFIGURATION = 9;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = GUARDED_RESTORES;
 

@@ -141,7 +141,9 @@ public final class HoldAnswers {
     static String before(RolloutState s, String node) {
         return s.plan().reload().isPresent()
                 ? "the previous modules"
-                : s.versionBefore(node).text();
+                : s.plan().reconfiguration().isPresent()
+                        ? "its last good configuration"
+                        : s.versionBefore(node).text();
     }
 
     private static String andTheOthers(RolloutState s, boolean all) {

@@ -28,6 +28,7 @@ public final class RolloutDescriptions {
             case REPAIR -> "the repair of " + p.cluster();
             case RELOAD -> "the module reload of " + p.cluster();
             case PATCH -> "the operating system update of " + p.cluster();
+            case RECONFIGURE -> "the reconfiguration of " + p.cluster();
             case RESTART -> "the restart of " + p.cluster();
             case RESTORE -> "the restore of a backup in " + p.cluster();
             case ROLLBACK -> "the rollback of " + p.cluster() + " to " + p.to();

@@ -219,6 +219,9 @@ public record WaitExplanation(
                         .map(why -> n + " (" + why + ")")
                         .orElse(n))
                 .collect(Collectors.joining(", "));
+        if (s.plan().reconfiguration().isPresent()) {
+            return "the rollout has ended; the turn of " + nodes + " was rolled back (by " + r.by() + ")";
+        }
         boolean reload = s.plan().reload().isPresent();
         return "the rollout has ended; " + nodes + " rolled back to "
                 + (reload ? "the previous modules" : s.hop().from()) + " (by " + r.by() + ")"

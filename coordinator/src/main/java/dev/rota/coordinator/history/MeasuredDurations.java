@@ -36,6 +36,8 @@ public final class MeasuredDurations {
         PRODUCT,
         /** Modules are loaded while the product runs. */
         MODULES,
+        /** A changed configuration is activated. */
+        CONFIGURATION,
         /** The packages of the operating systems are updated while the product is stopped. */
         PACKAGES;
 
@@ -48,6 +50,7 @@ public final class MeasuredDurations {
             return switch (kind) {
                 case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE, SELF_UPGRADE -> PRODUCT;
                 case RELOAD -> MODULES;
+                case RECONFIGURE -> CONFIGURATION;
                 case PATCH -> PACKAGES;
             };
         }

@@ -115,7 +115,9 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
             if (reload.isPresent()) {
                 reload.get().changes().forEach((node, changes) -> read(r, node, changes));
             } else if (r.plan().operation().restartsInPlace()) {
-                r.facts().verified().forEach(unproven::remove);
+                r.facts().verified().stream()
+                        .filter(node -> !r.plan().reloads(node))
+                        .forEach(unproven::remove);
             } else {
                 SortedMap<String, Version> left = RolloutHistory.left(r);
                 r.plan().members().stream()

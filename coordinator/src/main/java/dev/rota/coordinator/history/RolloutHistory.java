@@ -487,6 +487,10 @@ public final class RolloutHistory {
             case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state, missed);
             case RELOAD -> reload(state);
             case PATCH -> "not possible: updated packages are not downgraded; the product's release is unchanged";
+            case RECONFIGURE ->
+                state.status().ended()
+                        ? "not possible for a change that was activated: edit the files, and reconfigure again"
+                        : "possible for a node that fails, if it has a last good copy";
             case RESTART, REPAIR -> "not needed: the rollout installs nothing";
             case FINALIZE -> "not possible: finalization cannot be undone";
             case SELF_UPGRADE -> "not possible: " + Operation.SelfUpgrade.ONE_WAY;

@@ -220,6 +220,7 @@ final class CatalogueEntries {
     private static boolean installs(Plan plan, Version version) {
         return !plan.operation().restartsInPlace()
                 && plan.reload().isEmpty()
+                && plan.reconfiguration().isEmpty()
                 && (plan.to().equals(version) || plan.path().stream().skip(1).anyMatch(version::equals));
     }
 

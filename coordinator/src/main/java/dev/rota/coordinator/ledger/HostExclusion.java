@@ -30,7 +30,8 @@ public final class HostExclusion {
 
     /** A restart of stopped nodes takes nothing out of service, so it may run while a neighbour waits between turns. */
     private static boolean onlyStarts(Plan plan) {
-        return plan.operation() instanceof Operation.Restart
+        return (plan.operation() instanceof Operation.Restart
+                        || plan.reconfiguration().isPresent())
                 && plan.members().stream()
                         .map(Plan.Member::node)
                         .filter(plan.options().selection()::includes)

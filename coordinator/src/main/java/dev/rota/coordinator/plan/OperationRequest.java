@@ -32,6 +32,8 @@ public sealed interface OperationRequest {
 
         R restart(Restart request) throws X;
 
+        R reconfigure(Reconfigure request) throws X;
+
         R reload(Reload request) throws X;
 
         R patch(Patch request) throws X;
@@ -128,6 +130,19 @@ public sealed interface OperationRequest {
         @Override
         public <R, X extends Exception> R accept(Visitor<R, X> visitor) throws X {
             return visitor.reload(this);
+        }
+    }
+
+    /** Activate edited configuration files, or with {@code lastGood} undo the edits. {@code restart} rules out a reload. */
+    record Reconfigure(boolean restart, boolean lastGood) implements OperationRequest {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.RECONFIGURE;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(Visitor<R, X> visitor) throws X {
+            return visitor.reconfigure(this);
         }
     }
 

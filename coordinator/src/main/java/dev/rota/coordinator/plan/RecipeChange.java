@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import java.util.EnumSet;
@@ -85,7 +86,7 @@ public final class RecipeChange {
         Recipe.GateSettings gate = recipe.modules()
                 .filter(m -> plan.reload().isPresent())
                 .map(Recipe.Modules::gate)
-                .orElse(recipe.gate());
+                .orElse(plan.operation().gate(recipe));
         Safeguards safeguards = Safeguards.of(
                 plan.safeguards().quorum() ? recipe.withQuorum() : recipe,
                 plan.safeguards().absent(),
@@ -123,7 +124,7 @@ public final class RecipeChange {
         }
         return plan.reload().isPresent()
                 ? recipe.modules().flatMap(m -> m.phase(step.phase(), step.back()))
-                : recipe.phase(step.phase(), step.back())
+                : recipe.phase(step.phase(), step.back(), plan.reconfiguration().map(Reconfiguration::strongest))
                         .filter(s -> !step.undo() || !s.undo().isEmpty());
     }
 

@@ -5,6 +5,7 @@ import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.ConfigurationHistory;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -262,7 +263,8 @@ public final class Coordinator implements AutoCloseable {
                         .map(c -> revisions.observedWith(
                                 c, committed.get().active(c.name()).map(RolloutState::plan)))
                         .orElse(""),
-                config::inventory);
+                config::inventory,
+                node -> ConfigurationHistory.verifiedRollout(committed.get(), node));
         this.data = new DataMonitor(state, config, revisions, agents, proposer, replica::featureLevel, clock);
         ClusterObserver observer = new ClusterObserver(config, looks, checks, post, data);
         this.observer = observer;

@@ -76,6 +76,11 @@ public sealed interface Task {
                         }
 
                         @Override
+                        public String reconfigure(OperationRequest.Reconfigure r) {
+                            return cluster();
+                        }
+
+                        @Override
                         public String reload(OperationRequest.Reload r) {
                             return (r.names().isEmpty() ? "" : begin(String.join(", ", r.names())) + " on ")
                                     + cluster()

@@ -3,6 +3,8 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.contract.OperationKind;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -105,6 +107,9 @@ public final class ScriptService {
             for (Script.Step step : read.steps().values()) {
                 if (step.task() instanceof Task.Operation o) {
                     gate.requireFeatureLevel(o.request().options());
+                    if (o.kind() == OperationKind.RECONFIGURE) {
+                        gate.requireLevel(FeatureLevel.RECONFIGURATION, "a reconfiguration");
+                    }
                 }
             }
             // The digest covers the script as written, so that a change of the defaults does not make it another

@@ -62,6 +62,7 @@ public final class ConsoleHandler extends Handler.Abstract {
         routes.put("GET /clusters/*", clusters::cluster);
         routes.put("POST /clusters/*/plan", plans::create);
         routes.put("POST /clusters/*/restart", plans::createRestart);
+        routes.put("POST /clusters/*/reconfigure", plans::createReconfiguration);
         routes.put("GET /clusters/*/recover", recovery::show);
         routes.put("POST /clusters/*/recover", recovery::perform);
         routes.put("GET /plans/*", plans::show);

@@ -13,6 +13,7 @@ import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.Citation;
+import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
@@ -44,6 +45,10 @@ final class PlanPages {
 
     Reply createRestart(Visit visit) throws Refusal {
         return create(visit, CreatePlanRequest.newBuilder().setRestart(true));
+    }
+
+    Reply createReconfiguration(Visit visit) throws Refusal {
+        return create(visit, CreatePlanRequest.newBuilder().setReconfigure(ConfigurationChoice.getDefaultInstance()));
     }
 
     private Reply create(Visit visit, CreatePlanRequest.Builder q) throws Refusal {

@@ -36,6 +36,17 @@ public record StepContext(
     /** The value that lists the Compose mounts which the plan does not restore. */
     public static final String SPARED_MOUNTS = "mounts.spared";
 
+    /** The value that is "yes" in a rollback which can fall back on the old release's last good configuration. */
+    public static final String CONFIGURATION_KEPT = "configuration.kept";
+
+    /** A copy with one more value, or another one. */
+    public StepContext with(String name, String value) {
+        Map<String, String> all = new TreeMap<>(values.asMap());
+        all.put(name, value);
+        return new StepContext(
+                recipe, new TemplateExpander(all), user, places, artifact, source, keepBytes, diskFloorBytes, clock);
+    }
+
     /** The command line of an expanded run action: the recipe's environment, then the action's own. */
     public CommandLine commandLine(Work.Run run) {
         Map<String, String> environment = environment();
@@ -48,6 +59,9 @@ public record StepContext(
         Map<String, String> environment = new TreeMap<>();
         recipe.environment().forEach((name, value) -> environment.put(name, values.text(value)));
         replaced().ifPresent(directory -> environment.put("ROTA_REPLACED_DIR", directory.toString()));
+        if (values.asMap().containsKey(CONFIGURATION_KEPT)) {
+            environment.put("ROTA_CONFIGURATION_KEPT", "yes");
+        }
         if (isComposeService()) {
             environment.put("ROTA_SPARED_MOUNTS", values.asMap().getOrDefault(SPARED_MOUNTS, ""));
             environment.put("ROTA_IMAGE_NAMED", values.asMap().getOrDefault(ImageNames.NAMED, ""));

@@ -46,6 +46,7 @@ final class ApplyOptions {
         if (!context.json()) {
             context.show(client, plan, explain::preview);
         }
+        context.console().changed(true);
         return context.follow(client, ApplyCommand.start(context, client, plan.getId(), noWait));
     }
 }

@@ -18,9 +18,10 @@ final class FailureOptions {
             names = "--on-failure",
             paramLabel = "WHAT",
             completionCandidates = Choices.OnFailures.class,
-            description = "Action when a step or health gate fails: hold waits for an operator (default); rollback-node"
-                    + " rolls the node back and ends the rollout; rollback-all also rolls back the nodes already"
-                    + " upgraded.")
+            description =
+                    "Action when a step or health gate fails: hold waits for an operator (default, except for reconfigure); rollback-node"
+                            + " rolls the node back and ends the rollout; rollback-all also rolls back the nodes already"
+                            + " upgraded.")
     Choices.@Nullable OnFailure then;
 
     @Option(

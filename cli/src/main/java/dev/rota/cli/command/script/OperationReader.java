@@ -7,6 +7,7 @@ import dev.rota.cli.command.option.Converters;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;
 import dev.rota.cli.command.plan.PlanRequestSource;
+import dev.rota.cli.command.plan.ReconfigureCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -49,6 +50,7 @@ final class OperationReader {
             "from-backups",
             "if-needed",
             "in-window",
+            "last-good",
             "no-backup",
             "no-wait",
             "override-notes",
@@ -126,6 +128,7 @@ final class OperationReader {
                 switch (operation) {
                     case UPGRADE -> new PlanCommand();
                     case RESTART -> new RestartCommand();
+                    case RECONFIGURE -> new ReconfigureCommand();
                     case PATCH -> new PatchCommand();
                     case RELOAD -> new ReloadCommand();
                     case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE ->

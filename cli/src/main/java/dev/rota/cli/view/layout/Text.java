@@ -78,6 +78,15 @@ public final class Text {
     }
 
     /** All lines, each ended by a line feed. */
+    /** Adds a heading and its items, unless there are none. */
+    public Text section(String title, List<String> items) {
+        if (!items.isEmpty()) {
+            heading(title);
+            items.forEach(item -> item(TextWidth.printable(item)));
+        }
+        return this;
+    }
+
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -4,10 +4,10 @@ import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
-import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.rehearsal.PlanRehearsalView;
 import dev.rota.contract.OperationKind;
+import dev.rota.summary.ConfigurationSummary;
 import dev.rota.summary.DowntimeForecast;
 import dev.rota.summary.PlanSummary;
 import dev.rota.summary.RollbackStatement;
@@ -87,11 +87,12 @@ public final class PlanView {
             RequirementsView.addMet(plan.getRequirementsList(), text);
         }
         ScheduleView.add(plan, text);
+        text.section("Configuration", ConfigurationSummary.changes(plan));
         PackagesView.add(plan, text, complete);
         HostsView.add(plan, text, complete);
         ModulesView.add(plan, text, complete);
         MonitoringView.addMetricGates(plan, text, complete);
-        warnings(plan, text);
+        text.section("Warnings", PlanSummary.warnings(plan));
         ReviewView.addPassages(plan, text, complete);
         MonitoringView.broken(plan.getOversight().getAlreadyBrokenList(), text);
         PlanStepsView.add(plan, text, complete);
@@ -125,14 +126,6 @@ public final class PlanView {
                 text.field("hop " + (i + 1), "to " + hop.getTo() + ", " + mode, tone);
             }
             decided.filter(Reason::hasCited).ifPresent(r -> ReasonView.cite(15, r.getCited(), text));
-        }
-    }
-
-    private static void warnings(Plan plan, Text text) {
-        List<String> warnings = PlanSummary.warnings(plan);
-        if (!warnings.isEmpty()) {
-            text.heading("Warnings");
-            warnings.forEach(warning -> text.item(TextWidth.printable(warning)));
         }
     }
 

@@ -17,6 +17,7 @@ import dev.rota.cli.view.plan.PlanView;
 import dev.rota.cli.view.plan.ReasonView;
 import dev.rota.cli.view.plan.SafeguardsView;
 import dev.rota.contract.MigrationFacts;
+import dev.rota.summary.ConfigurationSummary;
 import dev.rota.wire.operator.v1.Amendment;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollback;
@@ -268,13 +269,8 @@ public final class RolloutView {
                         .filter(fact -> fact.getKey().startsWith("smoke."))
                         .map(fact -> fact.getValue() + " (skipped by " + gate.getFactsOrThrow("skipped") + ")"))
                 .toList();
-        if (!accepted.isEmpty()) {
-            text.heading("Failed smoke tests");
-            accepted.forEach(failure -> text.item(TextWidth.printable(failure)));
-        }
-        if (rollout.getAcceptedDifferencesCount() > 0) {
-            text.heading("Differences in the census");
-            rollout.getAcceptedDifferencesList().forEach(difference -> text.item(TextWidth.printable(difference)));
-        }
+        text.section("Failed smoke tests", accepted)
+                .section("Differences in the census", rollout.getAcceptedDifferencesList())
+                .section("Configuration", ConfigurationSummary.outcomes(rollout));
     }
 }

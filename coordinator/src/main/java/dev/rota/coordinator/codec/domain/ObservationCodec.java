@@ -3,13 +3,16 @@ package dev.rota.coordinator.codec.domain;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.rota.contract.Activation;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.BackupInventory;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;
+import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.journal.v1.ObservationRecord;
 import java.io.IOException;
@@ -76,7 +79,22 @@ public final class ObservationCodec {
                 List.copyOf(o.getLogList()),
                 Version.tryParse(o.getInstalledVersion()),
                 Optional.of(Duration.ofMillis(o.getUptimeMs())).filter(any -> o.hasUptimeMs()),
-                CensusBaseline.parse(o.getCensusMap()));
+                CensusBaseline.parse(o.getCensusMap()),
+                o.hasConfiguration() ? Optional.of(configuration(o.getConfiguration())) : Optional.empty());
+    }
+
+    private static ObservedConfiguration configuration(ConfigurationReport c) {
+        return new ObservedConfiguration(
+                c.getDigest(),
+                sorted(c.getFilesMap()),
+                sorted(c.getChangesMap()),
+                List.copyOf(c.getPendingList()),
+                Activation.of(c.getActivation()),
+                List.copyOf(c.getProblemsList()),
+                List.copyOf(c.getExpiriesList()),
+                c.getError(),
+                Optional.of(Instant.ofEpochSecond(c.getLastGood().getSeconds())).filter(any -> c.hasLastGood()),
+                c.getLoaded());
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -1,20 +1,25 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.contract.Activation;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.wire.journal.v1.NodeConfigurationRecord;
 import dev.rota.wire.journal.v1.OperationRecord;
 import dev.rota.wire.journal.v1.PatchChoiceRecord;
 import dev.rota.wire.journal.v1.PlanRecord;
 import dev.rota.wire.journal.v1.PlanRequestRecord;
+import dev.rota.wire.journal.v1.ReconfigurationRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The operation of a plan, and the request of a script step, to and from the journal. */
@@ -29,6 +34,8 @@ final class OperationCodec {
         to.setOperation(plan.operation().label());
         return switch (plan.operation().kind()) {
             case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE, SELF_UPGRADE -> to;
+            case RECONFIGURE ->
+                to.setReconfiguration(encode(plan.reconfiguration().orElseThrow()));
             case RELOAD -> to.setReload(ReloadCodec.encode(plan.reload().orElseThrow()));
             case PATCH -> to.setPatch(ReloadCodec.encode(plan.patch().orElseThrow()));
         };
@@ -47,6 +54,7 @@ final class OperationCodec {
                         .map(t -> new Operation.Restore(t.restored().firstKey(), t.hopId()))
                         .orElseThrow(() -> new IllegalArgumentException("a restore names no backup"));
             case RESTART -> new Operation.Restart();
+            case RECONFIGURE -> decode(r.getReconfiguration());
             case RELOAD -> ReloadCodec.decode(r.getReload(), first.rollbackOf().map(RollbackSource::rollout));
             case PATCH -> ReloadCodec.decode(r.getPatch());
             case REPAIR -> new Operation.Repair();
@@ -82,6 +90,36 @@ final class OperationCodec {
         return request.operation().accept(new ArgumentWriter(b)).build();
     }
 
+    private static ReconfigurationRecord.Builder encode(Reconfiguration r) {
+        ReconfigurationRecord.Builder b =
+                ReconfigurationRecord.newBuilder().setRestart(r.restart()).setLastGood(r.lastGood());
+        r.nodes()
+                .forEach((node, c) -> b.addNodesBuilder()
+                        .setNode(node)
+                        .setActivation(c.activation().label())
+                        .setDigest(c.digest())
+                        .addAllPaths(c.files().keySet())
+                        .addAllChanges(c.files().values())
+                        .addAllPending(c.pending()));
+        return b;
+    }
+
+    private static Reconfiguration decode(ReconfigurationRecord r) {
+        SortedMap<String, Reconfiguration.Change> nodes = new TreeMap<>();
+        for (NodeConfigurationRecord n : r.getNodesList()) {
+            SortedMap<String, String> files = new TreeMap<>();
+            for (int i = 0; i < n.getPathsCount(); i++) {
+                files.put(n.getPaths(i), n.getChanges(i));
+            }
+            Activation activation = Activation.of(n.getActivation())
+                    .orElseThrow(() -> PlanCodec.unknown("activation", n.getActivation()));
+            nodes.put(
+                    n.getNode(),
+                    new Reconfiguration.Change(activation, n.getDigest(), files, List.copyOf(n.getPendingList())));
+        }
+        return new Reconfiguration(nodes, r.getRestart(), r.getLastGood());
+    }
+
     static PlanRequest decode(OperationRecord r) {
         PlanRequestRecord q = r.getRequest();
         OperationKind kind = kind(r.getKind());
@@ -94,6 +132,10 @@ final class OperationCodec {
                         "",
                         q.getAgain());
             case RESTART -> new OperationRequest.Restart();
+            case RECONFIGURE ->
+                new OperationRequest.Reconfigure(
+                        r.getReconfiguration().getRestart(),
+                        r.getReconfiguration().getLastGood());
             case RELOAD ->
                 new OperationRequest.Reload(
                         r.getModulesList(),
@@ -141,6 +183,12 @@ final class OperationCodec {
         @Override
         public OperationRecord.Builder restart(OperationRequest.Restart r) {
             return to;
+        }
+
+        @Override
+        public OperationRecord.Builder reconfigure(OperationRequest.Reconfigure r) {
+            return to.setReconfiguration(
+                    ReconfigurationRecord.newBuilder().setRestart(r.restart()).setLastGood(r.lastGood()));
         }
 
         @Override

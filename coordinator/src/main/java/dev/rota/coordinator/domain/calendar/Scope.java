@@ -35,9 +35,13 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
         return kind == OperationKind.FINALIZE || kind == OperationKind.SELF_UPGRADE ? OperationKind.UPGRADE : kind;
     }
 
+    /** A reconfiguration also counts as a restart. */
     public boolean covers(String cluster, String operation, Mode mode) {
         return (clusters.isEmpty() || clusters.contains(cluster))
-                && (operations.isEmpty() || operations.contains(operation))
+                && (operations.isEmpty()
+                        || operations.contains(operation)
+                        || (operation.equals(OperationKind.RECONFIGURE.label())
+                                && operations.contains(OperationKind.RESTART.label())))
                 && (modes.isEmpty() || modes.contains(mode));
     }
 }

@@ -33,6 +33,7 @@ import org.immutables.value.Value;
  * @param installed the release on the node's disk, if the agent reported it; not stored in the journal
  * @param uptime since the host's boot, if it was requested; not stored in the journal
  * @param census the queries that succeeded, by title, if they were requested; not stored in the journal
+ * @param configuration empty unless it was requested and the recipe names one; not stored in the journal
  */
 @Value.Builder
 public record NodeObservation(
@@ -60,7 +61,8 @@ public record NodeObservation(
         List<String> log,
         Optional<Version> installed,
         Optional<Duration> uptime,
-        SortedMap<String, Census> census)
+        SortedMap<String, Census> census,
+        Optional<ObservedConfiguration> configuration)
         implements WithNodeObservation {
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -107,7 +109,8 @@ public record NodeObservation(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                Optional.empty());
     }
 
     /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */

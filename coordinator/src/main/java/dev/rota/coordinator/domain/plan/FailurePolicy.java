@@ -21,7 +21,7 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
     /** No retries; a failure holds the rollout. */
     public static final FailurePolicy DEFAULT = new FailurePolicy(0, DEFAULT_BACKOFF, Then.HOLD);
 
-    /** The default for reloads. A node that fails still serves, so its rollback needs no operator decision. */
+    /** The default for reloads and reconfigurations, whose rollback loses nothing and so needs no operator decision. */
     public static final FailurePolicy OF_RELOADS = DEFAULT.then(Then.ROLLBACK_NODE);
 
     public FailurePolicy {

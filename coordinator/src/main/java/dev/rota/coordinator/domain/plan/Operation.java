@@ -1,6 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Recipe;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ public sealed interface Operation
                 Operation.Restore,
                 Operation.Restart,
                 Reload,
+                Reconfiguration,
                 Patch,
                 Operation.Repair,
                 Operation.Finalize,
@@ -95,6 +97,11 @@ public sealed interface Operation
         return kind().label();
     }
 
+    /** The default health gate, unless it reloads modules. */
+    default Recipe.GateSettings gate(Recipe recipe) {
+        return recipe.gate();
+    }
+
     /** The id of the rollout that it reverts. */
     default Optional<String> rollbackOf() {
         return Optional.empty();
@@ -105,14 +112,14 @@ public sealed interface Operation
         return switch (kind()) {
             case ROLLBACK, RESTORE, REPAIR -> true;
             case RELOAD -> rollbackOf().isPresent();
-            case UPGRADE, RESTART, PATCH, FINALIZE, SELF_UPGRADE -> false;
+            case UPGRADE, RESTART, RECONFIGURE, PATCH, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
     /** Whether the cluster's metric gates apply. They must not delay the recovery of a failing service. */
     default boolean gatedByMetrics() {
         return switch (kind()) {
-            case UPGRADE, RESTART, PATCH, RELOAD -> !recovers();
+            case UPGRADE, RESTART, RECONFIGURE, PATCH, RELOAD -> !recovers();
             case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -126,7 +133,7 @@ public sealed interface Operation
     default boolean keepsNodesInService() {
         return switch (kind()) {
             case RELOAD, SELF_UPGRADE -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, PATCH, REPAIR, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, PATCH, REPAIR, FINALIZE -> false;
         };
     }
 
@@ -134,6 +141,7 @@ public sealed interface Operation
     default boolean restartsInPlace() {
         return switch (kind()) {
             case RESTART, PATCH -> true;
+            case RECONFIGURE -> !keepsNodesInService();
             case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -142,7 +150,7 @@ public sealed interface Operation
     default boolean onlyCompensates() {
         return switch (kind()) {
             case REPAIR -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, FINALIZE, SELF_UPGRADE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -150,14 +158,14 @@ public sealed interface Operation
     default boolean installsPermanently() {
         return switch (kind()) {
             case PATCH, SELF_UPGRADE -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, REPAIR, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, REPAIR, FINALIZE -> false;
         };
     }
 
     /** Whether it acts on the product, so that the product's health, data and configuration matter. */
     default boolean operatesProduct() {
         return switch (kind()) {
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> true;
             case SELF_UPGRADE -> false;
         };
     }
@@ -166,7 +174,7 @@ public sealed interface Operation
     default boolean spansAllClusters() {
         return switch (kind()) {
             case SELF_UPGRADE -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> false;
         };
     }
 
@@ -174,7 +182,7 @@ public sealed interface Operation
     default boolean raisesVersion() {
         return switch (kind()) {
             case UPGRADE, SELF_UPGRADE -> true;
-            case ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> false;
+            case ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> false;
         };
     }
 
@@ -183,7 +191,7 @@ public sealed interface Operation
         return switch (kind()) {
             case FINALIZE -> Optional.of("finalization cannot be undone");
             case SELF_UPGRADE -> Optional.of(SelfUpgrade.ONE_WAY);
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR -> Optional.empty();
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR -> Optional.empty();
         };
     }
 }

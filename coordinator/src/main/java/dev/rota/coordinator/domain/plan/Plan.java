@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Recipe.On;
@@ -80,6 +81,29 @@ public record Plan(
     /** The operation, if it is a module reload. */
     public Optional<Reload> reload() {
         return operation instanceof Reload r ? Optional.of(r) : Optional.empty();
+    }
+
+    /** The operation, if it is a reconfiguration. */
+    public Optional<Reconfiguration> reconfiguration() {
+        return operation instanceof Reconfiguration r ? Optional.of(r) : Optional.empty();
+    }
+
+    /** How the node activates its configuration, if it has a turn in a reconfiguration. */
+    public Optional<Activation> activation(String node) {
+        return reconfiguration().map(r -> r.nodes().get(node)).map(Reconfiguration.Change::activation);
+    }
+
+    /** Whether the node's turn has the phase {@code reload} instead of a stop and a start. */
+    public boolean reloads(String node) {
+        return reload().isPresent()
+                || activation(node).filter(a -> a != Activation.RESTART).isPresent();
+    }
+
+    /** The failure policy that applies unless the operator or the cluster's defaults choose one. */
+    public FailurePolicy usualFailurePolicy() {
+        return (reload().isPresent() || reconfiguration().isPresent()) && !operation.recovers()
+                ? FailurePolicy.OF_RELOADS
+                : FailurePolicy.DEFAULT;
     }
 
     /** The operation, if it is an operating system patch. */

@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
@@ -105,6 +106,18 @@ final class AgentMessageLimits {
         text("observation.rollback_obstacle", o.getRollbackObstacle(), 500);
         texts("observation.rollback_versions", o.getRollbackVersionsList(), 64, WORD);
         texts("observation.backups", o.getBackups().getArchivesList(), 2000, VALUE);
+        ConfigurationReport c = o.getConfiguration();
+        time("observation.configuration.last_good", c.getLastGood());
+        for (var texts : List.of(
+                c.getFilesMap().keySet(),
+                c.getChangesMap().keySet(),
+                c.getChangesMap().values(),
+                c.getPendingList(),
+                c.getProblemsList(),
+                c.getExpiriesList(),
+                List.of(c.getDigest(), c.getError()))) {
+            texts("observation.configuration", texts, 1500, VALUE);
+        }
     }
 
     private void backups(BackupList list) {

@@ -240,7 +240,7 @@ public final class BatchLayout {
     private boolean runs(Phase phase) {
         return switch (kind) {
             case UPGRADE -> true;
-            case RESTART -> !INSTALLS.contains(phase);
+            case RESTART, RECONFIGURE -> !INSTALLS.contains(phase);
             case PATCH -> !INSTALLS.contains(phase) || Patch.PHASES.contains(phase);
             case ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE, SELF_UPGRADE ->
                 throw new IllegalStateException("a " + kind.label() + " has its own layout");

@@ -20,6 +20,7 @@ import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reason.Code;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.RollbackPath;
@@ -63,18 +64,22 @@ public final class RestartPlanner {
     private final GateSettings gate;
     private final Estimates estimates;
 
-    private RestartPlanner(PlanInputs in, PlanRequest request, Optional<Patching> patching) {
+    private RestartPlanner(
+            PlanInputs in,
+            PlanRequest request,
+            Operation operation,
+            List<Inventory.Node> nodes,
+            Optional<Patching> patching) {
         this.in = in;
         this.request = request;
         this.patching = patching;
         this.recipe = patching.map(Patching::recipe).orElse(in.recipe());
-        this.nodes = patching.map(Patching::nodes)
-                .orElse(in.selected(request.options().selection()));
-        this.operation = patching.<Operation>map(Patching::patch).orElseGet(Operation.Restart::new);
+        this.nodes = nodes;
+        this.operation = operation;
         this.staying = new SameVersionPlan(in, request);
         this.bounds =
                 AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
-        this.gate = request.options().gate().applyTo(recipe.gate());
+        this.gate = request.options().gate().applyTo(operation.gate(recipe));
         this.estimates = new Estimates(recipe, in.measured(), gate);
     }
 
@@ -97,26 +102,49 @@ public final class RestartPlanner {
 
     /** Plans a restart. It is a full stop only if the operator requests one, or if the service is already down. */
     public static PlanResult plan(PlanInputs in, PlanRequest request) {
-        return new RestartPlanner(in, request, Optional.empty()).plan();
+        return new RestartPlanner(
+                        in,
+                        request,
+                        new Operation.Restart(),
+                        in.selected(request.options().selection()),
+                        Optional.empty())
+                .plan();
     }
 
     /** Plans a restart that also updates the operating systems. */
     static PlanResult plan(PlanInputs in, PlanRequest request, Patching patching) {
-        return new RestartPlanner(in, request, Optional.of(patching)).plan();
+        return new RestartPlanner(in, request, patching.patch(), patching.nodes(), Optional.of(patching)).plan();
+    }
+
+    /** Plans the turns of a reconfiguration. */
+    static PlanResult plan(PlanInputs in, PlanRequest request, Reconfiguration change) {
+        List<Inventory.Node> nodes = in.cluster().nodes().stream()
+                .filter(n -> change.nodes().containsKey(n.name()))
+                .toList();
+        return new RestartPlanner(in, request, change, nodes, Optional.empty()).plan();
     }
 
     private PlanResult plan() {
-        boolean stop = request.options().mode().map(Mode.FULL_STOP::equals).orElseGet(this::alreadyDown);
-        Optional<Refused> refused =
-                staying.refused(false).or(() -> staying.canaries(nodes)).or(() -> stop ? noCanaries() : outage());
+        boolean serves = operation.keepsNodesInService();
+        boolean stop =
+                !serves && request.options().mode().map(Mode.FULL_STOP::equals).orElseGet(this::alreadyDown);
+        Optional<Refused> refused = staying.refused(false)
+                .or(() -> staying.canaries(nodes))
+                .or(() -> serves ? Optional.empty() : stop ? noCanaries() : outage());
         if (refused.isPresent()) {
             return refused.get();
         }
         FullStop strategy = BatchLayout.strategy(recipe, nodes.size());
         List<Neighbour> neighbours = patching.map(Patching::neighbours).orElse(List.of());
+        Optional<ReconfigurationLayout> activation = operation instanceof Reconfiguration change
+                ? Optional.of(new ReconfigurationLayout(change, estimates))
+                : Optional.empty();
         List<TurnOrder.Turn> turns = stop
                 ? TurnOrder.fullStop(in, nodes)
-                : TurnOrder.soft(in, request.options(), nodes, neighbours.isEmpty(), false, false);
+                : activation
+                        .map(a -> a.turns(in, request.options(), nodes))
+                        .orElseGet(
+                                () -> TurnOrder.soft(in, request.options(), nodes, neighbours.isEmpty(), false, false));
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
         List<String> oneByOne = order.stream().flatMap(List::stream).toList();
         // The products on shared hosts may depend on each other in any order.
@@ -127,12 +155,19 @@ public final class RestartPlanner {
         List<Batch> batches = stop
                 ? BatchLayout.fullStop(recipe, strategy, oneByOne, waves, estimates, scope)
                 : BatchLayout.soft(recipe, order, estimates, scope);
+        if (activation.isPresent()) {
+            batches = activation.get().adapted(batches);
+        }
         TurnsBuilder places = new TurnsBuilder();
         places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());
-        List<String> warnings = new ArrayList<>(in.survey().warnings(nodes));
-        warnings.addAll(AvailabilityWarnings.of(in, nodes, false));
+        List<String> warnings = new ArrayList<>();
+        if (!serves) {
+            warnings.addAll(in.survey().warnings(nodes));
+            warnings.addAll(AvailabilityWarnings.of(in, nodes, false));
+        }
         patching.ifPresent(p -> warnings.addAll(p.warnings()));
-        return new Planned(PlanBuilder.of(in, request, in::member)
+        PlanBuilder builder = PlanBuilder.of(in, request, in::member).gate(gate);
+        return new Planned((serves ? builder.replicasCompared(false) : builder)
                 .neighbours(neighbours)
                 .turns(places.turns())
                 .evidence(Evidence.of(byHand(batches), warnings))
@@ -167,8 +202,13 @@ public final class RestartPlanner {
                 : in.recipe().name() + " does not run as a cluster";
         return Optional.of(new Refused(
                 RefusalCode.OUTAGE,
-                why + ", so a " + operation.label() + " causes an outage; to accept that, run 'rota "
-                        + operation.label() + " " + in.cluster().name() + " --mode full-stop'"));
+                why + ", so a " + (patching.isPresent() ? "patch" : "restart")
+                        + " causes an outage; to accept that, run 'rota " + operation.label() + " "
+                        + in.cluster().name()
+                        + (operation instanceof Reconfiguration r
+                                ? (r.lastGood() ? " --last-good" : "") + (r.restart() ? " --restart" : "")
+                                : "")
+                        + " --mode full-stop'"));
     }
 
     private PlannedHop hop(boolean stop, FullStop strategy) {

@@ -245,6 +245,7 @@ public final class RollbackPlanner {
             case SELF_UPGRADE -> Optional.of(new Refused(RefusalCode.NO_WAY_BACK, Operation.SelfUpgrade.ONE_WAY));
             case FINALIZE -> nothingToRollBack("installed nothing: it finalized an upgrade");
             case REPAIR -> nothingToRollBack("installed nothing: it undid the leftovers of earlier rollouts");
+            case RECONFIGURE -> nothingToRollBack("changed only the configuration");
             case RESTART, PATCH -> nothingToRollBack("restarted the nodes and did not change their release");
             case RELOAD ->
                 nothingToRollBack("did not change any node's release: 'rota reload "

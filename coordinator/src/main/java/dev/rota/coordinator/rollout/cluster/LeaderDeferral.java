@@ -30,6 +30,7 @@ public final class LeaderDeferral {
         Plan plan = s.plan();
         boolean movable = leads(plan.member(node), view)
                 && (!plan.operation().operatesProduct() || !plan.operation().keepsNodesInService())
+                && !plan.reloads(node)
                 && !plan.options().canaries().nodes().contains(node)
                 // SQL steps are tied to the node that was planned first, whose backup holds the dump.
                 && !plan.runsSql(s.hop())

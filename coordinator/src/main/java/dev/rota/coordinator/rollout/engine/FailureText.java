@@ -39,7 +39,7 @@ final class FailureText {
             case INSTALL -> "install";
             case MIGRATE -> "migrate its data";
             case RESTORE -> "restore its backup";
-            case RELOAD -> "reload its modules";
+            case RELOAD -> "reload";
             case START -> "start";
             case JOIN -> "join the cluster";
             case VERIFY -> "pass verification";

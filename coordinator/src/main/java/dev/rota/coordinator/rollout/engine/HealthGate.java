@@ -195,6 +195,10 @@ final class HealthGate {
     }
 
     void takeOut() {
+        Optional.ofNullable(view.get(node))
+                .filter(own -> !back)
+                .flatMap(own -> plan.reconfiguration().flatMap(r -> r.editedAgain(own)))
+                .ifPresent(why -> add(HoldCode.CONFIGURATION_CHANGED, why));
         quorum();
         if (!plan.operation().keepsNodesInService() && !stopped()) {
             slots();

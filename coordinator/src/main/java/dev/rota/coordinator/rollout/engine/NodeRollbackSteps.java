@@ -11,6 +11,7 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.plan.upgrade.HopProgress;
@@ -115,7 +116,12 @@ public final class NodeRollbackSteps {
         if (!state.plan().evidence().statements(state.batch()).isEmpty()) {
             return Optional.of("SQL statements are not undone by rolling back a node");
         }
-        if (hop.mode() != Mode.SOFT && !restoresComposeService()) {
+        if (hop.mode() != Mode.SOFT
+                && !restoresComposeService()
+                && state.plan()
+                        .reconfiguration()
+                        .filter(r -> r.nodes().size() == 1)
+                        .isEmpty()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
         }
         if (state.plan().operation() instanceof Operation.Upgrade
@@ -131,7 +137,10 @@ public final class NodeRollbackSteps {
             return Optional.of("this rollout is already the rollback of rollout "
                     + hop.rollbackOf().get().rollout());
         }
-        if (state.plan().operation().keepsNodesInService() && !loadsBack()) {
+        if (state.plan().reconfiguration().filter(Reconfiguration::lastGood).isPresent()) {
+            return Optional.of("this rollout already returns to the last good configuration");
+        }
+        if (state.plan().reload().isPresent() && !loadsBack()) {
             return Optional.of(
                     "the recipe does not define how " + node + " reloads its previous modules (modules: rollback)");
         }
@@ -234,7 +243,7 @@ public final class NodeRollbackSteps {
             return List.of();
         }
         List<PlannedStep> way = new ArrayList<>();
-        if (state.plan().operation().keepsNodesInService()) {
+        if (state.plan().operation().keepsNodesInService() || state.plan().reloads(node)) {
             add(way, true, step(Phase.INSTALL));
             add(way, true, step(Phase.RELOAD));
             add(way, true, step(Phase.VERIFY));

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.rollout.engine.SafetyRules.Violation;
@@ -26,16 +27,17 @@ public final class ReloadRules {
     static boolean begins(RolloutState s, String node, int index) {
         List<PlannedStep> lane = s.lane(node);
         PlannedStep step = lane.get(index);
-        return s.plan().reload().isPresent()
+        return s.plan().reloads(node)
+                && s.hop().mode() == Mode.SOFT
                 && !step.back()
                 && CHANGES.contains(step.phase())
                 && lane.subList(0, index).stream().noneMatch(p -> CHANGES.contains(p.phase()));
     }
 
-    /** The nodes whose modules were changed, or may have been, and that have not passed their health gate since. */
+    /** The nodes that have reloaded, or may have, and that have not passed their health gate since. */
     public static SortedSet<String> unproven(RolloutState s) {
         SortedSet<String> all = new TreeSet<>();
-        if (s.plan().reload().isPresent()) {
+        if (applies(s.plan())) {
             s.plan().members().stream()
                     .map(Plan.Member::node)
                     .filter(n -> CHANGES.stream().anyMatch(p -> s.attempts(n, p) > 0)
@@ -47,7 +49,7 @@ public final class ReloadRules {
 
     /** Rule 1 for reloads, in which no node leaves service. */
     static Optional<Violation> oneAtATime(RolloutState before, RolloutState after) {
-        if (after.plan().reload().isEmpty()) {
+        if (!applies(after.plan())) {
             return Optional.empty();
         }
         SortedSet<String> out = after.facts().outOfService();
@@ -63,5 +65,9 @@ public final class ReloadRules {
                         Phase.RELOAD,
                         "rule 1: " + unproven + " would run unverified modules at the same time"))
                 : Optional.empty();
+    }
+
+    private static boolean applies(Plan plan) {
+        return plan.operation().keepsNodesInService() && plan.operation().operatesProduct();
     }
 }

@@ -34,6 +34,7 @@ public enum HoldCode {
     // The cluster has changed outside the rollout.
     NODE_RESTARTED,
     DATA_CHANGED,
+    CONFIGURATION_CHANGED,
 
     // A limit stops the rollout.
     SAFETY_RULE,

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -38,19 +40,23 @@ public final class ObservationRounds {
     private final Executor later;
     private final UnaryOperator<String> revision;
     private final Supplier<Inventory> inventory;
+    private final Function<String, Optional<String>> verified;
     private final Map<Long, Round> open = new ConcurrentHashMap<>();
     private volatile Roles known = new Roles(new Inventory(List.of()), Map.of());
     private long lastRequest;
 
     private record Roles(Inventory inventory, Map<String, String> byNode) {}
 
-    /** {@code later} posts a task to the loop from any thread. {@code revision} supplies the recipe digest for a node's cluster. */
+    /** {@code later} posts a task to the loop from any thread. {@code revision} supplies the recipe digest for a node's cluster, and
+     * {@code verified} a node's {@code Observe.verified_rollout}. */
     public ObservationRounds(
             AgentLinks links,
             ScheduledExecutorService loop,
             Executor later,
             UnaryOperator<String> revision,
-            Supplier<Inventory> inventory) {
+            Supplier<Inventory> inventory,
+            Function<String, Optional<String>> verified) {
+        this.verified = verified;
         this.inventory = inventory;
         this.revision = revision;
         this.links = links;
@@ -118,6 +124,13 @@ public final class ObservationRounds {
                                     .setRole(roles.getOrDefault(node, "")))
                             .build()
                     : ask;
+            Optional<String> rollout =
+                    what.getSurvey() || what.getConfiguration() ? verified.apply(node) : Optional.empty();
+            if (rollout.isPresent()) {
+                own = own.toBuilder()
+                        .setObserve(own.getObserve().toBuilder().setVerifiedRollout(rollout.get()))
+                        .build();
+            }
             last |= !links.send(node, own) && round.without(node);
         }
         if (last) {

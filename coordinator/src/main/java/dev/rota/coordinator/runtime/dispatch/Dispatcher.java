@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import dev.rota.contract.Activation;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -21,6 +22,7 @@ import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -115,6 +117,7 @@ public final class Dispatcher {
     private final RotaGates rotaGates;
     private final StepAdmission admission;
     private final Set<Sent> sent = new HashSet<>();
+    private final Set<String> running = new HashSet<>();
     private final Map<Effect.ObserveGate, Gate> gates = new LinkedHashMap<>();
     private final ObservationCache recent = new ObservationCache();
     private final SharedRounds sharedRounds;
@@ -215,6 +218,15 @@ public final class Dispatcher {
             return;
         }
         holds.committed(committed);
+        if (!committed.status().ended()) {
+            running.add(committed.id());
+        } else if (running.remove(committed.id())
+                && recipes.apply(committed.plan())
+                        .flatMap(Recipe::configuration)
+                        .isPresent()) {
+            // This tells the agents whether their configuration was verified. If it is lost, the next survey does.
+            looks.start(committed.nodes().keySet(), Observe.newBuilder().setConfiguration(true), Set.of(), view -> {});
+        }
         jobs.track(committed);
         prober.reconcile(committed);
         List<Effect> wanted = PendingEffects.of(speculative);
@@ -405,6 +417,7 @@ public final class Dispatcher {
         term = 0;
         prober.stop();
         sent.clear();
+        running.clear();
         gates.values().forEach(g -> g.next.cancel(false));
         gates.clear();
         recent.forgetAll();
@@ -477,6 +490,10 @@ public final class Dispatcher {
                 .setBack(step.back())
                 .setUndo(step.undo())
                 .addAllSql(plan.evidence().statements(rollout.batch()))
+                .setActivation(plan.activation(step.key().node())
+                        .map(Activation::label)
+                        .orElse(""))
+                .setLastGood(restoresConfiguration(plan, step))
                 .setModules(plan.reload().isPresent());
         Optional<Release.ArtifactRef> artifact = plan.reload().isPresent()
                 ? plan.reload().flatMap(Reload::artifact)
@@ -492,6 +509,17 @@ public final class Dispatcher {
                 .filter(n -> n.node().equals(step.executor()))
                 .forEach(n -> HostSteps.address(b, n));
         return b.build();
+    }
+
+    /** The rollback of an upgrade keeps the edits if the old release can be asked about them. */
+    private boolean restoresConfiguration(Plan plan, Effect.RunStep step) {
+        return step.back()
+                ? plan.operation().keepsReleaseAndData()
+                        || recipes.apply(plan)
+                                .flatMap(Recipe::configuration)
+                                .filter(c -> c.validate().isEmpty())
+                                .isPresent()
+                : plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent();
     }
 
     private SortedMap<String, String> values(RolloutState rollout, Effect.RunStep step) {
@@ -665,6 +693,7 @@ public final class Dispatcher {
                         || look.purpose() == GatePurpose.VERIFY
                         || look.purpose() == GatePurpose.STOP)
                 .setSmoke(look.smoke())
+                .setConfiguration(rollout.plan().reconfiguration().isPresent())
                 .setCensus(look.purpose() == GatePurpose.VERIFY && CensusComparison.startsFirst(rollout, look.node()))
                 .setPatches(rollout.plan().patch().isPresent())
                 .setInstalls(!rollout.plan().operation().keepsReleaseAndData())

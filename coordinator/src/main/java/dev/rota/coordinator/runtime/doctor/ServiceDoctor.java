@@ -6,11 +6,13 @@ import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.plan.ClusterSurvey;
+import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.turn.CensusResult;
@@ -22,7 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Diagnoses a cluster from a fresh survey, with its smoke tests and its probe. {@link Doctor} reports the nodes that are down. */
 public final class ServiceDoctor {
@@ -110,6 +115,7 @@ public final class ServiceDoctor {
                     .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                     .forEach(c -> inService.remove(c.node()));
             inService.forEach(this::node);
+            configuration();
             mixed(cluster, report).ifPresent(warnings::add);
             warnings.addAll(new MemberDifferences(report.nodes().values()).warnings());
             state.get().inOrder().stream()
@@ -135,6 +141,33 @@ public final class ServiceDoctor {
                                 "check the service and the probe's target"));
             }
             return new Result(List.copyOf(findings), List.copyOf(warnings), Optional.of(report));
+        }
+
+        private void configuration() {
+            SortedMap<String, ObservedConfiguration> valid = new TreeMap<>();
+            for (NodeObservation o : report.nodes().values()) {
+                o.configuration().ifPresent(c -> {
+                    if (c.problems().isEmpty()) {
+                        valid.put(o.node(), c);
+                    } else {
+                        add(
+                                o.node(),
+                                RefusalCode.CONFIGURATION_INVALID,
+                                "the edited configuration of " + o.node() + " is invalid: "
+                                        + String.join("; ", c.problems()),
+                                "correct the files; 'rota-agent configuration' on " + o.node() + " shows the edits");
+                    }
+                });
+            }
+            warnings.addAll(ConfigurationWarnings.byText(
+                    valid,
+                    c -> Stream.concat(
+                            c.expiries().stream(),
+                            c.error().isEmpty()
+                                    ? c.activation().stream()
+                                            .map(any -> "pending change of the configuration: " + c.summary()
+                                                    + "; see 'rota reconfigure " + cluster.name() + "'")
+                                    : Stream.of("the configuration could not be checked: " + c.error()))));
         }
 
         private void node(String node) {

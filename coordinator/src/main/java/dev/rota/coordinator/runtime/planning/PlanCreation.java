@@ -27,6 +27,7 @@ import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
+import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
@@ -224,6 +225,9 @@ public final class PlanCreation {
         CoordinatorState s = state.get();
         Recipe recipe = revisions.product(cluster);
         preconditions.recipesMatch(cluster, recipe.digest());
+        if (kind.kind() == OperationKind.RECONFIGURE) {
+            requireLevel(FeatureLevel.RECONFIGURATION, "a reconfiguration");
+        }
         ClusterChecks checks = config.checks(cluster.name());
         Instant now = clock.now();
         Map<String, Version> recorded = new TreeMap<>();
@@ -258,7 +262,7 @@ public final class PlanCreation {
         if (result instanceof PlanResult.Refused no) {
             throw preconditions.refusal(no, cluster, seen.nodes());
         }
-        Plan made = ((PlanResult.Planned) result).plan();
+        Plan made = ConfigurationWarnings.added(((PlanResult.Planned) result).plan(), seen.nodes());
         PlanPreconditions.notReplaced(s, made);
         Plan tested = SmokeBaseline.planned(
                 made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());

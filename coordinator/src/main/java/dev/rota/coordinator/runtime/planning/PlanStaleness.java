@@ -253,6 +253,11 @@ final class PlanStaleness {
                 .retainAll(awaited.stream().map(n -> "the modules of " + n).collect(Collectors.toSet()));
         return nodes(plan, awaited, survey.report().nodes(), applied)
                 .or(() -> changed(plan, modules))
+                .or(() -> plan.reconfiguration().stream()
+                        .flatMap(r -> survey.report().nodes().values().stream()
+                                .filter(o -> awaited.contains(o.node()))
+                                .flatMap(o -> r.editedAgain(o).stream()))
+                        .findFirst())
                 .or(() -> deletedBackup(plan, survey.report().nodes()))
                 .or(() -> changed(plan, new PlannedMounts(plan, survey.report().nodes()).basis()))
                 .or(() -> new ClusterSurvey(awaited, survey.report().nodes()).changeSince(plan));

@@ -25,6 +25,7 @@ import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.Planner;
 import dev.rota.coordinator.plan.maintenance.PatchPlanner;
+import dev.rota.coordinator.plan.maintenance.ReconfigurationPlanner;
 import dev.rota.coordinator.plan.maintenance.ReloadPlanner;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.maintenance.RestartPlanner;
@@ -92,7 +93,7 @@ public final class PlannerFactory {
         public boolean readsNotes() {
             return switch (kind) {
                 case UPGRADE -> true;
-                case ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
+                case ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
             };
         }
     }
@@ -240,6 +241,11 @@ public final class PlannerFactory {
         @Override
         public CompletableFuture<Prepared> restart(OperationRequest.Restart restart) {
             return ready(restart, now -> RestartPlanner::plan);
+        }
+
+        @Override
+        public CompletableFuture<Prepared> reconfigure(OperationRequest.Reconfigure choice) {
+            return ready(choice, now -> (in, request) -> ReconfigurationPlanner.plan(in, request, choice));
         }
 
         @Override

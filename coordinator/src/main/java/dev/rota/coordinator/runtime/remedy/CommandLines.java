@@ -75,6 +75,10 @@ public final class CommandLines {
                     .number("--parallel", q.getSelfUpgrade().getParallel(), "");
         } else if (!q.getRestoreNode().isEmpty()) {
             return new CommandLines("nodes", "restore", q.getRestoreNode()).option("--backup", q.getRestoreBackup());
+        } else if (q.hasReconfigure()) {
+            return new CommandLines("reconfigure", q.getCluster())
+                    .flag("--restart", q.getReconfigure().getRestart())
+                    .flag("--last-good", q.getReconfigure().getLastGood());
         } else if (q.hasPatch()) {
             return new CommandLines("patch", q.getCluster())
                     .flag("--security-only", q.getPatch().getSecurityOnly())

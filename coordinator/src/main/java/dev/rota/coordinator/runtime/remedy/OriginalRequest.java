@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RollbackSource;
@@ -15,6 +16,7 @@ import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.plan.rollback.BackupRollbackPlanner;
+import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.PatchChoice;
@@ -58,9 +60,7 @@ public final class OriginalRequest {
             bound(o.minServing(), defaults.minServing(), q::setMinServing, q::setMinServingPercent);
             q.setNoRetries(o.failure().retries() == 0 && defaults.retries().orElse(0) > 0);
         }
-        FailurePolicy usual = plan.reload().isPresent() && plan.rollbackOf().isEmpty()
-                ? FailurePolicy.OF_RELOADS
-                : FailurePolicy.DEFAULT;
+        FailurePolicy usual = plan.usualFailurePolicy();
         changed(
                         o.failure().then(),
                         defaults.onFailure()
@@ -121,6 +121,9 @@ public final class OriginalRequest {
             return q.setReload(ModuleChoice.newBuilder()
                     .addAllNames(reload.names())
                     .setArtifact(reload.artifact().map(a -> a.sha256()).orElse("")));
+        } else if (plan.operation() instanceof Reconfiguration r) {
+            return q.setReconfigure(
+                    ConfigurationChoice.newBuilder().setRestart(r.restart()).setLastGood(r.lastGood()));
         } else if (plan.operation() instanceof Operation.Restart) {
             return q.setRestart(true);
         }

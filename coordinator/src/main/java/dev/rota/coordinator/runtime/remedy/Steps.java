@@ -110,6 +110,7 @@ public final class Steps {
                 .toList();
         return switch (plan.operation().kind()) {
             case UPGRADE -> CommandLines.upgrade(q.build());
+            case RECONFIGURE -> skipped ? CommandLines.plan(q.build()) : "";
             case SELF_UPGRADE -> CommandLines.plan(q.build());
             case RELOAD ->
                 CommandLines.plan(q.setReload(ModuleChoice.newBuilder().setRollout(r.id()))

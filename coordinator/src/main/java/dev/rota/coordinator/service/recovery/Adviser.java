@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,8 +107,10 @@ public record Adviser(
                             && !c.lastResort
                             && c.failures < 2
                             && (!c.blocked() || c.remedy.getSteps(0).hasFollow()));
-            all.removeIf(c ->
-                    continues && c.result.isEmpty() && !c.remedy.getName().equals("restart") && c.plan.isPresent());
+            all.removeIf(c -> continues
+                    && c.result.isEmpty()
+                    && !Set.of("restart", "last-good").contains(c.remedy.getName())
+                    && c.plan.isPresent());
             all.stream()
                     .filter(c -> c.plan.isPresent()
                             && s.active().isPresent()

@@ -5,6 +5,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.Finalization;
@@ -20,6 +21,7 @@ import dev.rota.coordinator.runtime.planning.Finalizations;
 import dev.rota.coordinator.runtime.remedy.OriginalRequest;
 import dev.rota.coordinator.runtime.remedy.Steps;
 import dev.rota.coordinator.service.request.PlanRequests;
+import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import java.util.ArrayList;
@@ -62,6 +64,15 @@ public record RepairChoices(
             c.lastResort = s.has(HoldCode.MEMBERS_DISAGREE);
             add(s, all, () -> accept(s, c, subject, DriftAcceptance.Statement.NONE, ""));
         }
+        List<String> edited = s.nodes()
+                .filter(node -> s.seen(node)
+                        .flatMap(NodeObservation::configuration)
+                        .filter(c -> c.restorable() && (!c.problems().isEmpty() || !s.works(node)))
+                        .isPresent())
+                .toList();
+        if (!edited.isEmpty() && !add(s, all, () -> lastGood(s, edited, ""))) {
+            add(s, all, () -> lastGood(s, s.cluster().nodeNames(), Mode.FULL_STOP.label()));
+        }
         add(s, all, () -> repair(s));
         List<String> down = s.nodes()
                 .filter(node -> !s.inService(node) && s.seen(node).isPresent())
@@ -95,6 +106,7 @@ public record RepairChoices(
                                 CreatePlanRequest.newBuilder()
                                         .setCluster(s.name())
                                         .setRestoreNode(node)))));
+        all.forEach(c -> requireValidFiles(s, c));
         Finalization.pending(s.idle(), s.name())
                 .filter(r -> s.has(RefusalCode.FINALIZE_PENDING) && s.active().isEmpty())
                 .ifPresent(r -> add(
@@ -110,6 +122,21 @@ public record RepairChoices(
                                         s.cluster(), r.id(), s.survey().nodes()),
                                 Steps.finalizeUpgrade(r.id())))));
         return all;
+    }
+
+    /** No node is started with invalid files. */
+    private static void requireValidFiles(Situation s, Choice choice) {
+        choice.plan.filter(p -> p.reconfiguration().isEmpty()).stream()
+                .flatMap(p -> PlanTrials.nodes(p, Phase.START).stream())
+                .forEach(node -> s.seen(node)
+                        .flatMap(NodeObservation::configuration)
+                        .filter(c -> !c.problems().isEmpty())
+                        .ifPresent(c -> choice.blockedBy(
+                                RefusalCode.CONFIGURATION_INVALID.name(),
+                                "correct the configuration of " + node
+                                        + (c.restorable()
+                                                ? ", or run 'rota-agent configuration --restore' there"
+                                                : ""))));
     }
 
     /** Adds a choice unless it is refused. */
@@ -153,17 +180,36 @@ public record RepairChoices(
                 trials.check(s, new Choice("repair", Choice.REPAIR, effect), plan.get(), Steps.repair(s.name())));
     }
 
-    private Optional<Choice> restart(Situation s, List<String> nodes, String mode) throws Refusal {
-        var q = Lists.reverse(s.rollouts()).stream()
+    private Optional<Choice> lastGood(Situation s, List<String> nodes, String mode) throws Refusal {
+        return Optional.of(trials.check(
+                s,
+                new Choice(
+                        "last-good",
+                        Choice.REPAIR,
+                        "return " + NameLists.text(nodes)
+                                + " to the last good configuration, and keep the edited files beside it"),
+                withLastGates(s)
+                        .setCluster(s.name())
+                        .setReconfigure(ConfigurationChoice.newBuilder().setLastGood(true))
+                        .addAllNodes(nodes)
+                        .setMode(mode)));
+    }
+
+    private static CreatePlanRequest.Builder withLastGates(Situation s) {
+        return Lists.reverse(s.rollouts()).stream()
                 .map(RolloutState::plan)
                 .filter(p -> !p.operation().onlyCompensates())
                 .findFirst()
                 .map(OriginalRequest::gates)
                 .orElseGet(CreatePlanRequest::newBuilder);
+    }
+
+    private Optional<Choice> restart(Situation s, List<String> nodes, String mode) throws Refusal {
         return Optional.of(trials.check(
                 s,
                 new Choice("restart", Choice.REPAIR, "restart " + NameLists.text(nodes)),
-                q.setCluster(s.name())
+                withLastGates(s)
+                        .setCluster(s.name())
                         .setRestart(true)
                         .addAllNodes(nodes)
                         .setMode(mode)

@@ -16,7 +16,7 @@ public final class InheritedDefaults {
         OperationKind kind = PlanRequests.kinds(q).get(0);
         // The operations that scripts can run are those that an operator chooses freely; the others recover from a
         // failure.
-        boolean routine = kind.scriptable();
+        boolean routine = kind.scriptable() && !q.getReconfigure().getLastGood();
         boolean takesTurns = kind != OperationKind.RELOAD && kind != OperationKind.RESTORE;
         GateOverrides gate = stored.gate();
         return new PlanDefaults(

@@ -123,7 +123,9 @@ final class OptionRequests {
     }
 
     private static FailurePolicy failure(CreatePlanRequest q) throws Refusal {
-        return failure(q.getFailure(), (q.hasReload() ? FailurePolicy.OF_RELOADS : FailurePolicy.DEFAULT).then());
+        boolean undoes =
+                q.hasReload() || (q.hasReconfigure() && !q.getReconfigure().getLastGood());
+        return failure(q.getFailure(), (undoes ? FailurePolicy.OF_RELOADS : FailurePolicy.DEFAULT).then());
     }
 
     private static FailurePolicy failure(dev.rota.wire.operator.v1.FailurePolicy f, FailurePolicy.Then unsaid)

@@ -82,6 +82,7 @@ public final class PlanRequests {
             case RESTORE -> !q.getRestoreNode().isEmpty();
             case RESTART -> q.getRestart();
             case RELOAD -> q.hasReload();
+            case RECONFIGURE -> q.hasReconfigure();
             case PATCH -> q.hasPatch();
             case SELF_UPGRADE -> q.hasSelfUpgrade();
             case REPAIR, FINALIZE -> false;
@@ -91,7 +92,8 @@ public final class PlanRequests {
     private static OperationRequest operation(CreatePlanRequest q) throws Refusal {
         List<OperationKind> kinds = kinds(q);
         if (kinds.size() > 1) {
-            throw usage("a plan must be exactly one of: upgrade, rollback, restore, restart, patch or reload");
+            throw usage(
+                    "a plan must be exactly one of: upgrade, rollback, restore, restart, reconfigure, patch or reload");
         }
         if (selectsNodes(q) && (kinds.contains(OperationKind.ROLLBACK) || kinds.contains(OperationKind.RESTORE))) {
             throw usage(
@@ -113,6 +115,9 @@ public final class PlanRequests {
             case ROLLBACK -> new OperationRequest.Rollback(q.getRollbackOf(), loss, q.getFromBackups());
             case RESTORE -> new OperationRequest.Restore(q.getRestoreNode(), q.getRestoreBackup(), loss);
             case RESTART -> new OperationRequest.Restart();
+            case RECONFIGURE ->
+                new OperationRequest.Reconfigure(
+                        q.getReconfigure().getRestart(), q.getReconfigure().getLastGood());
             case RELOAD -> reload(q.getReload());
             case PATCH -> patch(q.getPatch());
             case SELF_UPGRADE -> throw usage("a self-upgrade cannot be a step of a script");

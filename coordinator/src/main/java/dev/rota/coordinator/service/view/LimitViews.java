@@ -157,7 +157,7 @@ public final class LimitViews {
 
     private void failure() {
         FailurePolicy f = plan.options().failure();
-        FailurePolicy unsaid = plan.reload().isPresent() ? FailurePolicy.OF_RELOADS : FailurePolicy.DEFAULT;
+        FailurePolicy unsaid = plan.usualFailurePolicy();
         String from = f.equals(unsaid) ? BUILT_IN : OPTION;
         add(
                 "retries of a step",

@@ -95,6 +95,14 @@ public final class PlanViews {
                         p.mode() == Mode.SOFT
                                 ? HostTurn.outage(n, neighbours)
                                 : stopped.containsAll(n.group().nodes())));
+        p.reconfiguration()
+                .ifPresent(r -> r.nodes()
+                        .forEach((node, c) -> b.setLastGood(r.lastGood())
+                                .addConfigurationBuilder()
+                                .setNode(node)
+                                .setActivation(c.activation().label())
+                                .putAllFiles(c.files())
+                                .addAllPending(c.pending())));
         p.reload().ifPresent(r -> {
             r.artifact().ifPresent(a -> b.setModulesSha256(a.sha256()));
             r.changes().forEach((node, changes) -> changes.forEach(c -> b.addModules(module(node, c))));

@@ -10,6 +10,7 @@ import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.history.ConfigurationHistory;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.history.TimeBreakdown;
 import dev.rota.coordinator.ledger.MixedVersions;
@@ -79,6 +80,11 @@ public final class RolloutViews {
                 .addAllAcceptedDifferences(CensusResult.accepted(s).values())
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));
+        ConfigurationHistory.outcomes(s)
+                .forEach(o -> b.addConfigurationBuilder()
+                        .setNode(o.node())
+                        .setState(o.state())
+                        .addAllRejected(o.rejected()));
         p.path().forEach(v -> b.addPath(v.text()));
         b.setHop(p.hops().indexOf(s.hop()) + 1);
         s.status().endedAt().ifPresent(t -> b.setEndedAt(TimeCodec.timestamp(t)));

@@ -4,6 +4,7 @@ import static dev.rota.summary.Durations.setting;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
+import dev.rota.summary.ConfigurationSummary;
 import dev.rota.summary.DowntimeForecast;
 import dev.rota.summary.PlanSummary;
 import dev.rota.summary.RollbackStatement;
@@ -94,6 +95,7 @@ public final class PlanFacts {
                 "healthy for " + setting(gate.getStableMs()) + ", may fail for " + setting(gate.getRetryMs())
                         + ", probed every " + setting(gate.getEveryMs()) + ", first after "
                         + setting(gate.getWaitMs()));
+        ConfigurationSummary.changes(plan).forEach(line -> add("Configuration", line));
         add("Smoke tests", PlanSummary.smokeTests(plan));
         add("Census", PlanSummary.census(plan));
         add("On failure", PlanSummary.failure(plan));

@@ -79,7 +79,8 @@ class DispatcherTest {
                 nodes,
                 links,
                 new LeadershipBarrier(() -> CompletableFuture.completedFuture(null), Runnable::run),
-                new ObservationRounds(links, loop, loop, node -> "", () -> new Inventory(List.of())),
+                new ObservationRounds(
+                        links, loop, loop, node -> "", () -> new Inventory(List.of()), node -> Optional.empty()),
                 new Prober(checks, c -> ClusterChecks.none(), loop, clock, (r, e) -> true, (r, e) -> false),
                 new BlockerPoller(checks, c -> ClusterChecks.none(), clock),
                 new MetricQueries(checks, c -> ClusterChecks.none()),

@@ -58,8 +58,8 @@ class GateObservationTest {
     private final List<Consumer<CheckResult>> alerts = new ArrayList<>();
     private final Drive drive = Watched.drive(desk, oversight(ALERTS.plan()));
     private Instant now = Situation.T0.plus(Duration.ofDays(1));
-    private final ObservationRounds looks =
-            new ObservationRounds(links(), loop, Runnable::run, node -> "", () -> new Inventory(List.of()));
+    private final ObservationRounds looks = new ObservationRounds(
+            links(), loop, Runnable::run, node -> "", () -> new Inventory(List.of()), node -> Optional.empty());
     private final Dispatcher dispatcher = dispatcher();
     private long rounds;
 

@@ -131,8 +131,8 @@ class LargeClusterTest {
     private final class Cluster implements AgentLinks {
         private final Drive drive;
         private final LiveNodes nodes;
-        private final ObservationRounds rounds =
-                new ObservationRounds(this, loop, Runnable::run, node -> "", () -> new Inventory(List.of()));
+        private final ObservationRounds rounds = new ObservationRounds(
+                this, loop, Runnable::run, node -> "", () -> new Inventory(List.of()), node -> Optional.empty());
         private final Dispatcher dispatcher;
         private final List<Runnable> answers = new ArrayList<>();
         private final Set<String> stopped = new HashSet<>();

@@ -1,0 +1,270 @@
+package dev.rota.agent.action.configuration;
+
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.OutputExpectations;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.StopChecks;
+import dev.rota.agent.exec.CommandLine;
+import dev.rota.agent.exec.CommandRunner;
+import dev.rota.agent.exec.PidFile;
+import dev.rota.agent.exec.ProcessTable;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.contract.Activation;
+import dev.rota.contract.Configuration;
+import dev.rota.contract.Digest;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Template;
+import dev.rota.contract.Work;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The configuration as it is on the disk now, and the questions that the recipe can answer about it. */
+final class CurrentFiles {
+    private final StepContext context;
+    private final Configuration recipe;
+    private final Deadline deadline;
+    private final SnapshotStore.State saved;
+    private final Listing listing;
+    private final SortedMap<String, FileCopy> files;
+
+    /** Lists and reads the files. A broken file can make the listing fail, and then those of the last good copy are read. */
+    CurrentFiles(StepContext context, SnapshotStore store, Deadline deadline) throws IOException, InterruptedException {
+        this.context = context;
+        this.recipe = context.recipe().configuration().orElseThrow();
+        this.deadline = deadline;
+        this.saved = store.state();
+        List<String> lines = new ArrayList<>(
+                recipe.listed().stream().map(context.values()::text).toList());
+        String error = "";
+        try {
+            lines.addAll(output(recipe.list(), Set.of()));
+        } catch (IOException e) {
+            error = "the files cannot be listed: " + e.getMessage();
+            saved.good().ifPresent(good -> good.files().keySet().forEach(path -> lines.add("file=" + path)));
+        }
+        this.listing = new Listing(lines, error);
+        this.files = listing.read();
+    }
+
+    /** Whether the recipe names the configuration of this installation. */
+    static boolean named(StepContext context) {
+        return context.recipe()
+                .configuration()
+                .filter(c -> c.appliesTo(context.values().asMap()))
+                .isPresent();
+    }
+
+    /** Matches the lines that the product writes itself. */
+    static Predicate<String> maintained(StepContext context) {
+        return context.recipe()
+                .configuration()
+                .flatMap(Configuration::rewrites)
+                .map(pattern ->
+                        Pattern.compile(context.values().pattern(pattern)).asPredicate())
+                .orElse(line -> false);
+    }
+
+    static SortedMap<String, String> digests(StepContext context, Map<String, FileCopy> files) {
+        Predicate<String> maintained = maintained(context);
+        SortedMap<String, String> digests = new TreeMap<>();
+        files.forEach((path, file) -> digests.put(path, file.digest(maintained)));
+        return digests;
+    }
+
+    static String digest(StepContext context, Map<String, FileCopy> files) {
+        return Digest.sha256(digests(context, files).toString()).substring(0, 16);
+    }
+
+    Listing listing() {
+        return listing;
+    }
+
+    SortedMap<String, FileCopy> files() {
+        return files;
+    }
+
+    /** The copies as they were before the files were read. */
+    SnapshotStore.State saved() {
+        return saved;
+    }
+
+    SortedMap<String, String> changesSince(Optional<Snapshot> earlier) {
+        return earlier.map(s -> s.changes(files, maintained(context))).orElseGet(TreeMap::new);
+    }
+
+    List<CertificateGroup> certificates() throws IOException {
+        return listing.certificates().stream()
+                .map(paths -> new CertificateGroup(paths, files))
+                .toList();
+    }
+
+    /** Why the product must not be given these changes. */
+    List<String> problems(Set<String> changed) throws IOException, InterruptedException {
+        List<String> problems = fileProblems(changed);
+        if (problems.isEmpty()) {
+            try {
+                output(recipe.validate(), changed);
+                Optional.of(listing.error()).filter(error -> !error.isEmpty()).ifPresent(problems::add);
+            } catch (InterruptedIOException e) {
+                throw e;
+            } catch (IOException e) {
+                problems.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return problems;
+    }
+
+    /** The problems that are the same for every release. A service manager may read a startup file as root. */
+    List<String> fileProblems(Set<String> changed) throws IOException, InterruptedException {
+        List<String> problems = new ArrayList<>();
+        String name = context.values().text(recipe.user());
+        RunAs user = name.isEmpty() ? context.user() : RunAs.user(name);
+        for (String path : changed) {
+            FileCopy file = files.get(path);
+            if (file != null
+                    && file.exists()
+                    && !listing.needsRestart(path)
+                    && run(new CommandLine(
+                                            List.of("test", "-r", path),
+                                            Map.of(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            user))
+                                    .exit()
+                            != 0) {
+                problems.add(user + " cannot read " + path + " (" + file.permissions() + ")");
+            }
+        }
+        for (CertificateGroup group : certificates()) {
+            problems.addAll(group.problems(changed, context.clock().instant()));
+        }
+        return problems;
+    }
+
+    /**
+     * What the running product says about the files.
+     *
+     * @param pending what is not in effect, with what would activate it
+     * @param active the files that are in effect as they are
+     */
+    record Status(SortedMap<String, Activation> pending, Set<String> active) {}
+
+    Status status(Set<String> changed) throws IOException, InterruptedException {
+        Listing answer = new Listing(output(recipe.status(), changed), "");
+        Status status = new Status(new TreeMap<>(), new TreeSet<>());
+        answer.values("active")
+                .forEach(path -> status.active().add(Path.of(path).normalize().toString()));
+        for (Activation activation : Activation.values()) {
+            answer.values(activation.label())
+                    .forEach(setting -> status.pending().put(setting, activation));
+        }
+        List<CertificateGroup> groups = certificates();
+        Set<X509Certificate> served = new HashSet<>();
+        int others = status.pending().size();
+        for (String endpoint : listing.values("endpoint")) {
+            try {
+                List<X509Certificate> chain = ServedChain.at(endpoint);
+                served.addAll(chain);
+                if (groups.stream().noneMatch(group -> group.all().contains(chain.get(0)))) {
+                    status.pending().put("the certificate at " + endpoint, Activation.RELOAD);
+                }
+            } catch (IOException e) {
+                if (changed.isEmpty()) {
+                    throw e;
+                }
+                status.pending().put("TLS at " + endpoint, Activation.RELOAD);
+            }
+        }
+        if (status.pending().size() == others) {
+            groups.stream()
+                    .filter(group -> !group.all().isEmpty() && served.containsAll(group.all()))
+                    .forEach(group -> status.active().addAll(group.paths()));
+        }
+        return status;
+    }
+
+    /** When the oldest of the product's processes started. Unless the recipe lists them, they are the services of its phase {@code start}. */
+    Optional<Instant> processStart() throws IOException, InterruptedException {
+        List<String> pids = new ArrayList<>(listing.values("process"));
+        List<Work.Service> services = context.recipe().phase(Phase.START, false).stream()
+                .flatMap(phase -> phase.actions().stream())
+                .filter(action -> pids.isEmpty() && context.values().applies(action))
+                .flatMap(action -> action.work() instanceof Work.Service s ? Stream.of(s) : Stream.empty())
+                .filter(s -> context.values()
+                        .asMap()
+                        .keySet()
+                        .containsAll(Template.names(s.unit() + s.pidFile().orElse(""))))
+                .toList();
+        for (Work.Service service : services) {
+            if (service.pidFile().isPresent()) {
+                new PidFile(Path.of(context.values().text(service.pidFile().get())))
+                        .running()
+                        .ifPresent(pid -> pids.add(Long.toString(pid)));
+            } else {
+                List<String> show = List.of(
+                        "systemctl",
+                        "show",
+                        "--value",
+                        "--property=MainPID",
+                        "--",
+                        context.values().text(service.unit()));
+                pids.add(run(new CommandLine(show, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()))
+                        .output()
+                        .strip());
+            }
+        }
+        // The JDK rounds the time of the boot down to a second, which is longer than an edit and a restart take.
+        Instant boot = context.clock().instant().minus(StopChecks.hostUptime());
+        return pids.stream()
+                .filter(pid -> pid.matches("\\d{1,10}"))
+                .flatMap(pid ->
+                        ProcessTable.started(Long.parseLong(pid)).stream().boxed())
+                .map(ticks -> boot.plusMillis(10 * (ticks + 1)))
+                .min(Comparator.naturalOrder());
+    }
+
+    private List<String> output(Optional<Work.Run> query, Set<String> changed)
+            throws IOException, InterruptedException {
+        if (query.isEmpty()) {
+            return List.of();
+        }
+        Work.Run work = (Work.Run) context.values().work(query.get());
+        CommandLine plain = context.commandLine(work);
+        Map<String, String> variables = new TreeMap<>(plain.environment());
+        variables.put("ROTA_CHANGED", String.join("\n", changed));
+        CommandRunner.Result result =
+                run(new CommandLine(plain.argv(), variables, plain.directory(), plain.stdin(), plain.user()));
+        Optional<OutputExpectations.Mismatch> mismatch =
+                OutputExpectations.mismatch(plain.text(), work, result.exit(), result.output());
+        if (mismatch.isPresent()) {
+            throw new IOException(mismatch.get().text());
+        } else if (result.truncated() && !query.equals(recipe.validate())) {
+            throw new IOException("'" + plain.text() + "' printed too much");
+        }
+        return result.output().lines().toList();
+    }
+
+    private CommandRunner.Result run(CommandLine command) throws IOException, InterruptedException {
+        CommandRunner.Result result = CommandRunner.run(command, deadline.remaining());
+        if (result.timedOut()) {
+            throw new InterruptedIOException("'" + command.text() + "' timed out");
+        }
+        return result;
+    }
+}

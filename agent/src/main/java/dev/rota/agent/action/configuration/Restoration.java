@@ -1,0 +1,107 @@
+package dev.rota.agent.action.configuration;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileModes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Returns the files to a copy. Whatever it replaces is first kept beside the original, so it can be repeated after a crash. */
+final class Restoration {
+    private final StepContext context;
+    private final SnapshotStore store;
+    private final String label;
+    private final Consumer<String> kept;
+
+    /** {@code label} ends the names of the replaced files, whose paths go to {@code kept}. */
+    Restoration(StepContext context, SnapshotStore store, String label, Consumer<String> kept) {
+        this.context = context;
+        this.store = store;
+        this.label = label;
+        this.kept = kept;
+    }
+
+    /** Restores all but the {@code spared} files, and returns whether any differed. */
+    boolean restore(Snapshot copy, Set<String> spared, Deadline deadline) throws IOException, InterruptedException {
+        boolean changed = false;
+        for (Map.Entry<String, FileCopy> file : copy.files().entrySet()) {
+            if (file.getValue().content().isPresent() && !spared.contains(file.getKey())) {
+                changed |= restore(Path.of(file.getKey()), file.getValue());
+            }
+        }
+        // A new file is set aside only if the product would still read it.
+        for (Map.Entry<String, String> change : new CurrentFiles(context, store, deadline)
+                .changesSince(Optional.of(copy))
+                .entrySet()) {
+            Path path = Path.of(change.getKey());
+            if (change.getValue().equals("added") && !spared.contains(change.getKey())) {
+                moveAside(path);
+                changed = true;
+            }
+        }
+        return changed;
+    }
+
+    private boolean restore(Path path, FileCopy good) throws IOException {
+        Predicate<String> maintained = CurrentFiles.maintained(context);
+        FileCopy now = FileCopy.read(path);
+        if (now.digest(maintained).equals(good.digest(maintained))) {
+            return false;
+        }
+        if (!now.link().equals(good.link())) {
+            if (Files.exists(path, NOFOLLOW_LINKS)) {
+                moveAside(path);
+            }
+            if (!good.link().isEmpty()) {
+                Files.createSymbolicLink(path, Path.of(good.link()));
+                DurableFiles.syncParent(path);
+            }
+            now = FileCopy.read(path);
+        }
+        if (now.digest(maintained).equals(good.digest(maintained))) {
+            return true;
+        }
+        Path real = Path.of(good.real());
+        Path directory = Objects.requireNonNull(real.getParent());
+        DurableFiles.directories(directory, FileModes.permissions(0755));
+        // As root, the agent must not write through a link that someone else has redirected.
+        if (!directory.toRealPath().equals(directory)
+                || (now.exists() ? !now.real().equals(good.real()) : Files.exists(real, NOFOLLOW_LINKS))) {
+            throw new IOException(path + " no longer leads to " + real + "; point the link in that path back");
+        }
+        if (now.exists() && (now.content().isEmpty() || !Files.isWritable(real))) {
+            moveAside(real);
+        } else if (now.exists()) {
+            Path aside = freeName(real);
+            now.write(aside, StandardOpenOption.CREATE_NEW);
+            kept.accept(aside.toString());
+        }
+        good.withStateOf(now, maintained).write(real, StandardOpenOption.CREATE);
+        return true;
+    }
+
+    private void moveAside(Path path) throws IOException {
+        Path aside = freeName(path);
+        DurableFiles.move(path, aside);
+        kept.accept(aside.toString());
+    }
+
+    private Path freeName(Path path) {
+        Path name = Path.of(path + Listing.REJECTED + label);
+        for (int n = 2; Files.exists(name, NOFOLLOW_LINKS); n++) {
+            name = Path.of(path + Listing.REJECTED + label + "." + n);
+        }
+        return name;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.rota.agent.action.configuration;
+
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Keeps the last good configuration, those of earlier releases, and the one on trial in a rollout. Thread-safe. */
+public final class SnapshotStore {
+    private static final int EARLIER_RELEASES = 8;
+
+    private final Path directory;
+    private final Path good;
+    private final Path trial;
+
+    public SnapshotStore(DataLayout places) {
+        this.directory = places.data().resolve("configuration");
+        this.good = directory.resolve("good");
+        this.trial = directory.resolve("trial");
+    }
+
+    /** {@code trial} is what a rollout last gave the product, until the product is known to work with it. */
+    record State(Optional<Snapshot> good, Optional<Snapshot> trial) {}
+
+    synchronized State state() throws IOException {
+        return new State(Snapshot.read(good), Snapshot.read(trial));
+    }
+
+    /** The last files with which that release was verified; if it is unknown, the last good ones. */
+    synchronized Optional<Snapshot> of(String release) throws IOException {
+        for (int age = 0; age <= EARLIER_RELEASES; age++) {
+            Optional<Snapshot> found = Snapshot.read(file(age)).filter(s -> release.isEmpty() || s.isOf(release));
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    synchronized void beginTrial(Snapshot files) throws IOException {
+        DurableFiles.directories(directory);
+        files.write(trial);
+    }
+
+    /** Makes the files on trial the last good ones, if that rollout activated them. */
+    synchronized void verified(String rollout) throws IOException {
+        State now = state();
+        if (now.trial().filter(s -> s.rollout().equals(rollout)).isPresent()) {
+            replace(now, now.trial().orElseThrow());
+        }
+    }
+
+    /** Stores the last good files and ends any trial, unless the state has changed since it was {@code seen}. */
+    synchronized void replace(State seen, Snapshot files) throws IOException {
+        if (!state().equals(seen)) {
+            return;
+        }
+        DurableFiles.directories(directory);
+        if (seen.good().filter(old -> !old.isOf(files.release())).isPresent()) {
+            for (int age = EARLIER_RELEASES; age > 1; age--) {
+                if (Files.exists(file(age - 1))) {
+                    DurableFiles.move(file(age - 1), file(age));
+                }
+            }
+            seen.good().orElseThrow().write(file(1));
+        }
+        files.write(good);
+        Files.deleteIfExists(trial);
+    }
+
+    /** The file that names the last rollout which restored a copy. */
+    Path restoredBy() {
+        return directory.resolve("restored-by");
+    }
+
+    private Path file(int age) {
+        return age == 0 ? good : directory.resolve("good." + age);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.rota.agent.app;
+
+import dev.rota.agent.action.configuration.ConfigurationMonitor;
+import dev.rota.agent.action.configuration.LocalConfiguration;
+import dev.rota.agent.action.observe.InstalledReleases;
+import dev.rota.agent.job.ContextFactory;
+import dev.rota.contract.Version;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code rota-agent configuration}: compares the product's configuration with its last good copy. */
+@Command(
+        name = "configuration",
+        mixinStandardHelpOptions = true,
+        description =
+                "Show how the product's configuration differs from its last good copy. Exit with 1 if it is invalid.")
+final class ConfigurationCommand implements Callable<Integer> {
+    @Mixin
+    private ConfigOption config;
+
+    @Option(
+            names = "--restore",
+            description =
+                    "Restore the copy, and keep the replaced files beside the originals. The product is not restarted.")
+    private boolean restore;
+
+    @Spec
+    private CommandSpec spec;
+
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
+    ConfigurationCommand() {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        ContextFactory contexts = Wiring.offline(config.load());
+        var unused = Wiring.prepareQueries(contexts); // a stopped product keeps its discovered parameters
+        if (!ConfigurationMonitor.applies(contexts.observation())) {
+            throw new IOException(
+                    "the recipe " + contexts.recipe().name() + " names no configuration files for this installation");
+        }
+        String release = new InstalledReleases(contexts.observation())
+                .installedVersion()
+                .map(Version::text)
+                .orElse("");
+        LocalConfiguration files = new LocalConfiguration(
+                contexts.earlyCheck(release),
+                new RedactedOutput(spec.commandLine().getOut())::println);
+        if (restore) {
+            files.restore(release);
+        }
+        return (restore || files.show() ? ExitCode.OK : ExitCode.INTERNAL).code();
+    }
+}

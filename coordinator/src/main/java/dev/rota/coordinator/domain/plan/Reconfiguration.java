@@ -1,0 +1,79 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.contract.Activation;
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Activates the configuration files that were edited on the nodes.
+ *
+ * @param nodes those that take a turn
+ * @param restart the operator has asked for restarts where a reload would do
+ * @param lastGood the files first return to their last good copies
+ */
+public record Reconfiguration(SortedMap<String, Change> nodes, boolean restart, boolean lastGood) implements Operation {
+    public Reconfiguration {
+        nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    }
+
+    /**
+     * What one node activates.
+     *
+     * @param digest of all its files when the plan was made
+     * @param files how each has changed, by path
+     * @param pending the settings that were not in effect
+     */
+    public record Change(Activation activation, String digest, SortedMap<String, String> files, List<String> pending) {}
+
+    @Override
+    public OperationKind kind() {
+        return OperationKind.RECONFIGURE;
+    }
+
+    @Override
+    public boolean recovers() {
+        return lastGood;
+    }
+
+    @Override
+    public boolean keepsNodesInService() {
+        return allUse(Activation.RELOAD);
+    }
+
+    @Override
+    public Recipe.GateSettings gate(Recipe recipe) {
+        return keepsNodesInService() ? Recipe.Modules.GATE : recipe.gate();
+    }
+
+    public Activation strongest() {
+        return nodes.values().stream()
+                .map(Change::activation)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    public boolean allUse(Activation activation) {
+        return nodes.values().stream().allMatch(change -> change.activation() == activation);
+    }
+
+    /** Says so if the node does not have the files that were planned. */
+    public Optional<String> editedAgain(NodeObservation seen) {
+        return Optional.ofNullable(nodes.get(seen.node()))
+                .filter(planned -> seen.configuration()
+                        .filter(now -> now.digest().equals(planned.digest()))
+                        .isEmpty())
+                .map(planned -> "the configuration of " + seen.node()
+                        + (seen.configuration()
+                                        .filter(now -> !now.digest().isEmpty())
+                                        .isPresent()
+                                ? " was edited after planning"
+                                : " cannot be read"));
+    }
+}
