@@ -38,7 +38,7 @@ class PipelineIT {
 
     PipelineIT(@TempDir Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        scene = new SampleScene(directory, Optional.empty());
+        scene = ReconfigureIT.scene(directory);
         cluster = scene.cluster();
     }
 
@@ -74,6 +74,22 @@ class PipelineIT {
     }
 
     @Test
+void theManualsHandlerActivatesAnEditOnce() throws IOException, InterruptedException {
+Runbook page = new Runbook("reconfigure.md", scene.rota(), directory);
+Files.write(directory.resolve("hosts"), scene.product().nodes().stream()
+.map(node -> node + " ansible_connection=local ansible_python_interpreter='{{ ansible_playbook_python }}' config_file=" + directory.resolve(node + "/node.properties")).toList());
+page.set("ansible-playbook -i hosts reconfigure.yaml", "LC_ALL=C.UTF-8 HOME=%s %s/bin/ansible-playbook -i hosts %s/deploy/doc/examples/ansible/reconfigure.yaml".formatted(directory, ansible(), Scene.repository()));
+page.set("cluster=chat", "cluster=" + cluster);
+
+assertThat(page.run("ansible-playbook")).containsPattern("ok=2 +changed=2 ");
+assertThat(Json.objects(scene.rollout(), "configuration")).extracting(o -> Json.text(o, "state")).containsExactly("active", "active", "active");
+
+page.repeat(1);
+assertThat(page.run("ansible-playbook")).doesNotContainPattern("changed=[1-9]");
+assertThat(changed("reconfigure " + cluster + " --apply")).isFalse();
+}
+
+@Test
     void aRepeatedChangeSucceedsAndADifferentOneIsRefused() throws IOException, InterruptedException {
         LocalDate end = LocalDate.now(ZoneOffset.UTC).plusDays(30);
         String window = "windows add w --weekly sun,sat --zone UTC --operation upgrade,restart --duration 4h --start ";

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import java.nio.file.Path;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.configuration.LocalConfiguration;
 import dev.rota.agent.action.observe.InstalledReleases;
@@ -20,8 +21,8 @@ import picocli.CommandLine.Spec;
         description =
                 "Show how the product's configuration differs from its last good copy. Exit with 1 if it is invalid.")
 final class ConfigurationCommand implements Callable<Integer> {
-    @Mixin
-    private ConfigOption config;
+    @Option(names = "--config", paramLabel = "FILE", description = "The agent's configuration file; default: ${DEFAULT-VALUE}.", defaultValue = "/etc/rota/agent.yaml")
+private Path config;
 
     @Option(
             names = "--restore",
@@ -37,7 +38,7 @@ final class ConfigurationCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ContextFactory contexts = Wiring.offline(config.load());
+        ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
         var unused = Wiring.prepareQueries(contexts); // a stopped product keeps its discovered parameters
         if (!ConfigurationMonitor.applies(contexts.observation())) {
             throw new IOException(

@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.job.store.RolloutHistory;
 import dev.rota.agent.action.ActionDispatcher;
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;

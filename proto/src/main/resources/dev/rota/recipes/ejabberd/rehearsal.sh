@@ -252,7 +252,7 @@ control_pair() {
   if cause=$(add_second "$1" 2>&1 && experiment pair control 2>&1 && no_messages) && [ -z "$cause" ]; then
     results passed >"$scratch/expected-pair"
     results failed
-    results failed | cut -d : -f 1 | grep -xFf "$scratch/expected" | left_out pair "Tests that fail between two nodes without the upgrade"
+    results failed | awk -F : 'NR == FNR { alone[$0]; next } $1 in alone' "$scratch/expected" - | left_out pair "Tests that fail between two nodes without the upgrade"
   else
     printf '%s\n' "${cause##*error: }" | head -n 1 >"$scratch/no-pair"
   fi

@@ -36,7 +36,7 @@ final class Restoration {
     boolean restore(Snapshot copy, Set<String> spared, Deadline deadline) throws IOException, InterruptedException {
         boolean changed = false;
         for (Map.Entry<String, FileCopy> file : copy.files().entrySet()) {
-            if (file.getValue().content().isPresent() && !spared.contains(file.getKey())) {
+            if (file.getValue().content().isPresent() && !copy.unproven().contains(file.getKey()) && !spared.contains(file.getKey())) {
                 changed |= restore(Path.of(file.getKey()), file.getValue());
             }
         }

@@ -40,13 +40,14 @@ final class ApplyOptions {
     /** Creates and shows the plan, and applies it if requested. */
     ExitCode run(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request) {
         Plan plan = client.createPlan(request.setDryRun(dryRun).build());
-        if (!apply) {
+        context.console().changed(true);
+if (!apply) {
             return context.show(client, plan, explain::text);
         }
         if (!context.json()) {
             context.show(client, plan, explain::preview);
         }
-        context.console().changed(true);
+        
         return context.follow(client, ApplyCommand.start(context, client, plan.getId(), noWait));
     }
 }

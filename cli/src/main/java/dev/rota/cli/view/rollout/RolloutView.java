@@ -1,5 +1,6 @@
 package dev.rota.cli.view.rollout;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
@@ -177,7 +178,7 @@ public final class RolloutView {
         String nodes = TextWidth.printable(String.join(", ", back.getNodesList()));
         text.field(
                         "rollback",
-                        nodes + (rollout.hasEndedAt() ? " rolled" : " rolling") + " back to " + back.getTo() + ", by "
+                        nodes + (rollout.hasEndedAt() ? " rolled" : " rolling") + " back" + (rollout.getOperation().equals(OperationKind.RECONFIGURE.label()) ? "" : " to " + back.getTo()) + ", by "
                                 + TextWidth.printable(back.getBy()) + " at " + TimeFormat.full(back.getAt()),
                         Tone.WARN)
                 .field("cause", TextWidth.printable(back.getWhy()));

@@ -1,10 +1,7 @@
-package dev.rota.agent.job;
+package dev.rota.agent.job.store;
 
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.DurableFiles;
-import dev.rota.agent.job.store.JobDirectory;
-import dev.rota.agent.job.store.JobId;
-import dev.rota.agent.job.store.JobStore;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.RunStep;
@@ -29,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * The highest-numbered rollout this agent has taken part in, and its steps. A restored coordinator learns from it which ids are taken and
  * whether its journal is outdated. The number has a file of its own because job directories are pruned. Not thread-safe.
  */
-final class RolloutHistory {
+public final class RolloutHistory {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutHistory.class);
     private static final int MAX_STEPS = 256;
     /** What follows the rollout id in the name of a backup directory. */
@@ -44,7 +41,7 @@ final class RolloutHistory {
     private long stored;
 
     /** Also reads the job and backup directories: earlier releases left nothing else. */
-    RolloutHistory(DataLayout places, JobStore store) throws IOException {
+    public RolloutHistory(DataLayout places, JobStore store) throws IOException {
         file = places.data().resolve("highest-rollout");
         String text = DurableFiles.readText(file).orElse("0").strip();
         if (!text.matches("\\d{1,18}")) {
@@ -87,7 +84,7 @@ final class RolloutHistory {
     }
 
     /** Adds a step whose job directory has been created. */
-    void add(RunStep order, Instant now) {
+    public void add(RunStep order, Instant now) {
         long number = RolloutNumbers.of(order.getId().getRolloutId());
         if (number > highest) {
             highest = number;
@@ -99,14 +96,14 @@ final class RolloutHistory {
     }
 
     /** Makes the number durable; must succeed before job directories are pruned. Writes once per rollout. */
-    void save() throws IOException {
+    public void save() throws IOException {
         if (highest > stored) {
             DurableFiles.write(file, highest + "\n");
             stored = highest;
         }
     }
 
-    StepHistory toWire(Instant now) {
+    public StepHistory toWire(Instant now) {
         StepHistory.Builder history =
                 StepHistory.newBuilder().setHighestRollout(highest).addAllSteps(steps);
         if (steps.isEmpty()) {

@@ -1,0 +1,297 @@
+package dev.rota.agent.job;
+
+import dev.rota.wire.agent.v1.RunStep;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterEach;
+import dev.rota.agent.action.configuration.ConfigurationMonitor;
+import java.nio.file.Files;
+import dev.rota.wire.agent.v1.ConfigurationReport;
+import dev.rota.wire.agent.v1.StepOutcome;
+import dev.rota.agent.file.FileModes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import dev.rota.agent.file.FileTrees;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.time.Instant;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.function.Consumer;
+import java.util.Map;
+import java.time.Duration;
+import dev.rota.internal.ConfigurationFacts;
+import dev.rota.agent.exec.PidFile;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rota.agent.TestAuthority;
+import dev.rota.agent.TestRecipes;
+import dev.rota.wire.agent.v1.StepResult;
+
+/** The product is a process that copies its configuration to the file "loaded" when it starts or reloads. */
+class ConfigurationTest {
+    private static final String RECIPE = """
+              stop: {do: [{service: {stop: "${root}/pid"}}]}
+              start:
+                do:
+                  - run: [sh, -c, '! grep fatal "$ROOT/main.conf" && cp "$ROOT/main.conf" "$ROOT/loaded"']
+                  - service: {start: [sleep, "300"], pid: "${root}/pid"}
+            configuration:
+              files: ["${root}/main.conf", "${root}/conf.d/*"]
+              startup_files: ["${root}/*.env"]
+              certificates: ["${root}/cert.pem", "${root}/key.pem"]
+              list: {run: [sed, -n, 's/^include /file=/p', "${root}/main.conf"]}
+              rewrites: '^master '
+              validate: {run: [sh, -c, '! grep -e typo -e "not for $0" "$ROOT/main.conf"', "${release.version}"]}
+              status: {run: [sh, -c, 'if cmp -s "$ROOT/main.conf" "$ROOT/loaded"; then echo "active=$ROOT/main.conf"; else sed -n "s/^port.*/restart=port/p" "$ROOT/main.conf"; fi']}
+              reload: {do: [{run: [cp, "${root}/main.conf", "${root}/loaded"]}]}
+            """;
+
+    private final TestAuthority authority = new TestAuthority();
+    private final Path root;
+    private final Path main;
+    private final Scene scene;
+    private final JobManager jobs;
+    private final ConfigurationMonitor monitor;
+    private String release = "1.0";
+    private String rollout = "r-1";
+    private boolean smokePasses = true;
+
+    ConfigurationTest(@TempDir Path root) throws IOException {
+        this.root = root;
+        main = Files.writeString(root.resolve("main.conf"), "size 1\n");
+        Files.createDirectory(root.resolve("conf.d"));
+        link(authority.agent(root.resolve("first"), "n1"));
+        scene = new Scene(root, TestRecipes.withPhases(RECIPE), Map.of("root", root.toString()));
+        jobs = scene.jobs();
+        monitor = new ConfigurationMonitor(jobs.snapshots());
+        done("start", order -> {});
+        monitor.verified(rollout);
+        rollout = "r-2";
+    }
+
+    @AfterEach
+    void stop() {
+        done("stop", order -> order.setBack(true));
+        scene.close();
+    }
+
+    @Test
+    void anEditIsPendingUntilItsRolloutHasVerifiedIt() throws Exception {
+        assertThat(report().getActivation()).isEmpty();
+        Files.writeString(main, "size 2\n");
+        assertThat(report().getChangesMap()).containsOnlyKeys(main.toString());
+        assertThat(report().getActivation()).isEqualTo("reload");
+
+        done("reload", order -> order.setActivation("reload"));
+        done("verify", order -> order.setActivation("reload"));
+        monitor.verified("");
+        assertThat(report().getChangesMap()).as("after a failed gate").containsOnlyKeys(main.toString());
+
+        Files.writeString(main, "size 3\n");
+        monitor.verified(rollout);
+        assertThat(report().getChangesMap()).as("the edit after the turn").containsOnlyKeys(main.toString());
+        Files.writeString(main, "size 2\n");
+        assertThat(report().getChangesMap()).isEmpty();
+    }
+
+    @Test
+    void aStartupFileOrTheStatusCallsForARestart() throws Exception {
+        Files.writeString(root.resolve("shop.env"), "A=1\n");
+        assertThat(report().getActivation()).isEqualTo("restart");
+        Files.delete(root.resolve("shop.env"));
+        Files.writeString(main, "port 2\n");
+        assertThat(report().getActivation()).isEqualTo("restart");
+        assertThat(report().getPendingList()).containsExactly("port");
+    }
+
+    @Test
+    void anInvalidEditStopsNothingEvenIfItFollowsTheCheck() throws Exception {
+        Files.writeString(main, "size 2\n");
+        done("check", order -> {});
+        Files.writeString(main, "typo\n");
+
+        assertThat(step("stop", order -> {}).getCode()).isEqualTo("CONFIGURATION_INVALID");
+        assertThat(new PidFile(root.resolve("pid")).running()).isPresent();
+        assertThat(report().getProblemsList()).hasSize(1);
+    }
+
+    @Test
+    void aCertificateMustBeCompleteInDateAndHaveItsKey() throws Exception {
+        TestAuthority.PemFiles renewed = authority.agent(root.resolve("renewed"), "n1");
+        link(renewed);
+        assertThat(report().getProblemsList()).isEmpty();
+        assertThat(report().getExpiriesList()).isEmpty();
+
+        link(authority.expired(root.resolve("expired"), "n1"));
+        assertThat(report().getProblemsList()).hasSize(1).isEqualTo(report().getExpiriesList());
+
+        link(new TestAuthority.PemFiles(renewed.ca(), renewed.cert(), root.resolve("first/key.pem")));
+        assertThat(report().getProblemsList()).singleElement().asString().contains("cert.pem");
+
+        link(new TestAuthority.PemFiles(renewed.ca(), root.resolve("first/cert.pem"), renewed.key()));
+        assertThat(report().getProblemsList()).singleElement().asString().contains("key.pem");
+
+        link(renewed);
+        Files.writeString(renewed.key(), Files.readString(renewed.key()).substring(0, 60));
+        assertThat(report().getProblemsList()).isNotEmpty();
+        Files.delete(renewed.key());
+        assertThat(report().getProblemsList()).isNotEmpty();
+    }
+
+    @Test
+    void aRollbackRestoresContentsModesAndLinksAndDestroysNothing() throws Exception {
+        int mode = FileModes.of(main);
+        Path included = Files.writeString(root.resolve("shared.conf"), "of another program\n");
+        String edit = "fatal\ninclude " + included + "\nmaster n3\n";
+        Files.writeString(main, edit);
+        FileModes.set(main, 0606);
+        Path added = Files.writeString(root.resolve("conf.d/new"), "more\n");
+        link(authority.agent(root.resolve("renewed"), "n1"));
+        done("stop", order -> {});
+        assertThat(step("start", order -> {}).getCode()).isEqualTo("EXIT_STATUS");
+
+        StepResult back = done("start", order -> order.setBack(true).setLastGood(true));
+
+        assertThat(main).hasContent("size 1\nmaster n3\n");
+        assertThat(FileModes.of(main)).isEqualTo(mode);
+        assertThat(Files.readSymbolicLink(root.resolve("key.pem"))).isEqualTo(root.resolve("first/key.pem"));
+        assertThat(included).exists();
+        assertThat(added).doesNotExist();
+        assertThat(rejected(main)).hasContent(edit);
+        assertThat(rejected(added)).hasContent("more\n");
+        assertThat(rejected(root.resolve("key.pem"))).hasSameTextualContentAs(root.resolve("renewed/key.pem"));
+        assertThat(back.getFactsMap()).hasSize(5).containsKey(ConfigurationFacts.RESTORED).containsValue(rejected(main).toString());
+        assertThat(report().getChangesMap()).isEmpty();
+    }
+
+    @Test
+    void aRetriedRollbackKeepsTheOperatorsRepair() throws Exception {
+        Files.delete(main);
+        done("reload", order -> order.setActivation("reload").setLastGood(true));
+        assertThat(main).hasContent("size 1\n");
+
+        Files.writeString(main, "repaired\n");
+        done("reload", order -> order.setActivation("reload").setLastGood(true));
+        assertThat(root.resolve("loaded")).hasContent("repaired\n");
+    }
+
+    @Test
+    void aProductThatDiedOfAReloadIsStartedWithTheCopy() throws Exception {
+        Files.writeString(main, "fatal\n");
+        done("stop", order -> {});
+
+        done("reload", order -> order.setActivation("reload").setBack(true).setLastGood(true));
+
+        assertThat(new PidFile(root.resolve("pid")).running()).isPresent();
+    }
+
+    @Test
+    void aRestoreDoesNotWriteThroughARedirectedDirectory() throws Exception {
+        Path other = authority.agent(root.resolve("other"), "n1").cert();
+        String content = Files.readString(other);
+        Files.move(root.resolve("first"), root.resolve("moved"));
+        Files.createSymbolicLink(root.resolve("first"), root.resolve("other"));
+
+        assertThat(step("reload", order -> order.setActivation("reload").setLastGood(true)).getCode()).isEqualTo("IO_ERROR");
+        assertThat(other).hasContent(content);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"not for 1.0, size 1", "size 2, size 2"})
+    void theOldReleaseKeepsTheEditsThatItAcceptsAndTheNewCertificate(String edit, String expected) throws Exception {
+        Files.writeString(main, edit);
+        link(authority.agent(root.resolve("renewed"), "n1"));
+        release = "2.0";
+        done("stop", order -> {});
+        done("start", order -> {});
+        monitor.verified(rollout);
+
+        release = "1.0";
+        rollout = "r-3";
+        done("stop", order -> order.setBack(true));
+        done("start", order -> order.setBack(true));
+
+        assertThat(root.resolve("loaded")).hasContent(expected);
+        assertThat(Files.readSymbolicLink(root.resolve("key.pem"))).isEqualTo(root.resolve("renewed/key.pem"));
+    }
+
+    @Test
+    void whatTheProductTookWithoutRotaBecomesTheCopyIfItWorks() throws Exception {
+        Files.writeString(main, "size 1\nmaster n2\n");
+        assertThat(report().getChangesMap()).as("its own rewrite").isEmpty();
+
+        Files.writeString(main, "size 2\n");
+        Files.writeString(root.resolve("loaded"), "size 2\n");
+        Path startup = Files.writeString(root.resolve("shop.env"), "A=1\n");
+        smokePasses = false;
+        assertThat(report().getChangesMap()).hasSize(2);
+        smokePasses = true;
+        assertThat(report().getChangesMap()).as("after a manual reload").containsOnlyKeys(startup.toString());
+
+        done("stop", order -> {});
+        Process manual = new ProcessBuilder("sleep", "300").start();
+        Files.writeString(root.resolve("pid"), Long.toString(manual.pid()));
+        assertThat(report().getChangesMap()).as("after a manual restart").isEmpty();
+
+        Files.writeString(main, "fatal\n");
+        done("reload", order -> order.setActivation("reload").setLastGood(true));
+        assertThat(main).hasContent("size 2\n");
+        assertThat(startup).exists();
+    }
+
+    @Test
+    void aFirstCopyThatIsNewerThanTheProcessIsNotCalledGood() throws Exception {
+        FileTrees.delete(root.resolve("data/configuration"));
+        Files.writeString(main, "size 2\n");
+        Files.setLastModifiedTime(main, FileTime.from(Instant.now().plusSeconds(1)));
+
+        assertThat(report().getChangesMap()).containsOnlyKeys(main.toString());
+        assertThat(report().hasLastGood()).isFalse();
+
+        Files.writeString(main, "size 3\n");
+        assertThat(done("reload", order -> order.setActivation("reload").setLastGood(true)).getFactsMap()).isEmpty();
+    }
+
+    @Test
+    void aDamagedCopyIsReportedAndKeepsNoProductFromStarting() throws Exception {
+        Files.writeString(root.resolve("data/configuration/good"), "cut off");
+
+        assertThat(report().getError()).isNotEmpty();
+        done("stop", order -> {});
+        done("start", order -> {});
+    }
+
+    private Path rejected(Path file) {
+        return Path.of(file + ".rota-rejected-" + rollout);
+    }
+
+    /** As certbot does. */
+    private void link(TestAuthority.PemFiles files) throws IOException {
+        for (Path file : List.of(files.cert(), files.key())) {
+            Files.deleteIfExists(root.resolve(file.getFileName()));
+            Files.createSymbolicLink(root.resolve(file.getFileName()), file);
+        }
+    }
+
+    private ConfigurationReport report() throws InterruptedException {
+        return monitor.inspect(jobs.subjects().product().earlyCheck(release), new ConfigurationMonitor.Product(release, true, () -> smokePasses), true);
+    }
+
+    private StepResult done(String phase, Consumer<RunStep.Builder> options) {
+        StepResult result = step(phase, options);
+        assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(StepOutcome.STEP_OUTCOME_DONE);
+        return result;
+    }
+
+    private StepResult step(String phase, Consumer<RunStep.Builder> options) {
+        int earlier = scene.results.size();
+        RunStep.Builder order = scene.order(phase).toBuilder().putValues("release.version", release).putValues("release.previous", release);
+        order.getIdBuilder().setRolloutId(rollout).setAttempt(earlier + 1);
+        options.accept(order);
+        jobs.run(order.build());
+        await().atMost(Duration.ofMinutes(1)).until(() -> scene.results.size() > earlier);
+        return scene.results.get(earlier);
+    }
+}
