@@ -32,6 +32,7 @@ class ReconfigureIT {
     void aFatalEditIsUndoneAndAGoodOneActivated(@TempDir Path directory) throws IOException, InterruptedException {
         try (SampleScene scene = scene(directory)) {
             String cluster = scene.cluster();
+scene.product().startLoad();
             scene.expect(Scene.DONE, scene.rota("reconfigure", cluster, "--apply", "--if-needed"));
             Path first = directory.resolve("n1/node.properties");
             Path second = directory.resolve("n2/node.properties");
@@ -44,11 +45,11 @@ String fatal = good.replaceFirst("(node.n1 = )(\\d+) \\d+", "$1$2 $2");
 Files.writeString(first, fatal);
             Files.writeString(second, "# unknown\n", StandardOpenOption.APPEND);
             
-            System.out.println(scene.apply(scene.planned("reconfigure", cluster), Scene.ENDED_BADLY));
+            scene.apply(scene.planned("reconfigure", cluster), Scene.ENDED_BADLY);
             assertThat(outcomes(scene)).containsExactly("n1 restored", "n2 pending");
             assertThat(first).hasContent(good);
             assertThat(Path.of(first + ".rota-rejected-" + cluster + "-1")).hasContent(fatal);
-            System.out.println(scene.rota("doctor", cluster));
+            
 
             scene.apply(scene.planned("reconfigure", cluster, "--last-good"), Scene.DONE);
             assertThat(outcomes(scene)).containsExactly("n2 restored");

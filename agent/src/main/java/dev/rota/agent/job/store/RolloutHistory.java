@@ -1,5 +1,6 @@
 package dev.rota.agent.job.store;
 
+import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.contract.RolloutNumbers;
@@ -124,7 +125,7 @@ public final class RolloutHistory {
         return AcceptedStep.newBuilder()
                 .setId(order.getId())
                 .setToken(order.getToken())
-                .setAt(StepResults.timestamp(at))
+                .setAt(Timestamp.newBuilder().setSeconds(at.getEpochSecond()).setNanos(at.getNano()))
                 .build();
     }
 }
