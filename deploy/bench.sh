@@ -6,7 +6,7 @@
 #   `rota status` against `java -version`, an agent's memory, and the first no-op rollout of 10 real agents against Ansible, which must be
 #   installed; takes about a minute and exits with 3 if a target is missed. --package measures an unpacked package instead of deploy/bin.
 #   "steps" is another name for it.
-# deploy/bench.sh [commits|notes|windows|agents|scale|console|failover|ejabberd|census|all] [DIRECTORY]
+# deploy/bench.sh [commits|notes|windows|agents|scale|console|failover|ejabberd|census|certificate|all] [DIRECTORY]
 #   commits    commits to the journal, compared with plain synced writes
 #   notes      reading release notes, compared with plain decoding
 #   windows    computing when maintenance windows open, compared with plain time conversion
@@ -21,6 +21,8 @@
 #   ejabberd   the overhead of a soft upgrade, and the downtime of a full stop against a bare upgrade of one node; needs root and takes about
 #              five minutes. ROTA_EJABBERD_RELEASES may name a directory with the packages of the real 23.04
 #   census     what the census adds to that soft upgrade, and how its time grows with ten times the data; needs root
+#   certificate
+#              `rota reconfigure` of a new certificate on three ejabberd nodes, against a loop of `systemctl reload`; needs root
 #   all        all of the above; the default
 # deploy/bench.sh backup [--size MB] [--scale N] [--files N] [DIRECTORY]
 #   a verified backup and a restore, compared with tar, zstd and SHA-256, with peak memory: 600 MB in 600 files, then 10 times as much, which
@@ -46,7 +48,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  targets | backup | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | all)
+  targets | backup | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
     which=$1
     shift
     ;;

@@ -20,7 +20,8 @@ public final class Bench {
             new Console(),
             new Failover(),
             new EjabberdUpgrades(),
-            new CensusCost());
+            new CensusCost(),
+            new CertificateRenewal());
 
     private Bench() {}
 

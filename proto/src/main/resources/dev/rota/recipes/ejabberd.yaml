@@ -156,6 +156,21 @@ smoke:
     run: [sh, "${script.smoke}", login]
     env: {ROTA_TEST_ACCOUNT: "${test_account}", ROTA_TEST_PASSWORD: "${test_password}"}
 census: {run: [sh, "${script.node}", census, "${script.census-erl}"]}
+configuration:
+  # The agent must reach the files itself, and as ejabberd's user.
+  when: {compose: "", wrapper: "no"}
+  startup_files: ["${config}/ejabberdctl.cfg", "${config}/vm.args", "${config}/inetrc"]
+  user: "${user}"
+  list: {run: [sh, "${script.configuration}", "${script.configuration-erl}", list]}
+  validate: {run: [sh, "${script.configuration}", "${script.configuration-erl}", validate, "${release.version}", "${release.previous}"]}
+  status: {run: [sh, "${script.configuration}", "${script.configuration-erl}", status]}
+  reload:
+    within: 5m
+    estimate: 500ms
+    do:
+      - title: reload the configuration and the certificates
+        run: [sh, "${script.configuration}", "${script.configuration-erl}", reload]
+        log: "${log}"
 doctor:
   - the running release, the members and the free space are as expected
   - the spool has free space
@@ -532,6 +547,8 @@ scripts:
   login-erl: {file: ejabberd/login.erl}
   preflight: {file: ejabberd/preflight.sh}
   preflight-erl: {file: ejabberd/preflight.erl}
+  configuration: {file: ejabberd/configuration.sh}
+  configuration-erl: {file: ejabberd/configuration.erl}
   installation: {file: lib/installation.sh}
   installer: {file: ejabberd/installer.sh}
   source: {file: ejabberd/source.sh}

@@ -29,14 +29,14 @@ case Command of
             {Module, _, _} = Call <- All, not lists:member(Module, Own), Exported(Call)]),
         Say("~s", [base64:encode(term_to_binary(maps:to_list(Imports), [compressed]))]);
     "callable" -> Callable(element(2, application:get_key(ejabberd, vsn)));
-    "validate" ->
+    _ when Command =:= "validate"; Command =:= "contributed" ->
         application:load(ejabberd),
         {ok, Version} = application:get_key(ejabberd, vsn),
         code:add_pathsz(lists:usort([filename:dirname(File) || File <- Contributed()])),
         Callable(Version),
         [{ok, _} = application:ensure_all_started(Application) || Application <- [yconf, xmpp]],
         logger:remove_handler(default),
-        case ejabberd_config:load() of
+        Command =:= "validate" andalso case ejabberd_config:load() of
             ok -> Say("ejabberd ~ts accepts ~ts", [Version, ejabberd_config:path()]);
             Error -> Fail("ejabberd ~ts rejects ~ts: ~ts", [Version, ejabberd_config:path(), string:slice(ejabberd_config:format_error(Error), 0, 180)])
         end

@@ -1,10 +1,12 @@
 # shellcheck shell=sh
 # Refuses what would fail after the node is stopped: sh preflight VERSION PREVIOUS. Both are equal when nothing is installed.
-# `sh preflight survey` prints only why no release can be installed, as a fact.
+# `sh preflight survey` prints only why no release can be installed, as a fact. A third argument, `configuration`, only tries the staged release.
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
 . "$ROTA_COMMON"
-version=$1
+version=$1 only=${3:-} trial=validate
+# In a rollback, the agent replaces a configuration that the old release rejects.
+if [ "${ROTA_CONFIGURATION_KEPT:-}" = yes ] && [ -z "$only" ] && [ "${ROTA_WRAPPER:-no}" = no ]; then trial=contributed; fi
 
 same_file() { [ "$(readlink -m "$1")" = "$(readlink -m "$2")" ]; }
 
@@ -94,11 +96,11 @@ check_install_takes_effect() {
 
 # Loads the configuration with the staged code, and with the staged Erlang if the release brings one.
 validate() {
-  calls=$(evaluate "$ROTA_PREFLIGHT_ERL" Command=calls Calls=)
+  calls=$([ -n "$only" ] || evaluate "$ROTA_PREFLIGHT_ERL" Command=calls Calls=)
   as_user test -r "$application" || fail "the user $ROTA_USER cannot read $application"
   EJABBERD_LOG_PATH=$(field log "$node")
   export EJABBERD_LOG_PATH EJABBERD_CONFIG_PATH="$ROTA_CONFIG_FILE"
-  answer "$(release_erlang "$staged" "$(vm_argument "$vm" -bindir)" "$(program "$ROTA_PREFLIGHT_ERL" Command=validate "Calls=$calls")" 2>&1)"
+  answer "$(release_erlang "$staged" "$(vm_argument "$vm" -bindir)" "$(program "$ROTA_PREFLIGHT_ERL" "Command=$trial" "Calls=$calls")" 2>&1)"
 }
 
 # The staged image runs with the service's own mounts and variables.
@@ -128,13 +130,13 @@ if [ "$1" = survey ]; then
   (check_installable) 2>&1 | sed -n 's/^error: /cannot_install=/p'
   exit
 fi
-check_parameters
+[ -n "$only" ] || check_parameters
 if same_release "$version" "$2"; then
-  [ "$ROTA_VALIDATE" = no ] || evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate Calls=
+  [ "$ROTA_VALIDATE" = no ] || evaluate_installed "$ROTA_PREFLIGHT_ERL" "Command=$trial" Calls=
   exit
 fi
 
-check_installable
+[ -n "$only" ] || check_installable
 case $ROTA_LAYOUT in
   source) staged=$(release_directory "$ROTA_WORK/releases/" "$version") ;;
   tree) staged=$(release_directory "$ROTA_ROOT/releases/" "$version") ;;
@@ -142,5 +144,5 @@ case $ROTA_LAYOUT in
   installer) staged=$(release_directory "$ROTA_WORK/staged/ejabberd-" "$version" 2>/dev/null || release_directory /opt/ejabberd- "$version") ;;
 esac
 application=$(release_application "$staged" "$version")
-check_install_takes_effect
+[ -n "$only" ] || check_install_takes_effect
 [ "$ROTA_VALIDATE" = no ] || validate

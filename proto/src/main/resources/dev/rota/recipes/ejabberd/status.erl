@@ -12,6 +12,9 @@ MnesiaState = fun() ->
     end
 end,
 Serves(node()) orelse Fail("the Erlang VM ~s runs, but ejabberd is not started in it; Mnesia ~s", [node(), MnesiaState()]),
+%% A reload overwrites even the options that only a restart activates, so configuration.erl needs them as they were first seen.
+StartedWith = {rota_started_with, ejabberd_config:get_node_start()},
+catch persistent_term:get(StartedWith, none) =:= none andalso persistent_term:put(StartedWith, ejabberd_config:get_option(yaml_config)),
 Drained = persistent_term:get(rota_drained, false),
 Listening = fun() ->
     Open = [Endpoint || {Endpoint, Pid, _, _} <- supervisor:which_children(ejabberd_listener), is_pid(Pid)],

@@ -1,0 +1,138 @@
+%% Lists the configuration, compares it with the running node, and reloads it. Bound: Command, Changed (one path on each line), Spool.
+Text = fun(Atom) when is_atom(Atom) -> atom_to_binary(Atom, utf8); (Other) -> Other end,
+%% In the form in which the agent names it.
+Absolute = fun(Name) ->
+    filename:join(lists:reverse(lists:foldl(fun("..", [_, _ | _] = Parts) -> tl(Parts); (Part, Parts) -> [Part | Parts] end, [],
+        filename:split(filename:absname(unicode:characters_to_list(Text(Name), file:native_name_encoding()))))))
+end,
+Expand = fun(Patterns) -> lists:flatmap(fun filelib:wildcard/1, Patterns) end,
+All = fun(Key, Options) -> [Value || is_list(Options), Value <- lists:flatten(proplists:get_all_values(Key, Options))] end,
+Accepted = fun
+    ({ok, Result}) -> Result;
+    (Error) -> Fail("ejabberd rejects ~ts: ~ts", [ejabberd_config:path(), string:slice(ejabberd_config:format_error(Error), 0, 180)])
+end,
+Edited = string:lexemes(Changed, "\n"),
+
+%% The steps of ejabberd_config that change nothing in the VM. They accept the options of any release.
+{ok, _} = application:ensure_all_started(yconf),
+Roots = [ejabberd_config:path() | ext_mod:modules_configs()],
+Macros = [{list_to_atom(Name), Value} || "EJABBERD_MACRO_" ++ Variable <- os:getenv(), [Name, Yaml] <- [string:split(Variable, "=")],
+    {ok, [Value]} <- [fast_yaml:decode(unicode:characters_to_binary(Yaml))]],
+Written = case lists:member(filename:extension(hd(Roots)), [<<".yml">>, <<".yaml">>]) of
+    true -> lists:append([Accepted(econf:parse(Root, #{'_' => econf:any()},
+        [plain_as_atom, replace_macros, include_files, {additional_macros, Macros}])) || Root <- Roots]);
+    false -> Accepted(econf:replace_macros(Accepted(ejabberd_old_config:read_file(hd(Roots)))))
+end,
+Includes = fun Read(Path) ->
+    [Absolute(Path) | [File || {ok, [Options]} <- [fast_yaml:decode_from_file(Path)], Entry <- All(<<"include_config_file">>, Options),
+        File <- Read(case Entry of {Included, _} -> Included; _ -> Entry end)]]
+end,
+Files = lists:flatmap(Includes, Roots) ++ [Absolute(Directory ++ Pattern)
+    || Directory <- [ext_mod:config_dir(), ext_mod:modules_dir() ++ "/*/conf"], Pattern <- ["/*.yml", "/*.yaml"]],
+Keywords = All(define_keyword, Written)
+    ++ [{'CONFIG_PATH', filename:dirname(hd(Roots))}, {'DATABASE_PATH', Spool}, {'HOME', os:getenv("HOME", "")}],
+Resolve = fun(Path) ->
+    Absolute(lists:foldl(fun({Key, Value}, Name) -> string:replace(Name, ["@", Text(Key), "@"], Text(Value), all) end, Text(Path), Keywords))
+end,
+%% The certfile of these listeners joins the common store. Other listeners read theirs directly.
+{Common, Separate} = lists:partition(fun({Module, _}) -> lists:member(Module, [<<"ejabberd_c2s">>, <<"ejabberd_s2s_in">>, <<"ejabberd_http">>]) end,
+    [{Text(Module), Resolve(Path)} || {listen, [_ | _] = Listeners} <- Written, Listener <- Listeners,
+        Module <- All(module, Listener), Path <- All(certfile, Listener)]),
+Certfiles = [Path || {_, Path} <- Common] ++ [Resolve(Path) || Options <- [Written | [Own || {_, Own} <- All(host_config, Written)]],
+    Key <- [certfiles, domain_certfile, c2s_certfile, s2s_certfile], Path <- All(Key, Options)],
+
+%% The certificates and keys in these files. pkix cannot decode its own store, where keys have the wrong label.
+Content = fun(Paths) ->
+    lists:usort(lists:flatmap(fun(Path) ->
+        try {ok, Pem} = file:read_file(Path), [_ | _] = [Der || {Type, Der, _} <- public_key:pem_decode(Pem), Type =/= 'EcpkParameters', Type =/= 'DHParameter']
+        catch error:_ -> [{unreadable, Path}]
+        end
+    end, Paths))
+end,
+Stored = fun() -> Content(lists:usort([Path || {_, Paths} <- pkix:get_certfiles(), Path <- tuple_to_list(Paths), Path =/= undefined])) end,
+Acme = fun() -> Expand([Absolute(filename:join(mnesia:system_info(directory), "acme/live/*"))]) end,
+Listening = fun() -> [Listener || not persistent_term:get(rota_drained, false), Listener <- ejabberd_option:listen()] end,
+%% A reload reports success even if a module or a listener has failed.
+Failed = fun() ->
+    Open = [Endpoint || {Endpoint, Pid, _, _} <- supervisor:which_children(ejabberd_listener), is_pid(Pid)],
+    lists:usort([["module ", Text(Module)] || Host <- ejabberd_option:hosts(), Running <- [gen_mod:loaded_modules_with_opts(Host)],
+        {Module, Options, _} <- ejabberd_option:modules(Host), not lists:member({Module, Options}, Running)])
+        ++ [io_lib:format("the listener on port ~0p", [Port]) || {{Port, _, _} = Endpoint, _, _} <- Listening(), not lists:member(Endpoint, Open)]
+end,
+
+%% Each option as {Name, Place, Value}.
+Settings = fun Flatten(Place, Options) ->
+    lists:flatmap(fun
+        ({Key, Hosts}) when Key =:= host_config; Key =:= append_host_config -> lists:append([Flatten({Key, Host}, Own) || {Host, Own} <- Hosts]);
+        ({modules, Modules}) -> [{["module ", Text(Module)], Place, Own} || {Module, Own} <- Modules];
+        ({Key, Value}) -> [{Text(Key), Place, Value}]
+    end, Options)
+end,
+Unquoted = fun Plain([_ | _] = List) -> lists:map(Plain, List); Plain({Key, Value}) -> {Text(Key), Plain(Value)}; Plain(Value) -> Text(Value) end,
+Differing = fun(Same, Same) -> []; (One, Other) ->
+    [Left, Right] = [[{Name, Place, Unquoted(Value)} || {Name, Place, Value} <- Settings(global, Options)] || Options <- [One, Other]],
+    lists:usort([Name || {Name, _, _} <- (Left -- Right) ++ (Right -- Left)])
+end,
+%% A reload stores these options, but keeps the connections, programs, tables and log handlers that they configure.
+NeedsRestart = fun(Name) ->
+    re:run(Name, ["^((sql|redis)_(?!pool_size|query_timeout)|new_sql_schema|default_(ram_)?db|(sm|router|oauth)_db_type|cluster_|queue_dir",
+        "|extauth_program|extauth_pool_name|ext_api_http_pool_size|rest_proxy",
+        ["|log_rotate_|log_burst_" || not erlang:function_exported(ejabberd_logger, config_reloaded, 0)], ")"]) =/= nomatch
+end,
+
+%% The certificate that a client of the first virtual host gets. The connection does not leave the host.
+Served = fun(Port, Ip, Direct) ->
+    Host = hd(ejabberd_option:hosts()),
+    {ok, Tcp} = lists:foldl(fun(_, {ok, _} = Opened) -> Opened; (Address, _) -> gen_tcp:connect(Address, Port, [binary, {active, false}], 2000) end,
+        none, case lists:sum(tuple_to_list(Ip)) of 0 -> [{127, 0, 0, 1}, {0, 0, 0, 0, 0, 0, 0, 1}]; _ -> [Ip] end),
+    Await = fun Read(Expected, Received) ->
+        re:run(Received, Expected) =/= nomatch orelse begin {ok, More} = gen_tcp:recv(Tcp, 0, 3000), Read(Expected, [Received, More]) end
+    end,
+    try
+        [begin ok = gen_tcp:send(Tcp, Request), Await(Expected, []) end || not Direct, {Request, Expected} <- [
+            {["<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='", Host, "'>"], "</stream:features>"},
+            {"<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed[^>]*>"}]],
+        {ok, Tls} = ssl:connect(Tcp, [{verify, verify_none}, {reuse_sessions, false}, {server_name_indication, binary_to_list(Host)}], 4000),
+        {ok, Der} = ssl:peercert(Tls),
+        ssl:close(Tls),
+        Der
+    after gen_tcp:close(Tcp)
+    end
+end,
+
+case Command of
+    "list" ->
+        [Say("file=~ts", [Path]) || Path <- Files],
+        [Say("certificate=~ts", [lists:join("|", Group)]) || [_ | _] = Group <- [Certfiles | [[Path] || {_, Path} <- Separate]]];
+    %% One unusable file keeps ejabberd from starting. Prints the changed files that are not certificates.
+    "certificates" ->
+        Pems = Expand(Certfiles) ++ [Path || {_, Path} <- Separate],
+        [Fail("ejabberd cannot use ~ts: ~ts", [Path, pkix:format_error(Why)]) || Path <- Pems, {false, Why} <- [pkix:is_pem_file(Path)]],
+        [Say("~ts", [Path]) || Path <- Edited -- Pems];
+    "status" ->
+        Types = maps:from_list([{'_', econf:any()} | [{Key, ejabberd_options:opt_type(Key)} || Key <- [hosts, loglevel, version]]]),
+        Wanted = Accepted(ejabberd_config_transformer:map_reduce(econf:group_dups(Accepted(econf:validate(econf:options(Types, []), Written))))),
+        Loaded = ejabberd_config:get_option(yaml_config),
+        Restart = lists:filter(NeedsRestart, Differing(Wanted, persistent_term:get({rota_started_with, ejabberd_config:get_node_start()}, Loaded))),
+        Reload = (Differing(Wanted, Loaded) -- Restart) ++ Failed(),
+        InUse = Stored(),
+        Offered = Content(Expand(Certfiles) ++ Acme()),
+        Outdated = ["certfiles" || not ordsets:is_subset(InUse, Offered)] ++ [["the certificate on port ", integer_to_list(Port)]
+            || Edited =/= [], InUse =/= [], ordsets:is_subset(InUse, Offered), {{Port, Ip, tcp}, ejabberd_c2s, Options} <- Listening(), is_integer(Port),
+                not maps:get(use_proxy_protocol, Options, false), lists:member(true, maps:values(maps:with([tls, starttls, starttls_required], Options))),
+                not lists:member(catch Served(Port, Ip, maps:get(tls, Options, false)), InUse)],
+        [Say("restart=~ts", [Name]) || Name <- Restart],
+        [Say("reload=~ts", [Name]) || Name <- Reload ++ Outdated],
+        Removed = [Path || Path <- Edited, not filelib:is_file(Path), lists:member(filename:extension(Path), [".yml", ".yaml", ".pem"])],
+        [Say("active=~ts", [Path]) || Path <- Edited, not lists:keymember(Path, 2, Separate), case lists:member(Path, Expand(Certfiles)) of
+            true -> Outdated =:= [] andalso ordsets:is_subset(Content([Path]), InUse);
+            false -> Restart ++ Reload ++ Outdated =:= [] andalso lists:member(Path, Files ++ Removed)
+        end];
+    %% The store never drops a file that is no longer configured, and reads one again only if its time is later, which a restored link's is not.
+    "reload" ->
+        Known = [Path || Der <- Stored(), {ok, #{files := Places}} <- [catch pkix:get_cert_info(public_key:pkix_decode_cert(Der, otp))], {Path, _} <- Places],
+        Automatic = Acme(),
+        [pkix:del_file(Path) || Path <- Known ++ Expand(Certfiles), not lists:member(Absolute(Path), Automatic)],
+        case ejabberd_config:reload() of ok -> ok; Error -> Accepted(Error) end,
+        [Fail("ejabberd could not activate ~ts", [lists:join(", ", Parts)]) || [_ | _] = Parts <- [Failed()]]
+end.
