@@ -51,7 +51,7 @@ public final class EjabberdReconfigurations {
         assertServed(fingerprint);
         assertThat(sessions()).hasSize(20).isEqualTo(sessions);
         anEditThatPreventsTheStartIsUndone();
-        System.err.println("DEBUG " + scene.stopLoad() + scene.product().reportExtras());
+        scene.assertNobodyNoticed();
         recoverStartsANodeWithItsLastGoodFiles();
         aManualReloadDoesNotHideAnOptionThatNeedsARestart();
         scene.assertRuns("23.01");

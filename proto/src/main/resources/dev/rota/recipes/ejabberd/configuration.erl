@@ -107,7 +107,9 @@ case Command of
     %% One unusable file keeps ejabberd from starting. Prints the changed files that are not certificates.
     "certificates" ->
         Pems = Expand(Certfiles) ++ [Path || {_, Path} <- Separate],
-        [Fail("ejabberd cannot use ~ts: ~ts", [Path, pkix:format_error(Why)]) || Path <- Pems, {false, Why} <- [pkix:is_pem_file(Path)]],
+        %% Only the node itself has the groups and mounts of its unit.
+        [Fail("ejabberd cannot use ~ts: ~ts", [Path, pkix:format_error(Why)])
+            || Path <- Pems, whereis(ejabberd_pkix) =/= undefined orelse lists:member(Path, Edited), {false, Why} <- [pkix:is_pem_file(Path)]],
         [Say("~ts", [Path]) || Path <- Edited -- Pems];
     "status" ->
         Types = maps:from_list([{'_', econf:any()} | [{Key, ejabberd_options:opt_type(Key)} || Key <- [hosts, loglevel, version]]]),

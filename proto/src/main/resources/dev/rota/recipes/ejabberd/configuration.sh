@@ -7,7 +7,6 @@ erlang_file=$1
 cache=$ROTA_STATE/configuration-list
 
 ask() { "$1" "$erlang_file" "Command=$2" "Changed=${ROTA_CHANGED:-}" "Spool=$ROTA_SPOOL"; }
-ask_any() { if [ -n "$vm" ]; then ask evaluate "$1"; else ask evaluate_installed "$1"; fi; }
 
 # The list is cached while its sources are unchanged, because starting a VM for it would prolong a full stop.
 list() {
@@ -16,7 +15,7 @@ list() {
   sources=$(IFS=$newline && stat -L -c '%n %i %s %z' "$ROTA_CONFIG_FILE" "$ROTA_CONFIG/ejabberdctl.cfg" "$ROTA_STATE/environment" \
     $(printf '%s\n' "$listed" | sed -n 's/^file=//p') 2>/dev/null | cat - "$erlang_file" | cksum)
   if [ "${listed%%"$newline"*}" != "$sources" ]; then
-    listed=$sources$newline$(ask_any list)
+    listed=$sources$newline$(ask evaluate list 2>/dev/null || ask evaluate_installed list)
     printf '%s\n' "$listed" | store "$cache" 2>/dev/null || true
   fi
   printf '%s\n' "${listed#*"$newline"}" "process=$vm"
@@ -24,7 +23,7 @@ list() {
 
 # Loading the options changes a VM, so that needs one of its own. Certificates alone do not.
 validate() {
-  others=$(ask_any certificates)
+  others=$(if [ -n "$vm" ]; then ask evaluate certificates; else ask evaluate_installed certificates; fi)
   [ -n "$others" ] && [ "$ROTA_VALIDATE" = yes ] || return 0
   if same_release "$1" "$2"; then
     evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate Calls=

@@ -6,7 +6,7 @@ set -eu
 . "$ROTA_COMMON"
 version=$1 only=${3:-} trial=validate
 # In a rollback, the agent replaces a configuration that the old release rejects.
-if [ "${ROTA_CONFIGURATION_KEPT:-}" = yes ] && [ -z "$only" ] && [ "${ROTA_WRAPPER:-no}" = no ]; then trial=contributed; fi
+if [ "${ROTA_CONFIGURATION_KEPT:-}" = yes ] && [ -z "$only" ]; then trial=contributed; fi
 
 same_file() { [ "$(readlink -m "$1")" = "$(readlink -m "$2")" ]; }
 
