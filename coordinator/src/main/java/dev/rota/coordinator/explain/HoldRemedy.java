@@ -64,7 +64,8 @@ public record HoldRemedy(String first, String then) {
                         : new HoldRemedy("check which installation the node's service starts", "retry");
             case NODE_RESTARTED ->
                 new HoldRemedy("drain and stop the product on " + String.join(", ", h.faulty()) + " manually", "retry");
-            case DATA_CHANGED, CONFIGURATION_CHANGED -> UNDO;
+            case DATA_CHANGED -> UNDO;
+            case CONFIGURATION_CHANGED -> new HoldRemedy("put the planned files back on " + h.node(), "check again");
             case NO_SLOT -> new HoldRemedy("bring the other nodes back into service", "retry");
             case NO_PEER -> new HoldRemedy("bring another node back into service", "retry");
             case QUORUM ->

@@ -1,11 +1,19 @@
 package dev.rota.coordinator.history;
 
+import com.google.common.collect.Lists;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.MetricCheckpoint;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.internal.ConfigurationFacts;
 import java.util.ArrayList;
@@ -16,6 +24,8 @@ import java.util.Set;
 
 /** What rollouts have done with the nodes' configuration. */
 public final class ConfigurationHistory {
+    private static final Set<Phase> TRIES = Set.of(Phase.RELOAD, Phase.START, Phase.JOIN, Phase.VERIFY);
+
     private ConfigurationHistory() {}
 
     /** As {@code ConfigurationOutcome} in {@code operator.proto}. */
@@ -53,7 +63,7 @@ public final class ConfigurationHistory {
                     .toList();
             if (r.historyOf(node).stream().anyMatch(step -> step.facts().containsKey(ConfigurationFacts.RESTORED))) {
                 all.add(new Outcome(node, "restored", rejected));
-            } else if (r.plan().activation(node).isPresent() || !rejected.isEmpty()) {
+            } else if (change(r, node).isPresent() || !rejected.isEmpty()) {
                 all.add(new Outcome(
                         node, !activated(r, node) ? "pending" : verified(r, node) ? "active" : "unverified", rejected));
             }
@@ -61,18 +71,68 @@ public final class ConfigurationHistory {
         return all;
     }
 
+    /** The last reconfiguration that activated anything, if a node failed with it and this one still has the files that were planned. */
+    public static Optional<String> rejectedBy(CoordinatorState state, String node, ObservedConfiguration now) {
+        return Lists.reverse(now.changes().isEmpty() ? List.<RolloutState>of() : state.inOrder()).stream()
+                .filter(r -> r.plan().reconfiguration().isPresent()
+                        && !r.plan().operation().recovers()
+                        && r.nodes().containsKey(node)
+                        && r.nodes().keySet().stream().anyMatch(n -> activated(r, n)))
+                .findFirst()
+                .filter(r -> r.status().ended()
+                        && !verified(r, node)
+                        && change(r, node)
+                                .filter(planned -> planned.digest().equals(now.digest()))
+                                .isPresent()
+                        && r.history().stream()
+                                .anyMatch(step -> TRIES.contains(step.phase())
+                                        && !step.gate().equals(Optional.of(GatePurpose.TAKE_OUT))
+                                        && step.outcome() != StepReport.Outcome.DONE
+                                        && step.outcome() != StepReport.Outcome.REFUSED
+                                        && !step.unknown()
+                                        && !step.back()
+                                        && !verified(r, step.node())))
+                .map(RolloutState::id);
+    }
+
+    /** A full stop also restarts nodes without a change. */
+    private static Optional<Reconfiguration.Change> change(RolloutState r, String node) {
+        return r.plan()
+                .reconfiguration()
+                .map(all -> all.nodes().get(node))
+                .filter(c -> !c.files().isEmpty() || !c.pending().isEmpty());
+    }
+
     private static boolean activated(RolloutState r, String node) {
         return r.attempts(node, Phase.START) + r.attempts(node, Phase.RELOAD) > 0;
     }
 
-    /** An abort ends the gates after a turn without a verdict. */
+    /** A repair runs no smoke tests, and only a reconfiguration accepts files with which they were failing already. */
     private static boolean verified(RolloutState r, String node) {
-        boolean judged = r.status() instanceof RolloutStatus.Succeeded
-                || (!TurnGates.rejected(r, node)
-                        && !TurnGates.judged(r).contains(node)
-                        && (!r.plan().oversight().runsSmokeTests()
-                                || r.historyOf(node).stream()
-                                        .anyMatch(step -> step.gate().equals(Optional.of(GatePurpose.SMOKE)))));
-        return judged && r.facts().verified().contains(node) && !r.rollbacks().containsKey(node);
+        boolean untested = r.plan().operation().onlyCompensates()
+                || (r.plan().reconfiguration().isEmpty()
+                        && r.monitoring().known().stream()
+                                .filter(k -> k.node().equals(node) && k.code().equals(BaselineProblem.SMOKE_FAILED))
+                                .anyMatch(k -> SmokeEvaluation.tolerated(r).test(k)));
+        return !untested
+                && r.facts().verified().contains(node)
+                && !r.rollbacks().containsKey(node)
+                && (r.status() instanceof RolloutStatus.Succeeded || judged(r, node));
+    }
+
+    /** An abort ends the gates after a turn without a verdict. */
+    private static boolean judged(RolloutState r, String node) {
+        List<StepRecord> since = Lists.reverse(r.historyOf(node)).stream()
+                .takeWhile(step -> step.phase() != Phase.START && step.phase() != Phase.RELOAD)
+                .toList();
+        List<GatePurpose> gates =
+                since.stream().flatMap(step -> step.gate().stream()).toList();
+        return !TurnGates.rejected(r, node)
+                && (gates.contains(GatePurpose.SMOKE) || !r.plan().oversight().runsSmokeTests())
+                && (gates.contains(GatePurpose.METRICS)
+                        || since.stream()
+                                .noneMatch(step -> MetricCheckpoint.after(r.plan(), step.batch(), r::leftOut)
+                                        .nodes()
+                                        .contains(node)));
     }
 }

@@ -490,7 +490,11 @@ public final class RolloutHistory {
             case RECONFIGURE ->
                 state.status().ended()
                         ? "not possible for a change that was activated: edit the files, and reconfigure again"
-                        : "possible for a node that fails, if it has a last good copy";
+                        : state.plan()
+                                .reconfiguration()
+                                .flatMap(r -> r.rollbackObstacle(state.plan().mode()))
+                                .map(why -> "not possible: " + why)
+                                .orElse("possible for a node that fails, if it has a last good copy");
             case RESTART, REPAIR -> "not needed: the rollout installs nothing";
             case FINALIZE -> "not possible: finalization cannot be undone";
             case SELF_UPGRADE -> "not possible: " + Operation.SelfUpgrade.ONE_WAY;

@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.plan.PlanBasis;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +25,13 @@ public final class PendingCompensations {
                 .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                 .filter(c -> plan.members().stream().anyMatch(m -> m.node().equals(c.node())))
                 .toList();
+        // A return to the last good files may omit the join, and would then start a node outside the cluster.
+        boolean staysOutside = plan.reconfiguration().isPresent()
+                && out.stream().anyMatch(c -> c.phase() == Phase.LEAVE)
+                && plan.first(plan.hops().get(0), Phase.JOIN).isEmpty();
         boolean takesNoneOut =
                 plan.operation().onlyCompensates() || plan.operation().keepsNodesInService();
-        if (out.isEmpty() || takesNoneOut || plan.mode() != Mode.SOFT || restarts(plan, out)) {
+        if (out.isEmpty() || takesNoneOut || (plan.mode() != Mode.SOFT && !staysOutside) || restarts(plan, out)) {
             return Optional.empty();
         }
         String what = out.stream().map(Compensation::sentence).collect(Collectors.joining("; "));
@@ -34,12 +39,15 @@ public final class PendingCompensations {
                 + plan.cluster() + "' lists them, and --fix undoes those it can");
     }
 
-    /** A rollback recovers such nodes; any other plan does so only for members that are stopped, which take its first turns. */
+    /** A rollback or a return to the last good files recovers such nodes; any other plan does so only for members that are stopped, which take its first turns. */
     private static boolean restarts(Plan plan, List<Compensation> out) {
         List<String> nodes = out.stream().map(Compensation::node).distinct().toList();
         boolean stoppedMembers = out.stream()
                 .allMatch(c -> c.phase() != Phase.LEAVE && plan.basis().containsKey(PlanBasis.stopped(c.node())));
-        return (plan.rollbackOf().isPresent() ? nodes.size() <= plan.maxUnavailable() : stoppedMembers)
+        boolean recoveredFirst = plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent()
+                && out.stream().allMatch(c -> c.phase() != Phase.LEAVE)
+                && plan.turns().order().stream().limit(nodes.size()).allMatch(p -> nodes.contains(p.node()));
+        return (plan.rollbackOf().isPresent() ? nodes.size() <= plan.maxUnavailable() : stoppedMembers || recoveredFirst)
                 && nodes.stream()
                         .allMatch(n -> plan.batches().stream()
                                 .flatMap(b -> b.lane(n).stream())

@@ -2,6 +2,7 @@ package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Version;
@@ -97,6 +98,13 @@ public record Plan(
     public boolean reloads(String node) {
         return reload().isPresent()
                 || activation(node).filter(a -> a != Activation.RESTART).isPresent();
+    }
+
+    /** The recipe's definition of a phase in this operation. */
+    public Optional<Recipe.PhaseSpec> phase(Recipe recipe, Phase phase, boolean back) {
+        return reload().isPresent()
+                ? recipe.modules().flatMap(m -> m.phase(phase, back))
+                : recipe.phase(phase, back, reconfiguration().map(Reconfiguration::strongest));
     }
 
     /** The failure policy that applies unless the operator or the cluster's defaults choose one. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.domain.plan;
 import dev.rota.contract.Activation;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,6 +51,14 @@ public record Reconfiguration(SortedMap<String, Change> nodes, boolean restart, 
     @Override
     public Recipe.GateSettings gate(Recipe recipe) {
         return keepsNodesInService() ? Recipe.Modules.GATE : recipe.gate();
+    }
+
+    /** Why no node's turn can be rolled back. */
+    public Optional<String> rollbackObstacle(Mode mode) {
+        return lastGood
+                ? Optional.of("this rollout already returns to the last good configuration")
+                : Optional.of("a single node cannot be rolled back in a full stop")
+                        .filter(why -> mode != Mode.SOFT && nodes.size() > 1);
     }
 
     public Activation strongest() {

@@ -5,7 +5,6 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
-import dev.rota.coordinator.domain.plan.Reconfiguration;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -58,9 +57,7 @@ public final class PhaseAllowance {
     }
 
     private Optional<PhaseSpec> spec(PlannedStep step) {
-        return plan.reload().isPresent()
-                ? recipe.modules().flatMap(m -> m.phase(step.phase(), step.back()))
-                : recipe.phase(step.phase(), step.back(), plan.reconfiguration().map(Reconfiguration::strongest));
+        return plan.phase(recipe, step.phase(), step.back());
     }
 
     /** The gate's fixed waits plus the time to become healthy. If that time is unknown, it is assumed to equal the fixed waits. */

@@ -175,7 +175,10 @@ public final class ReconfigurationPlanner {
                         ? "not possible on " + NameLists.text(without) + ": there is no copy from before this change"
                         : choice.lastGood()
                                 ? "the replaced files are kept beside the originals"
-                                : "a node that fails can return to its last good files; the rejected ones are kept beside them",
+                                : change.rollbackObstacle(hop.mode()).isPresent()
+                                        ? "a failure holds the full stop; 'rota recover " + plan.cluster()
+                                                + "' then shows the way back to the last good files"
+                                        : "a node that fails can return to its last good files; the rejected ones are kept beside them",
                 Optional.empty());
         return plan.withHops(List.of(new PlannedHop(
                 hop.from(),

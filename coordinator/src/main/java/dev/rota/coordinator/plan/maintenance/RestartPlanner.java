@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -11,6 +12,8 @@ import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Neighbour;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -194,7 +197,13 @@ public final class RestartPlanner {
 
     /** Refuses a soft restart that violates the bounds or would cause an outage. The operator must accept an outage explicitly. */
     private Optional<Refused> outage() {
-        if (!ModeDecision.notClustered(in, request).decided()) {
+        boolean stopsNone = operation instanceof Reconfiguration change
+                && recipe.clustered()
+                && in.observations().values().stream().anyMatch(NodeObservation::healthy)
+                && change.nodes().entrySet().stream()
+                        .allMatch(e -> e.getValue().activation() == Activation.RELOAD
+                                || in.status(e.getKey()) == NodeStatus.STOPPED);
+        if (stopsNone || !ModeDecision.notClustered(in, request).decided()) {
             return bounds.refused(in.cluster().nodes().size());
         }
         String why = in.recipe().clustered()

@@ -196,9 +196,9 @@ final class HealthGate {
 
     void takeOut() {
         Optional.ofNullable(view.get(node))
-                .filter(own -> !back)
+                .filter(own -> !state.changed(node))
                 .flatMap(own -> plan.reconfiguration().flatMap(r -> r.editedAgain(own)))
-                .ifPresent(why -> add(HoldCode.CONFIGURATION_CHANGED, why));
+                .ifPresent(why -> add(HoldCode.CONFIGURATION_CHANGED, why, node));
         quorum();
         if (!plan.operation().keepsNodesInService() && !stopped()) {
             slots();

@@ -11,7 +11,6 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.plan.upgrade.HopProgress;
@@ -118,10 +117,7 @@ public final class NodeRollbackSteps {
         }
         if (hop.mode() != Mode.SOFT
                 && !restoresComposeService()
-                && state.plan()
-                        .reconfiguration()
-                        .filter(r -> r.nodes().size() == 1)
-                        .isEmpty()) {
+                && state.plan().reconfiguration().isEmpty()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
         }
         if (state.plan().operation() instanceof Operation.Upgrade
@@ -137,8 +133,9 @@ public final class NodeRollbackSteps {
             return Optional.of("this rollout is already the rollback of rollout "
                     + hop.rollbackOf().get().rollout());
         }
-        if (state.plan().reconfiguration().filter(Reconfiguration::lastGood).isPresent()) {
-            return Optional.of("this rollout already returns to the last good configuration");
+        Optional<String> ofConfiguration = state.plan().reconfiguration().flatMap(r -> r.rollbackObstacle(hop.mode()));
+        if (ofConfiguration.isPresent()) {
+            return ofConfiguration;
         }
         if (state.plan().reload().isPresent() && !loadsBack()) {
             return Optional.of(

@@ -55,7 +55,7 @@ public final class ReloadRules {
         SortedSet<String> out = after.facts().outOfService();
         if (!out.isEmpty()) {
             return Optional.of(new Violation(
-                    1, out.first(), Phase.RELOAD, "rule 1: " + out + " would leave service to load modules"));
+                    1, out.first(), Phase.RELOAD, "rule 1: " + out + " would leave service to reload"));
         }
         SortedSet<String> unproven = unproven(after);
         return unproven.size() > 1
@@ -63,7 +63,7 @@ public final class ReloadRules {
                         1,
                         unproven.last(),
                         Phase.RELOAD,
-                        "rule 1: " + unproven + " would run unverified modules at the same time"))
+                        "rule 1: " + unproven + " would be unverified at the same time"))
                 : Optional.empty();
     }
 

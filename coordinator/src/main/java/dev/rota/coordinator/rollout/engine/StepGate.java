@@ -94,6 +94,9 @@ enum StepGate implements GateStrategy {
         @Override
         boolean failsTooLong(
                 Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
+            if (problems.get(0).code() == HoldCode.CONFIGURATION_CHANGED) {
+                return !e.at().isBefore(since.plus(CONFIRMED));
+            }
             boolean objected = Optional.ofNullable(e.view().get(e.node()))
                     .flatMap(NodeObservation::stopObjection)
                     .filter(objection -> !objection.isEmpty())
@@ -249,7 +252,7 @@ enum StepGate implements GateStrategy {
         boolean failsTooLong(
                 Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
             return (HealthGate.exited(e)
-                            && !e.at().isBefore(failing.lastChange().plus(EXIT_CONFIRMED)))
+                            && !e.at().isBefore(failing.lastChange().plus(CONFIRMED)))
                     || (problems.get(0).code() == HoldCode.CENSUS_DIFFERS
                             && !e.at().isBefore(failing.lastChange().plus(Engine.PERMIT_RETRY)))
                     || super.failsTooLong(plan, failing, problems, e, since);
@@ -271,8 +274,8 @@ enum StepGate implements GateStrategy {
         }
     };
 
-    /** Tolerates a process that is being replaced. */
-    private static final Duration EXIT_CONFIRMED = Duration.ofSeconds(3);
+    /** Tolerates a process or a file that is being replaced. */
+    private static final Duration CONFIRMED = Duration.ofSeconds(3);
 
     private static final Set<HoldCode> SURVEYED = Set.of(
             HoldCode.NODE_UNHEALTHY,
@@ -280,6 +283,7 @@ enum StepGate implements GateStrategy {
             HoldCode.VERSION_WRONG,
             HoldCode.NO_SLOT,
             HoldCode.NO_PEER,
+            HoldCode.CONFIGURATION_CHANGED,
             HoldCode.QUORUM);
 
     private final String failure;

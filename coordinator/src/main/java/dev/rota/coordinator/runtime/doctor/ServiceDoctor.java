@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.history.ConfigurationHistory;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
@@ -147,14 +148,17 @@ public final class ServiceDoctor {
             SortedMap<String, ObservedConfiguration> valid = new TreeMap<>();
             for (NodeObservation o : report.nodes().values()) {
                 o.configuration().ifPresent(c -> {
-                    if (c.problems().isEmpty()) {
+                    Optional<String> fault = c.problems().isEmpty()
+                            ? ConfigurationHistory.rejectedBy(state.get(), o.node(), c)
+                                    .map(id -> "is still that with which rollout " + id + " failed: " + c.summary())
+                            : Optional.of("is invalid: " + String.join("; ", c.problems()));
+                    if (fault.isEmpty()) {
                         valid.put(o.node(), c);
                     } else {
                         add(
                                 o.node(),
                                 RefusalCode.CONFIGURATION_INVALID,
-                                "the edited configuration of " + o.node() + " is invalid: "
-                                        + String.join("; ", c.problems()),
+                                "the edited configuration of " + o.node() + " " + fault.get(),
                                 "correct the files; 'rota-agent configuration' on " + o.node() + " shows the edits");
                     }
                 });

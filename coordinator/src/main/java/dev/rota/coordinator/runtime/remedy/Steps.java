@@ -110,7 +110,12 @@ public final class Steps {
                 .toList();
         return switch (plan.operation().kind()) {
             case UPGRADE -> CommandLines.upgrade(q.build());
-            case RECONFIGURE -> skipped ? CommandLines.plan(q.build()) : "";
+            case RECONFIGURE -> 
+                skipped
+                        ? CommandLines.plan(q.addAllNodes(
+                                        remaining.stream().filter(r::leftOut).toList())
+                                .build())
+                        : "";
             case SELF_UPGRADE -> CommandLines.plan(q.build());
             case RELOAD ->
                 CommandLines.plan(q.setReload(ModuleChoice.newBuilder().setRollout(r.id()))

@@ -97,6 +97,7 @@ public record Adviser(
         List<Choice> all = new ArrayList<>(answers);
         all.addAll(reloads);
         if (still) {
+            all.addAll(0, repairs.replan(s));
             all.addAll(repairs.of(s));
         }
         List<Choice> rollbacks = rollbacks(s, all, b);
@@ -109,7 +110,7 @@ public record Adviser(
                             && (!c.blocked() || c.remedy.getSteps(0).hasFollow()));
             all.removeIf(c -> continues
                     && c.result.isEmpty()
-                    && !Set.of("restart", "last-good").contains(c.remedy.getName())
+                    && !Set.of("restart", "last-good", "replan").contains(c.remedy.getName())
                     && c.plan.isPresent());
             all.stream()
                     .filter(c -> c.plan.isPresent()

@@ -5,6 +5,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
@@ -56,12 +57,24 @@ record PastFailure(RolloutState rollout, StepRecord step) {
                                 .anyMatch(s -> s.phase() == step.phase()));
     }
 
-    /** Whether the node has come up since, and the plan only checks that. */
+    /** Whether the node has come up since, and the plan only checks that, or whether the plan activates other files. */
     boolean mended(Situation s, Plan plan) {
+        if (returnsToLastGood(plan)) {
+            return !returnsToLastGood(rollout.plan());
+        } else if (plan.reconfiguration().isPresent()) {
+            return rollout.plan()
+                    .reconfiguration()
+                    .flatMap(failed -> s.seen(step.node()).flatMap(failed::editedAgain))
+                    .isPresent();
+        }
         return plan.operation().onlyCompensates()
                 && !rollout.plan().operation().onlyCompensates()
                 && step.phase() != Phase.UNDRAIN
                 && s.healthy(step.node());
+    }
+
+    private static boolean returnsToLastGood(Plan plan) {
+        return plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent();
     }
 
     String task() {

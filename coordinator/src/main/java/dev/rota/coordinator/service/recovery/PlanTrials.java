@@ -1,6 +1,7 @@
 package dev.rota.coordinator.service.recovery;
 
 import com.google.common.collect.Lists;
+import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -8,6 +9,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
@@ -115,6 +117,10 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
         choice.remedy
                 .setDowntime(plan.mode() == Mode.FULL_STOP ? plan.mode().label() : "none")
                 .addAllWarnings(plan.evidence().warnings());
+        if (plan.mode() == Mode.SOFT
+                && plan.reconfiguration().map(Reconfiguration::strongest).equals(Optional.of(Activation.MASTER_FIRST))) {
+            choice.remedy.setDowntime("planned");
+        }
         List<PastFailure> repeated = s.unsuccessful().stream()
                 .flatMap(PastFailure::of)
                 .filter(f -> f.repeatedBy(plan) && !f.mended(s, plan))

@@ -64,21 +64,23 @@ public record RepairChoices(
             c.lastResort = s.has(HoldCode.MEMBERS_DISAGREE);
             add(s, all, () -> accept(s, c, subject, DriftAcceptance.Statement.NONE, ""));
         }
+        List<String> failing = s.nodes().filter(s::failsWithEdit).toList();
         List<String> edited = s.nodes()
-                .filter(node -> s.seen(node)
-                        .flatMap(NodeObservation::configuration)
-                        .filter(c -> c.restorable() && (!c.problems().isEmpty() || !s.works(node)))
-                        .isPresent())
+                .filter(node -> failing.contains(node) || s.hasBadEdit(node))
                 .toList();
         if (!edited.isEmpty() && !add(s, all, () -> lastGood(s, edited, ""))) {
-            add(s, all, () -> lastGood(s, s.cluster().nodeNames(), Mode.FULL_STOP.label()));
+            List<String> out = edited.stream().filter(node -> !s.works(node)).toList();
+            if (!out.isEmpty() && !add(s, all, () -> lastGood(s, out, ""))) {
+                add(s, all, () -> lastGood(s, s.cluster().nodeNames(), Mode.FULL_STOP.label()));
+            }
         }
+        int undoingEdits = all.size();
         add(s, all, () -> repair(s));
         List<String> down = s.nodes()
                 .filter(node -> !s.inService(node) && s.seen(node).isPresent())
                 .toList();
         if (!down.isEmpty()
-                && all.stream().noneMatch(c -> c.verified.containsAll(down) && c.failures < 2)
+                && all.stream().skip(undoingEdits).noneMatch(c -> c.verified.containsAll(down) && c.failures < 2)
                 && !add(s, all, () -> restart(s, down, ""))) {
             add(s, all, () -> restart(s, s.cluster().nodeNames(), Mode.FULL_STOP.label()));
         }
@@ -124,6 +126,32 @@ public record RepairChoices(
         return all;
     }
 
+    /** Plans the rest of a reconfiguration again, if files were edited while it was waiting to activate them. */
+    List<Choice> replan(Situation s) {
+        List<Choice> all = new ArrayList<>();
+        s.active().ifPresent(r -> r.plan().reconfiguration().ifPresent(change -> {
+            List<String> rest = s.nodes()
+                    .filter(node -> r.plan().options().selection().includes(node) && !r.leftOut(node))
+                    .filter(node -> change.nodes().containsKey(node) || !change.lastGood())
+                    .filter(node -> s.configuration(node).isPresent())
+                    .toList();
+            if (!rest.isEmpty()
+                    && r.rollbacks().isEmpty()
+                    && s.nodes().noneMatch(node -> r.changed(node) && !s.works(node))
+                    && s.survey().nodes().values().stream()
+                            .anyMatch(o -> change.editedAgain(o).isPresent() && !r.changed(o.node()))) {
+                var q = OriginalRequest.of(r.plan(), trials.config().defaults(s.name()));
+                if (!r.untouched()) {
+                    q.clearExclude().clearNodes().addAllNodes(rest);
+                    q.clearCanaries().clearCanaryCount().clearPauseAfterCanary();
+                }
+                Choice c = new Choice("replan", Choice.CONTINUE, "plan again with the current files");
+                add(s, all, () -> Optional.of(trials.check(s, c, q)));
+            }
+        }));
+        return all;
+    }
+
     /** No node is started with invalid files. */
     private static void requireValidFiles(Situation s, Choice choice) {
         choice.plan.filter(p -> p.reconfiguration().isEmpty()).stream()
@@ -133,10 +161,12 @@ public record RepairChoices(
                         .filter(c -> !c.problems().isEmpty())
                         .ifPresent(c -> choice.blockedBy(
                                 RefusalCode.CONFIGURATION_INVALID.name(),
-                                "correct the configuration of " + node
-                                        + (c.restorable()
-                                                ? ", or run 'rota-agent configuration --restore' there"
-                                                : ""))));
+                                correction(node, c.restorable()))));
+    }
+
+    private static String correction(String node, boolean restorable) {
+        return "correct the configuration of " + node
+                + (restorable ? ", or run 'rota-agent configuration --restore' there" : "");
     }
 
     /** Adds a choice unless it is refused. */
@@ -261,7 +291,12 @@ public record RepairChoices(
                 .limit(MAX_MANUAL)
                 .map(f -> {
                     Choice c = new Choice("manual" + (f.node().isEmpty() ? "" : "-" + f.node()), Choice.REPAIR, "")
-                            .blockedBy(f.code(), task(f))
+                            .blockedBy(
+                                    f.code(),
+                                    (s.failsWithEdit(f.node()) && !RefusalCode.CONFIGURATION_INVALID.matches(f.code())
+                                                    ? "if an edit is the cause, " + correction(f.node(), true) + "; "
+                                                    : "")
+                                            + task(f))
                             .partial(true);
                     c.remedy.clearKeeps();
                     // Repairing data manually is riskier than restoring it.

@@ -3,12 +3,15 @@ package dev.rota.coordinator.service.recovery;
 import com.google.common.collect.Lists;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.history.ConfigurationHistory;
 import dev.rota.coordinator.history.LastUpgrade;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -103,10 +106,40 @@ record Situation(
 
     /** Whether the node is in service and fails no smoke test. */
     boolean works(String node) {
-        return inService(node)
-                && seen(node).flatMap(NodeObservation::smoke).stream()
-                        .flatMap(smoke -> smoke.failures().keySet().stream())
-                        .allMatch(SmokeReport::inconclusive);
+        return inService(node) && passesSmokeTests(node);
+    }
+
+    private boolean passesSmokeTests(String node) {
+        return seen(node).flatMap(NodeObservation::smoke).stream()
+                .flatMap(smoke -> smoke.failures().keySet().stream())
+                .allMatch(SmokeReport::inconclusive);
+    }
+
+    /** Empty if the files that the node reports as changed become its last good ones when the active rollout ends. */
+    Optional<ObservedConfiguration> configuration(String node) {
+        return seen(node)
+                .flatMap(NodeObservation::configuration)
+                .filter(c -> !c.problems().isEmpty()
+                        || active.filter(r -> ConfigurationHistory.verifiedRollout(idle, node)
+                                        .equals(Optional.of(r.id())))
+                                .filter(r -> r.plan()
+                                        .reconfiguration()
+                                        .filter(change -> !change.lastGood())
+                                        .flatMap(change -> seen(node).flatMap(change::editedAgain))
+                                        .isEmpty())
+                                .isEmpty());
+    }
+
+    /** Whether the product fails, and may have read an edit that can be undone. */
+    boolean failsWithEdit(String node) {
+        return !(healthy(node) && passesSmokeTests(node))
+                && configuration(node).filter(c -> c.restorable() && c.loaded()).isPresent();
+    }
+
+    /** Whether an edit that can be undone is invalid, or has failed a rollout. */
+    boolean hasBadEdit(String node) {
+        return findings.stream().anyMatch(f -> RefusalCode.CONFIGURATION_INVALID.matches(f.code()) && f.node().equals(node))
+                && configuration(node).filter(ObservedConfiguration::restorable).isPresent();
     }
 
     /** Whether the service is known to be down, so that a full stop costs nothing more. */

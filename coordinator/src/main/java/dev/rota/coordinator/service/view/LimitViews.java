@@ -103,9 +103,11 @@ public final class LimitViews {
         GateSettings g = plan.gate();
         GateSettings r = modules()
                 .map(Recipe.Modules::gate)
-                .or(() -> recipe.map(Recipe::gate))
+                .or(() -> recipe.map(plan.operation()::gate))
                 .orElse(g);
-        GateSettings d = GateSettings.DEFAULT;
+        GateSettings d = plan.reconfiguration().isPresent() && plan.operation().keepsNodesInService()
+                ? Recipe.Modules.GATE
+                : GateSettings.DEFAULT;
         time("health gate, wait first", g.initial(), source(g.initial(), r.initial(), d.initial()), "the checks start");
         time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "the gate passes");
         time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "the gate has failed");
@@ -137,10 +139,7 @@ public final class LimitViews {
     private void phase(Plan.PlannedStep step) {
         boolean own = !step.within().equals(Recipe.PhaseSpec.DEFAULT_WITHIN);
         time("phase " + step.phase().label(), step.within(), own ? RECIPE : BUILT_IN, HELD + HoldCode.STEP_TIMED_OUT);
-        modules()
-                .map(Recipe.Modules::phases)
-                .or(() -> recipe.map(Recipe::phases))
-                .flatMap(phases -> Optional.ofNullable(phases.get(step.phase())))
+        recipe.flatMap(r -> plan.phase(r, step.phase(), false))
                 .ifPresent(spec -> spec.actions().stream()
                         .filter(a -> !a.within().equals(spec.within()))
                         .forEach(a -> time(
