@@ -3,12 +3,17 @@ package dev.rota.coordinator.codec.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.contract.Activation;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanRequest;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -22,6 +27,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanCodecTest {
     private static Plan plan() {
@@ -51,6 +58,19 @@ class PlanCodecTest {
     void theMigrationsArePartOfThePlan() {
         assertThat(plan().deciding().migrations()).containsExactly("23.01-23.04.sh");
         assertThat(PlanCodec.decode(PlanCodec.encode(plan()))).isEqualTo(plan());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReconfigurationIsStoredInPlansAndScripts(boolean restart) {
+        var change = new Reconfiguration.Change(
+                Activation.MASTER_FIRST, "d", new TreeMap<>(Map.of("/a", "new", "/b", "edited")), List.of("port"));
+        Plan plan = plan().withOperation(new Reconfiguration(new TreeMap<>(Map.of("n2", change)), restart, !restart));
+        PlanRequest step = new PlanRequest(
+                "chat", new OperationRequest.Reconfigure(restart, !restart), RolloutOptions.DEFAULT, false);
+
+        assertThat(PlanCodec.decode(PlanCodec.encode(plan))).isEqualTo(plan);
+        assertThat(OperationCodec.decode(OperationCodec.encode(step))).isEqualTo(step);
     }
 
     @Test

@@ -119,7 +119,7 @@ final class Commands {
             case "doctor" -> {
                 return doctor(a);
             }
-            case "plan", "upgrade", "restart", "patch", "reload" -> {
+            case "plan", "upgrade", "restart", "patch", "reload", "reconfigure" -> {
                 if (a.at(2).equals("approve")) {
                     guards.approve(a.at(3));
                 } else if (a.at(2).equals("reject")) {
@@ -353,7 +353,7 @@ final class Commands {
         named(subject).forEach(s -> s.unmigrated = 0);
     }
 
-    /** Instead of a file, {@code rota run} takes the steps: a version to upgrade to, {@code restart} or {@code manual}. */
+    /** Instead of a file, {@code rota run} takes the steps: a version to upgrade to, {@code restart}, {@code reconfigure} or {@code manual}. */
     private void script(Arguments a) throws Refusal {
         if (a.at(2).equals("confirm") || a.at(2).equals("abort")) {
             RunControl control = RunControl.valueOf("RUN_CONTROL_" + a.at(2).toUpperCase(Locale.ROOT));
@@ -370,6 +370,8 @@ final class Commands {
             ScriptStep.Builder b = q.getScriptBuilder().addStepsBuilder();
             if (step.equals("manual")) {
                 b.setManual("Tell the users.");
+            } else if (step.equals("reconfigure")) {
+                b.getOperationBuilder().setCluster(ShopRecipe.NAME).getReconfigureBuilder();
             } else if (step.equals("restart")) {
                 b.getOperationBuilder().setCluster(ShopRecipe.NAME).setRestart(true);
             } else {

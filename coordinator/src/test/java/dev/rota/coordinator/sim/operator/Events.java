@@ -38,6 +38,7 @@ final class Events {
             case "source" -> world.source().change(a.at(1));
             case "staging" -> world.source().staging().run(a.has("down") ? 0 : ShopSteps.release(a.at(1)));
             case "replace" -> world.source().replace(ShopSteps.release(a.at(1)));
+            case "edit" -> world.edits().edit(a);
             case "heal" -> heal();
             case "crash-neighbour" -> world.depot().member(a.at(1)).ifPresent(world.depot()::crash);
             case "stop-neighbour-agent" ->

@@ -115,6 +115,43 @@ final class Generator {
         maybe(30, this::outsideEvent);
     }
 
+    /** Edits before and during reconfigurations and other operations. */
+    void runEdits() {
+        maybe(10, () -> line("config approval"));
+        for (int operations = 2 + random.nextInt(2); operations > 0; operations--) {
+            edit(pick("all", "all", node()));
+            maybe(30, () -> edit(node()));
+            maybe(10, () -> line("crash " + node()));
+            maybe(20, () -> line("fail " + pick("reload", "verify", "drain", "start") + " " + pick(STEP_FAILURES)));
+            if (chance(20)) {
+                operation("");
+            } else {
+                plan("rota reconfigure shop" + option(12, "--last-good") + option(15, "--restart")
+                        + option(30, "--on-failure hold") + options() + selection());
+            }
+            for (int n = random.nextInt(3); n > 0 && world.active().isPresent(); n--) {
+                line("until " + pick("verify", "verify", "reload", "stop"));
+                switch (random.nextInt(6)) {
+                    case 0, 1, 2 -> edit(pick("all", node(), node()));
+                    case 3 -> line("rota rollouts " + pick("pause", "abort") + " shop");
+                    case 4 -> coordinatorFault();
+                    default -> line(pick("stop-agent " + node(), "rota freezes add sale"));
+                }
+            }
+            if (leavesTrouble()) {
+                return;
+            }
+            maybe(25, () -> line("rota rollouts abort shop"));
+            finish();
+            line("heal");
+        }
+    }
+
+    private void edit(String nodes) {
+        line("edit " + nodes + " " + pick("good", "good", "good", "invalid", "fatal", "fatal", "harmful") + " "
+                + pick("reload", "reload", "restart", shop.has(Trait.MASTER) ? "master-first" : "restart"));
+    }
+
     /** A test fails when the plan is applied, passes when the rollout begins, and is then broken by it. */
     private void smokeFailureEndsInWait() {
         String node = node();

@@ -13,6 +13,7 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
     private static final Pattern MANUAL_START = Pattern.compile("\\bstart (it|them|the product|the one|n\\d)");
     private static final Pattern REINSTALL = Pattern.compile("(n\\d) was changed by mistake, install (\\S+)");
 
+    private static final Pattern CORRECT = Pattern.compile("correct the (?:configuration of|files; .* on) (n\\d)");
     private static final Pattern NAMED = Pattern.compile(
             "rota (plan approve|releases (review|add|remove)|rehearse|hold --release|freezes remove|nodes (replace|accept)|doctor \\S+ \\S+ --by-hand).*");
 
@@ -110,6 +111,9 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
     /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */
     private boolean manually(String advice) {
         String before = situation();
+        CORRECT.matcher(advice)
+                .results()
+                .forEach(m -> shop.server(m.group(1)).ifPresent(s -> s.files.disk = s.files.good));
         REINSTALL
                 .matcher(advice)
                 .results()

@@ -84,6 +84,12 @@ class OperatorSimulationTest {
     }
 
     @Test
+    @Tag("soak")
+    void noSequenceWithEditsBreaksARule() {
+        check(seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generateEdits);
+    }
+
+    @Test
     @Tag("core")
     void noSequenceBreaksARule() {
         check(seeds(SEQUENCES), Session::generate);

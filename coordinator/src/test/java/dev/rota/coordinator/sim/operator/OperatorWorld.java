@@ -49,6 +49,7 @@ final class OperatorWorld extends Site {
     private final Requirements requirements;
     private final RolloutOracle oracle = new RolloutOracle(this);
     private final ShopCensus census = new ShopCensus(this);
+    private final ShopEdits edits = new ShopEdits(this);
     private final MemoryArtifacts artifacts = new MemoryArtifacts();
     private final Map<Coordinator, Services> services = new HashMap<>();
     private final ShopSource source = new ShopSource(this, artifacts);
@@ -365,6 +366,10 @@ final class OperatorWorld extends Site {
 
     RolloutOracle oracle() {
         return oracle;
+    }
+
+    ShopEdits edits() {
+        return edits;
     }
 
     ShopCensus census() {

@@ -60,6 +60,7 @@ final class PlanCommands {
             throw no;
         }
         last = plan.getId();
+        world.edits().planned(plan);
         world.trace(() -> "> " + plan.getMode() + " "
                 + plan.getBatchesList().stream().map(Batch::getTitle).toList());
         if (a.has("--accept-loss")) {
@@ -138,6 +139,8 @@ final class PlanCommands {
         switch (a.at(1)) {
             case "patch" -> q.getPatchBuilder().setReboot("never");
             case "reload" -> q.getReloadBuilder().addNames(ShopNode.MODULE).setRollout(a.value("--from"));
+            case "reconfigure" ->
+                q.getReconfigureBuilder().setRestart(a.has("--restart")).setLastGood(a.has("--last-good"));
             case "nodes" -> q.setRestoreNode(a.at(3)).setRestoreBackup(a.value("--backup"));
             default -> {}
         }

@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.coordinator.sim.Schedule;
 import java.util.HashMap;
@@ -114,7 +115,12 @@ final class Requirements {
                 "for a policy that was removed, or without its window");
         require(!since.containsKey(rejected(plan.id())), "after its rejection");
         require(!inForce(HOLD), "during hold --all");
-        require(!inForce(FREEZE) || kind == OperationKind.ROLLBACK || kind == OperationKind.RESTORE, "during a freeze");
+        require(
+                !inForce(FREEZE)
+                        || kind == OperationKind.ROLLBACK
+                        || kind == OperationKind.RESTORE
+                        || plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent(),
+                "during a freeze");
         require(plan.options().binding().isEmpty() || schedule.nowMs() >= windowOpensMs, "outside its window");
         require(
                 !inForce(APPROVAL)

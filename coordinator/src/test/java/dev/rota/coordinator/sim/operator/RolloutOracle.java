@@ -61,6 +61,7 @@ final class RolloutOracle {
         }
         requireCauseOfRollback(r);
         world.census().committed(r);
+        world.edits().committed(r);
         if (r.status() instanceof RolloutStatus.Held held
                 && (OutsideChanges.outdatedPlan(r) || held.is(HoldCode.NODE_RESTARTED))
                 && !world.wasChangedOutside()
@@ -77,6 +78,7 @@ final class RolloutOracle {
             world.trace(() -> r.id() + " ends as " + r.status().label() + ": " + world.shop());
             doubtUnconfirmedMigrations(r);
             world.source().ended(r);
+            world.edits().ended(r);
             if (r.status() instanceof RolloutStatus.Succeeded) {
                 succeeded(r);
             }
@@ -268,7 +270,7 @@ final class RolloutOracle {
                     .anyMatch(lane -> lane.steps().stream().anyMatch(step -> step.phase() == Phase.VERIFY));
             boolean asked =
                     kind == OperationKind.UPGRADE && plan.options().selection().includes(s.name);
-            if (kind == OperationKind.RELOAD
+            if (plan.operation().keepsNodesInService()
                     || kind == OperationKind.FINALIZE
                     || s.disturbed
                     || !(verified || asked)

@@ -17,6 +17,7 @@ final class Server {
 
     final String name;
     final Store store;
+    final NodeFiles files = new NodeFiles();
     /** Oldest first. */
     final List<Backup> backups = new ArrayList<>();
 
@@ -105,6 +106,7 @@ final class Server {
     @Override
     public String toString() {
         return name + (destroyed ? " destroyed" : runs() ? " runs " + running : " stopped at " + installed) + ", "
-                + store + (drained ? ", drained" : "") + (group == 0 ? "" : ", group " + group);
+                + store + (files.changed() ? ", edit " + files.disk.number() : "")
+                + (drained ? ", drained" : "") + (group == 0 ? "" : ", group " + group);
     }
 }

@@ -78,6 +78,16 @@ final class Session {
         return run(seed, trait.withRandom(random), session -> new Generator(session, random).run(), false);
     }
 
+    /** A sequence with edits of the configuration. Every eighth has a single server. */
+    static Result generateEdits(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Set<Trait> traits = seed % 8 == 0
+                ? EnumSet.of(Trait.COMPOSE, Trait.FULL_STOP, Trait.STOPPED_BACKUP, Trait.RESTORE)
+                : seed % 8 == 1 ? Trait.CENSUS.withRandom(random) : Trait.random(random);
+        traits.add(Trait.CONFIGURATION);
+        return run(seed, traits, session -> new Generator(session, random).runEdits(), false);
+    }
+
     /** A sequence on a cluster with a release policy. */
     static Result generatePolicy(long seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);

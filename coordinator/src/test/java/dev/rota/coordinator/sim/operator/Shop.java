@@ -188,6 +188,10 @@ final class Shop {
         startObstacle(s).ifPresent(rule -> {
             throw new Breach(rule, s.name + " starts");
         });
+        s.files.loaded = s.files.disk;
+        if (!s.files.loaded.starts()) {
+            return;
+        }
         s.running = s.installed;
         onStart.accept(s);
         s.store.version = s.store.empty ? s.installed : Math.max(s.store.version, s.installed);

@@ -106,8 +106,12 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
             b.getSmokeBuilder().putFailures("checkout/time limit", "no result in 10s");
         } else if (ask.getSmoke()
                 && answers
-                && (server.failing || shop.outdated(server) || !server.brokenIn.isEmpty())) {
+                && (server.failing || server.files.loaded.quality() == NodeFiles.Quality.HARMFUL || shop.outdated(server) || !server.brokenIn.isEmpty())) {
             b.getSmokeBuilder().putFailures("checkout", "the cart is empty");
+        }
+        if ((ask.getSurvey() || ask.getConfiguration()) && shop.has(Trait.CONFIGURATION)) {
+            b.setConfiguration(server.files.report(ask, server, healthy));
+            world.edits().observed(server);
         }
         if (ask.getCensus() && answers && shop.has(Trait.CENSUS)) {
             b.putCensus("shop", world.census().lines(server));
@@ -203,7 +207,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
 
     @Override
     public StepResult ends(RunStep order, StepResult result) {
-        StepResult complete = world.steps().ends(order, result);
+        StepResult complete = world.steps().ends(order, server.files.withFacts(result));
         // After a forced abort, Rota has told the operator that it does not know the outcome.
         world.committed()
                 .rollout(order.getId().getRolloutId())

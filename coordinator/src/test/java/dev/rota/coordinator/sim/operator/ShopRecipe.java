@@ -84,6 +84,12 @@ final class ShopRecipe {
                 Trait.MANUAL,
                 "manual: [{release: '2.0', due: " + (has(Trait.FULL_STOP) ? "stopped" : "start")
                         + ", what: Edit a file.}]");
+        line(Trait.CONFIGURATION, """
+                configuration:
+                  files: [/etc/shop.conf]
+                  validate: {run: [/bin/validate]}
+                  reload: {within: 10s, estimate: 1s, do: [{run: [/bin/reload]}]}
+                  restart_master: {within: 10s, estimate: 1s, do: [{run: [/bin/restart]}]}""");
         phases();
         if (has(Trait.REVERT) || has(Trait.RESTORE)) {
             text.append("rollback:\n");

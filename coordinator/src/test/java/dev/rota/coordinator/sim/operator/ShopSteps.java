@@ -85,6 +85,9 @@ final class ShopSteps {
         } else if (step.phase == Phase.CHECK) {
             needed.forEach(sha256 -> read.add(step.rollout + "/" + sha256));
         }
+        if (!step.server.files.admit(order, step.phase, step.to)) {
+            return "the configuration is invalid";
+        }
         String error = step.perform();
         int lost = shop.takeLostWrites();
         if (lost > 0 && !lossAccepted.test(step.rollout)) {
@@ -210,6 +213,7 @@ final class ShopSteps {
                     server.store.erase();
                 }
                 case STOP -> stop();
+                case RELOAD -> reload();
                 case INSTALL -> install();
                 case MIGRATE -> migrate();
                 case RESTORE -> {
@@ -252,6 +256,17 @@ final class ShopSteps {
                 default -> {}
             }
             return "";
+        }
+
+        private void reload() {
+            if (server.runs()) {
+                server.files.loaded = server.files.disk;
+                if (!server.files.loaded.starts()) {
+                    shop.stop(server);
+                }
+            } else if (order.getLastGood()) {
+                shop.start(server);
+            }
         }
 
         private String hop() {

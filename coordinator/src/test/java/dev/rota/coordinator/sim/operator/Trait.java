@@ -61,7 +61,9 @@ enum Trait {
     /** The data records its own version, and the recipe asks it. */
     DATA_VERSION,
     /** The agents take a census: see {@link ShopCensus}. */
-    CENSUS;
+    CENSUS,
+    /** The recipe names its configuration: see {@link NodeFiles}. */
+    CONFIGURATION;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -125,7 +127,8 @@ enum Trait {
                     OLD_AGENTS,
                     LONG_WAITS,
                     DATA_VERSION,
-                    CENSUS -> 0;
+                    CENSUS,
+                    CONFIGURATION -> 0;
         };
     }
 }
