@@ -263,7 +263,7 @@ final class Holds {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                o.census());
+                o.census(), o.configuration());
     }
 
     private static String unfit(String code, String message) {

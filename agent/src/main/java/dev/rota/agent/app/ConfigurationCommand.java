@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import picocli.CommandLine.ParameterException;
 import java.nio.file.Path;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.configuration.LocalConfiguration;
@@ -30,7 +31,10 @@ private Path config;
                     "Restore the copy, and keep the replaced files beside the originals. The product is not restarted.")
     private boolean restore;
 
-    @Spec
+    @Option(names = "--accept", description = "Make the current files the last good copy, without validating them.")
+private boolean accept;
+
+@Spec
     private CommandSpec spec;
 
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
@@ -38,7 +42,10 @@ private Path config;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
+        if (restore && accept) {
+throw new ParameterException(spec.commandLine(), "use either --restore or --accept, not both");
+}
+ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
         var unused = Wiring.prepareQueries(contexts); // a stopped product keeps its discovered parameters
         if (!ConfigurationMonitor.applies(contexts.observation())) {
             throw new IOException(
@@ -53,7 +60,9 @@ private Path config;
                 new RedactedOutput(spec.commandLine().getOut())::println);
         if (restore) {
             files.restore(release);
-        }
-        return (restore || files.show() ? ExitCode.OK : ExitCode.INTERNAL).code();
+        } else if (accept) {
+files.accept(release);
+}
+        return (restore || accept || files.show() ? ExitCode.OK : ExitCode.INTERNAL).code();
     }
 }

@@ -1,5 +1,7 @@
 package dev.rota.agent.job;
 
+import java.util.ArrayList;
+import dev.rota.agent.action.configuration.LocalConfiguration;
 import dev.rota.wire.agent.v1.RunStep;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.AfterEach;
@@ -263,7 +265,23 @@ class ConfigurationTest {
         done("start", order -> {});
     }
 
-    private Path rejected(Path file) {
+    @Test
+void anOperatorSeesTheEditsWithoutKeysAndCanOverruleTheValidation() throws Exception {
+Files.writeString(main, "typo\n");
+link(authority.agent(root.resolve("renewed"), "n1"));
+List<String> lines = new ArrayList<>();
+LocalConfiguration local = new LocalConfiguration(jobs.subjects().product().earlyCheck(release), lines::add);
+
+assertThat(local.show()).isFalse();
+String key = Files.readAllLines(root.resolve("key.pem")).get(2);
+assertThat(lines).contains("  -size 1", "  +typo").noneMatch(line -> line.contains(key));
+
+local.accept(release);
+assertThat(report().getChangesMap()).isEmpty();
+done("check", order -> {});
+}
+
+private Path rejected(Path file) {
         return Path.of(file + ".rota-rejected-" + rollout);
     }
 

@@ -157,8 +157,9 @@ public final class ConfigurationMonitor {
         CurrentFiles.Status status = product.serves() && report.getProblemsCount() == 0
                 ? current.status(changes.keySet())
                 : new CurrentFiles.Status(new TreeMap<>(), Set.of());
-        Set<String> read =
-                readAtStart(changes.keySet(), started.filter(trial.orElse(good).taken()::isBefore));
+        // The same process has not read a file that differs, however old. But an old file may be new only to the recipe.
+boolean onlyAdded = changes.values().stream().allMatch(Snapshot.ADDED::equals);
+Set<String> read = readAtStart(changes.keySet(), started.filter(at -> onlyAdded || at.isAfter(trial.orElse(good).taken())));
         Set<String> active = new TreeSet<>(status.active());
         if (status.pending().isEmpty()) {
             active.addAll(read);
@@ -240,11 +241,7 @@ public final class ConfigurationMonitor {
                 }
             });
         }
-        return new Snapshot(
-                release,
-                "",
-                now,
-                good.unproven().stream().filter(pending::contains).collect(Collectors.toSet()),
+        return new Snapshot(release, "", pending.isEmpty() ? now : good.taken(), good.unproven().stream().filter(pending::contains).collect(Collectors.toSet()),
                 files);
     }
 

@@ -40,12 +40,12 @@ final class Restoration {
                 changed |= restore(Path.of(file.getKey()), file.getValue());
             }
         }
-        // A new file is set aside only if the product would still read it.
+        // A new file is set aside only if the restored ones still include it. An older one may belong to another program.
         for (Map.Entry<String, String> change : new CurrentFiles(context, store, deadline)
                 .changesSince(Optional.of(copy))
                 .entrySet()) {
             Path path = Path.of(change.getKey());
-            if (change.getValue().equals("added") && !spared.contains(change.getKey())) {
+            if (change.getValue().equals(Snapshot.ADDED) && copy.unproven().isEmpty() && FileCopy.time(path, "unix:ctime").isAfter(copy.taken()) && !spared.contains(change.getKey())) {
                 moveAside(path);
                 changed = true;
             }

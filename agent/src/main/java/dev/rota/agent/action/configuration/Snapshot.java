@@ -30,7 +30,9 @@ import java.util.zip.CRC32C;
  */
 record Snapshot(
         String release, String rollout, Instant taken, Set<String> unproven, SortedMap<String, FileCopy> files) {
-    private static final int FORMAT = 1;
+    static final String ADDED = "added";
+
+private static final int FORMAT = 1;
 
     boolean isOf(String other) {
         return Version.tryParse(release).equals(Version.tryParse(other));
@@ -47,7 +49,7 @@ record Snapshot(
         current.forEach((path, now) -> {
             FileCopy old = files.get(path);
             if (old == null || (!old.exists() && now.exists())) {
-                changes.put(path, now.exists() ? "added" : "missing");
+                changes.put(path, now.exists() ? ADDED : "missing");
             } else if (!old.edited(maintained).equals(now.edited(maintained))) {
                 changes.putIfAbsent(path, "modified");
             } else if (!old.permissions().equals(now.permissions())) {

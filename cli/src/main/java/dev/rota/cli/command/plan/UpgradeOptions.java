@@ -1,5 +1,6 @@
 package dev.rota.cli.command.plan;
 
+import dev.rota.cli.command.option.MixedVersionOption;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
 import dev.rota.cli.command.option.OptionValidator;

@@ -1,13 +1,12 @@
-package dev.rota.cli.command.plan;
+package dev.rota.cli.command.option;
 
-import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.view.layout.Units;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that limits how long a cluster may run two versions. */
-final class MixedVersionOption {
+public final class MixedVersionOption {
     private static final Duration SHORTEST = Duration.ofMinutes(1);
 
     @Option(
@@ -15,9 +14,9 @@ final class MixedVersionOption {
             paramLabel = "TIME",
             description = "Raise an alarm if the cluster runs two versions for longer than this. From 1m to 24h."
                     + " Default: 24h.")
-    @Nullable Duration limit;
+    public @Nullable Duration limit;
 
-    void validate(OptionValidator options) {
+    public void validate(OptionValidator options) {
         if (limit != null) {
             options.require(
                     limit.compareTo(SHORTEST) >= 0,
