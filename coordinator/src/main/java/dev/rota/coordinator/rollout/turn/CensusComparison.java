@@ -173,7 +173,8 @@ public final class CensusComparison {
             return;
         }
         String node = own.node();
-        boolean otherRelease = !state.versionBefore(node).equals(state.hop().to())
+        // A node that already has the release sees the cluster change when the last of the others gets it.
+boolean otherRelease = !state.hop().from().equals(state.hop().to()) || !state.versionBefore(node).equals(state.hop().to())
                 || state.plan().operation() instanceof Operation.Finalize;
         items.forEach(item -> {
             List<Peer> usable = item.shared() && !item.is(Mark.UNEVEN) ? controls : List.of();
