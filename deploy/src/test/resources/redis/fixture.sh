@@ -34,7 +34,9 @@ use_account() {
     systemctl restart rota-agent
 }
 
-primary_host() { REDISCLI_AUTH=watchword cli -p 26379 sentinel get-master-addr-by-name mymaster | sed -n 's/^10\.77\.0\.1/n/p'; }
+sentinel() { REDISCLI_AUTH=watchword cli -p 26379 sentinel "$@"; }
+
+primary_host() { sentinel get-master-addr-by-name mymaster | sed -n 's/^10\.77\.0\.1/n/p'; }
 
 load_function() { cli function load $'#!lua name=shop\nredis.register_function("price", function() return 1 end)'; }
 

@@ -15,6 +15,7 @@ discover() {
   info=$(cli info server)
   directory=$(config dir)
   printf '%s\n' "flavour=$product" "package=$product-server" "dump=$directory/$(config dbfilename)" "aof=$directory/$(config appenddirname)"
+  if unshare --net true 2>/dev/null; then echo namespaces=yes; else echo namespaces=no; fi
   [ -n "$group" ] || return 0
   states | awk -v id="$(field "$info" run_id)" '$4 == id { print "member=" $1; found = 1; exit } END { exit !found }' ||
     fail "Sentinel does not know this server by an address that answers"
@@ -124,6 +125,21 @@ handed_over() {
   [ "$source" != "$ROTA_MEMBER" ]
 }
 
+# replace FILE CONTENT: as Redis does it.
+replace() {
+  # shellcheck disable=SC2016 # expanded by the inner shell
+  printf '%s\n' "$2" | (exec_as_user sh -ec 'new=$(mktemp "$0.XXXXXX"); cat >"$new"; chmod --reference "$0" "$new"; sync "$new"; mv "$new" "$0"' "$1")
+}
+
+# Sentinel rewrites its file from memory in a failover. This returns to the text in $sentinel_text and its quorum, with the new state.
+keep_sentinel_edits() {
+  [ "$(printf '%s\n' "$sentinel_text" | state_of -)" != "$(state_of "$sentinel_file")" ] || return 0
+  replace "$sentinel_file" "$(
+    printf '%s\n' "$sentinel_text" | grep -avE "$state_lines"
+    grep -E "$state_lines" "$sentinel_file" | sed -E "s/^(sentinel monitor .*) \S+\$/\1 ${monitor##* }/"
+  )"
+}
+
 # Sentinel leaves the old primary writable for several seconds after a failover, and those writes would be lost. So writes are paused
 # from before the last comparison of offsets until the server is a replica. A failure ends the pause, and it expires if this
 # script is killed. Once a failover may have begun, the clients are disconnected first, so that they ask Sentinel again.
@@ -132,6 +148,8 @@ hand_over() {
   if handed_over; then return; fi
   patience=10
   named=$(named_by "$own_sentinel")
+  lock_files
+  sentinel_text=$(exec_as_user cat "$sentinel_file")
   trap 'exit 1' HUP INT TERM
   trap 'cli client unpause >/dev/null' EXIT
   cli client pause 60000 write >/dev/null
@@ -141,7 +159,7 @@ hand_over() {
     successors_fit "$1"
     begins=yes
   fi
-  trap 'cli client kill type normal >/dev/null || true; cli client unpause >/dev/null' EXIT
+  trap 'cli client kill type normal >/dev/null || true; cli client unpause >/dev/null || true; keep_sentinel_edits' EXIT
   [ -z "$begins" ] || sentinel sentinel failover "$group" || true # its outcome is read below
   while failing_over && [ "$(named_by "$own_sentinel")" = "$ROTA_MEMBER" ]; do
     cli client pause 60000 write >/dev/null
@@ -154,8 +172,10 @@ hand_over() {
   cli replicaof "$1" "$2"
   cli client kill type normal >/dev/null
   cli client unpause >/dev/null
-  trap - EXIT
-  cli config rewrite >/dev/null
+  trap keep_sentinel_edits EXIT
+  # CONFIG REWRITE would erase the edits that the restart is to activate.
+  server_text=$(exec_as_user grep -aviE '^\s*(replicaof|slaveof)\s' "$server_file")
+  replace "$server_file" "$(printf '%s\n' "$server_text" "replicaof $1 $2")"
   echo "$1 is the primary"
   # This host's Sentinel must run until it has told the other replicas and Sentinels.
   while failing_over; do sleep 0.2; done
@@ -167,12 +187,19 @@ hand_over() {
 # In a full stop the primary is stopped too. Without persistence it would come back empty, and its replicas would copy that.
 stop() {
   follows_primary "$1"
+  sh "$ROTA_CONFIGURATION" stopping 2>/dev/null || true
   if [ "$(primary 2>/dev/null)" = "$ROTA_MEMBER" ] && [ "$(config save)$(config appendonly)" = no ]; then
     cli client pause 900000 write
     (patience=800 && cli save) || { cli client unpause && exit 1; }
   fi
   systemctl stop -- "$product-server"
   systemctl stop -- "$product-sentinel"
+}
+
+start() {
+  systemctl --quiet is-active "$product-server" "$product-sentinel" || fresh=yes
+  for ROTA_UNIT in "$product-sentinel" "$product-server"; do start_server; done
+  [ -z "${fresh:-}" ] || sh "$ROTA_CONFIGURATION" started 2>/dev/null || true
 }
 
 # drop_newer_data RELEASE PREVIOUS PATH...: an older series starts empty, and copies the data from the primary.
@@ -204,6 +231,6 @@ case $action in
   stop) stop "$1" ;;
   stopped) for ROTA_UNIT in "$product-server" "$product-sentinel"; do server_stopped; done ;;
   set-aside) drop_newer_data "$@" ;;
-  start) for ROTA_UNIT in "$product-sentinel" "$product-server"; do start_server; done ;;
+  start) start ;;
   *) fail "unknown command $action" ;;
 esac

@@ -23,37 +23,13 @@ permits() {
 
 needed_commands() {
   remedy='Allow it, or name another account in the parameter credentials'
-  permits cli "$server_user" "$remedy" info randomkey 'config get -' 'config rewrite' 'client pause 1' 'client unpause' 'client kill -' \
+  permits cli "$server_user" "$remedy" info randomkey 'config get -' 'client pause 1' 'client unpause' 'client kill -' \
     'replicaof - 1' 'echo -' 'acl list' 'function list'
   [ "$(config save)$(config appendonly)" != no ] || permits cli "$server_user" "$remedy" save
   [ -n "$(setting "$sentinel_conf" 'sentinel rename-command [^ ]+ "?slaveof"?')" ] ||
     permits cli "$(setting "$sentinel_conf" 'sentinel auth-user [^ ]+')" 'Sentinel needs it for a failover' 'slaveof - 1'
   sentinel ping >/dev/null 2>&1 || return 0
   permits sentinel "$sentinel_user" "Allow it in $sentinel_file" info 'sentinel failover -' 'sentinel master -' 'sentinel replicas -'
-}
-
-# agree SETTING RUNNING CONFIGURED
-agree() {
-  [ -n "$2" ] || fail "the server does not report $1"
-  [ "$2" = "$3" ] ||
-    unsupported "$1 is $2 in the running server and $3 in its configuration, so a restart could lose data. Use CONFIG SET, or edit $server_file"
-}
-
-# A server loads only the files that its configuration names, and starts empty if they are missing. The unit's options override the file.
-persistence() {
-  options=$(systemctl show --property ExecStart --value -- "$product-server" | sed 's/.*argv\[\]=//; s/ ; .*//; s/ --/\n/g' | sed 1d)
-  configured=$(printf '%s\n' "$server_conf" "$options")
-  for default in appendonly=no dbfilename=dump.rdb appenddirname=appendonlydir appendfilename=appendonly.aof; do
-    name=${default%=*}
-    value=$(setting "$configured" "$name")
-    [ "$name" != appendonly ] || value=$(echo "$value" | tr '[:upper:]' '[:lower:]')
-    agree "$name" "$(config "$name")" "${value:-${default#*=}}"
-  done
-  value=$(setting "$configured" dir)
-  case $value in /*) agree dir "$(config dir)" "$(readlink -m "$value")" ;; esac
-  case $(printf '%s\n' "$configured" | grep -iE '^save( |$)' | tail -n 1) in '' | *[0-9]*) value=on ;; *) value=off ;; esac
-  running=$(cli config get save)
-  case $running in *[0-9]*) agree save on "$value" ;; *) agree save off "$value" ;; esac
 }
 
 if clustered; then unsupported "$product runs in cluster mode (cluster-enabled yes), and this recipe is only for Sentinel"; fi
@@ -73,3 +49,4 @@ cli info server >/dev/null 2>&1 || exit 0
 systemctl --quiet is-active "$product-server" || unsupported "The server does not run in the unit $product-server"
 needed_commands
 persistence
+sh "$ROTA_CONFIGURATION" warnings 2>/dev/null || true # the section 'configuration' reports a failure
