@@ -70,7 +70,7 @@ trial() {
   until grep -qiE 'ready to accept|Sentinel ID is' "$log"; do
     # Redis quotes the faulty line, which may have a password.
     [ -e "/proc/$child/exe" ] || fail "$product-$kind does not start with $file: $(grep -vE '^$| \* |FATAL CONFIG|WARNING|Reading |Server initialized|Configuration loaded' "$log" | tail -n 2 |
-      sed -E "s/^>>> '((sentinel )?[a-zA-Z0-9_.-]*).*/\1:/; s/^[0-9]+:[A-Z] [^#]*# //; s/ '.*'//" | paste -sd ' ' -)"
+      sed -E "s/^[^']*>>> +'((sentinel )?[a-zA-Z0-9_.-]*).*/\1:/; s/^[0-9]+:[A-Z] [^#]*# //; s/ '.*'//" | paste -sd ' ' -)"
     sleep 0.02
   done
 }
