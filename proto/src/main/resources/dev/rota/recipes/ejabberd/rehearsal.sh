@@ -247,12 +247,23 @@ previous() {
   check_sql_errors "$1"
 }
 
+failed_only_in_pair() {
+  results failed | while IFS= read -r failure; do
+    if grep -qxF "${failure%%:*}" "$scratch/expected" && ! grep -qxF "${failure%%:*}" "$scratch/expected-pair"; then echo "$failure"; fi
+  done
+}
+
 control_pair() {
   cp "$scratch/results" "$scratch/single-results"
   if cause=$(add_second "$1" 2>&1 && experiment pair control 2>&1 && no_messages) && [ -z "$cause" ]; then
     results passed >"$scratch/expected-pair"
     results failed
-    results failed | awk -F : 'NR == FNR { alone[$0]; next } $1 in alone' "$scratch/expected" - | left_out pair "Tests that fail between two nodes without the upgrade"
+    # As in mixed, a failure must occur twice. A single race would leave that feature untested.
+    if [ -n "$(failed_only_in_pair)" ]; then
+      experiment pair recontrol
+      results passed >>"$scratch/expected-pair"
+    fi
+    failed_only_in_pair | left_out pair "Tests that fail between two nodes without the upgrade"
   else
     printf '%s\n' "${cause##*error: }" | head -n 1 >"$scratch/no-pair"
   fi
