@@ -130,3 +130,55 @@ packaged_rabbitmq() {
     done
     build_package new 3.10.9-1
 }
+
+# issue NAME OWNER ADDRESS: writes a new /srv/tls/NAME.pem and its key. Connections on loopback come from 127.0.0.1.
+issue() {
+    local new=(openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90)
+    mkdir -p /srv/tls
+    [ -e /srv/tls/ca.pem ] || "${new[@]}" -subj /CN=ca -keyout /srv/tls/ca.key -out /srv/tls/ca.pem
+    "${new[@]}" -subj "/CN=$1" -CA /srv/tls/ca.pem -CAkey /srv/tls/ca.key -addext basicConstraints=CA:FALSE \
+        -addext "subjectAltName=IP:$3,IP:127.0.0.1" -keyout "/srv/tls/$1.key" -out "/srv/tls/$1.pem"
+    chown "$2" "/srv/tls/$1.key"
+}
+
+# served HOST:PORT
+served() { { openssl s_client -connect "$1" < /dev/null 2> /dev/null || true; } | openssl x509; }
+
+# Three copies of Debian's unit, with TLS between the members. n1 is configured by a file, n2 by flags and n3 by variables.
+etcd_with_peer_tls() {
+    local n
+    mkdir -p /etc/rota
+    for n in 1 2 3; do
+        issue "n$n" etcd "127.0.1.$n"
+        cp /lib/systemd/system/etcd.service "/etc/systemd/system/etcd-n$n.service"
+        echo "unit: etcd-n$n" > "/etc/rota/n$n.parameters"
+        printf '%s\n' "name=n$n" "data-dir=/var/lib/etcd/n$n" {listen,advertise}"-client-urls=http://127.0.1.$n:2379" \
+            {listen,initial-advertise}"-peer-urls=https://127.0.1.$n:2380" \
+            initial-cluster=n1=https://127.0.1.1:2380,n2=https://127.0.1.2:2380,n3=https://127.0.1.3:2380 \
+            peer-trusted-ca-file=/srv/tls/ca.pem "peer-cert-file=/srv/tls/n$n.pem" "peer-key-file=/srv/tls/n$n.key" > "/tmp/n$n"
+    done
+    sed 's/=/: /; s/^peer-/  /; /trusted-ca/i peer-transport-security:' /tmp/n1 > /etc/etcd-n1.yaml
+    echo ETCD_CONFIG_FILE=/etc/etcd-n1.yaml > /etc/default/etcd-n1
+    printf '%s\n' ETCD_NAME=n2 ETCD_DATA_DIR=/var/lib/etcd/n2 "DAEMON_ARGS=\"$(sed '1,2d; s/^/--/' /tmp/n2 | xargs)\"" > /etc/default/etcd-n2
+    sed 'y/-/_/; s/^[^=]*/ETCD_\U&/' /tmp/n3 > /etc/default/etcd-n3
+    systemctl start etcd-n1 etcd-n2 etcd-n3
+    # A member is ready before it has both streams from each peer.
+    for n in {1..300}; do
+        [ "$(journalctl --identifier etcd | grep -c 'established a TCP streaming connection.*reader')" -lt 12 ] || return 0
+        sleep 0.1
+    done
+    return 1
+}
+
+# etcd_quota NUMBER: that of the running member.
+etcd_quota() {
+    { printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3 && sed -n 's/^etcd_server_quota_backend_bytes //p' <&3; } 3<> "/dev/tcp/127.0.1.$1/2379"
+}
+
+rabbitmq_with_tls() {
+    issue broker rabbitmq 127.0.0.1
+    mkdir -p /etc/rabbitmq/conf.d
+    printf '%s\n' 'listeners.ssl.default = 5671' ssl_options.{'cacertfile = /srv/tls/ca.pem','certfile = /srv/tls/broker.pem','keyfile = /srv/tls/broker.key'} \
+        > /etc/rabbitmq/rabbitmq.conf
+    systemctl start rabbitmq-server
+}

@@ -56,6 +56,7 @@ secrets:
   - {file: "${credentials}", each: ':(?<value>.+)$'}
 compose: {images: '(^|/)etcd$'}
 environment:
+  ROTA_STATE: "${state.dir}"
   ROTA_LAYOUT: "${layout}"
   ROTA_BIN: "${bin}"
   ROTA_UNIT: "${unit}"
@@ -89,6 +90,19 @@ smoke:
     when: {test_key: .+}
     run: [sh, "${script.member}", round-trip, "${test_key}/${node.name}"]
 census: {title: etcd, run: [sh, "${script.census}"]}
+configuration:
+  when: {layout: package|tree|binary}
+  user: "${user}"
+  list: {run: [sh, "${script.configuration}", list]}
+  validate: {run: [sh, "${script.configuration}", validate, "${release.version}"]}
+  status: {run: [sh, "${script.configuration}", status]}
+  # etcd reads its certificates at each handshake, and everything else only when it starts.
+  reload:
+    within: 1m
+    estimate: 100ms
+    do:
+      - title: let systemd read a restored unit
+        run: [sh, "${script.configuration}", reload]
 installed: "${root}/current"
 phases:
   stage:
@@ -114,6 +128,9 @@ phases:
     do:
       - when: {layout: compose}
         compose: {do: check}
+      - title: the peer certificates let the member rejoin
+        when: {layout: package|tree|binary}
+        run: [sh, "${script.configuration}", rejoins]
       - title: the release runs, and has the options and the API that the member uses
         when: {layout: compose}
         run: [sh, "${script.member}", preflight, staged, "${release.version}", "${release.previous}"]
@@ -208,5 +225,6 @@ scripts:
   server: {file: lib/server.sh}
   common: {file: etcd/common.sh}
   discover: {file: etcd/discover.sh}
+  configuration: {file: etcd/configuration.sh}
   census: {file: etcd/census.sh}
   member: {file: etcd/member.sh}

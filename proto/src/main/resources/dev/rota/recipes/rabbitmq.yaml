@@ -79,6 +79,18 @@ smoke:
   - title: alarms, plugins and queues
     run: [sh, "${script.node}", smoke]
 census: {run: [sh, "${script.node}", census, "${script.census-erl}"]}
+configuration:
+  when: {layout: package|tree}
+  user: "${user}"
+  list: {run: [sh, "${script.configuration}", list]}
+  validate: {run: [sh, "${script.configuration}", validate, "${release.version}", "${script.validate-erl}"]}
+  status: {run: [sh, "${script.configuration}", status]}
+  reload:
+    within: 1m
+    estimate: 200ms
+    do:
+      - title: clear the cache of certificates
+        run: [sh, "${script.configuration}", reload]
 installed: "${root}/current"
 phases:
   stage:
@@ -198,5 +210,7 @@ scripts:
   common: {file: rabbitmq/common.sh}
   discover: {file: rabbitmq/discover.sh}
   node: {file: rabbitmq/node.sh}
+  configuration: {file: rabbitmq/configuration.sh}
+  validate-erl: {file: rabbitmq/validate.erl}
   census-erl: {file: rabbitmq/census.erl}
   release-erl: {file: rabbitmq/release.erl}

@@ -100,9 +100,13 @@ running() {
   } | sort
 }
 
+arguments() { words "$server" cmdline | tail -n +2; }
+variables() { words "$server" environ; }
+working_directory() { readlink "/proc/$server/cwd"; }
+
 # The value of a flag on the member's command line.
 flag() {
-  words "$server" cmdline | awk -v name="$1" '
+  arguments | awk -v name="$1" '
     wanted { value = $0; wanted = 0; next }
     { sub(/^--?/, "-") }
     $0 == "-" name { wanted = 1 }
@@ -110,7 +114,7 @@ flag() {
     END { print value }'
 }
 
-variable() { words "$server" environ | sed -n "s/^ETCD_$(echo "$1" | tr a-z- A-Z_)=//p"; }
+variable() { variables | sed -n "s/^ETCD_$(echo "$1" | tr a-z- A-Z_)=//p"; }
 
 # setting NAME [SECTION]: a configuration file replaces all flags and variables, and a flag precedes its variable.
 setting() {
@@ -125,7 +129,7 @@ setting() {
   fi
 }
 
-absolute() { case $1 in /* | "") echo "$1" ;; *) echo "$(readlink "/proc/$server/cwd")/$1" ;; esac }
+absolute() { case $1 in /* | "") echo "$1" ;; *) echo "$(working_directory)/$1" ;; esac }
 
 # Sets $file to the configuration file of $server, or to nothing.
 find_configuration() {

@@ -144,13 +144,46 @@ exec_as_user() {
   exec "$@"
 }
 
-unit_state() { systemctl show --property SubState --value -- "$ROTA_UNIT"; }
+unit_property() { systemctl show --property "$1" --value -- "$ROTA_UNIT"; }
+unit_state() { unit_property SubState; }
+environment_files() { unit_property EnvironmentFiles | sed 's/ (ignore_errors=[a-z]*)$//'; }
+
+# Where an operator defines the unit or its template. A package's own unit file belongs to the release.
+unit_files() { printf '%s\n' "/etc/systemd/system/${ROTA_UNIT%.service}.service" | sed 'p; s/@.*/@.service/' | uniq; }
+
+# NeedDaemonReload overlooks a new unit file and a new directory of drop-ins.
+unit_is_stale() {
+  [ -n "$ROTA_UNIT" ] || return 1
+  loaded=$(unit_property NeedDaemonReload,FragmentPath,DropInPaths)
+  for own in $(unit_files); do
+    [ ! -f "$own" ] || [ -L "$own" ] || printf '%s\n' "$loaded" | grep -q '^/etc/.*\.service$' || return 0
+    for drop_in in "$own".d/*.conf; do
+      case $loaded in *"/${drop_in##*/}"*) ;; *) [ ! -s "$drop_in" ] || return 0 ;; esac
+    done
+  done
+  printf '%s\n' "$loaded" | grep -qx yes
+}
+
+reload_unit() { ! unit_is_stale || systemctl daemon-reload; }
+
+# The lines of configuration.list for the process and its unit.
+list_service() {
+  servers | sed 's/^/process=/'
+  [ -n "$ROTA_UNIT" ] || return 0
+  { environment_files && unit_files | sed 'p; s|$|.d/*.conf|'; } | sed 's/^/startup_file=/'
+}
+
+# The line of configuration.status for an edit of the unit that systemd has not read, and that a manual restart has therefore missed.
+service_status() {
+  case $ROTA_CHANGED in */etc/systemd/system/*) ! unit_is_stale || echo "restart=the unit $ROTA_UNIT" ;; esac
+}
 
 # The log and the pid file are opened as the server's user, who may control their directories.
 launch() {
   if in_compose; then
     compose start
   elif [ -n "$ROTA_UNIT" ]; then
+    reload_unit || true # an agent without root may only be allowed to start the unit
     systemctl reset-failed -- "$ROTA_UNIT" 2>/dev/null || true
     systemctl start --no-block -- "$ROTA_UNIT"
   else
@@ -173,6 +206,14 @@ alive() {
   fi
 }
 
+startup_log() {
+  if [ -n "$ROTA_UNIT" ]; then
+    journalctl --no-pager --output cat --lines 15 --since "@$begun" --unit "$ROTA_UNIT" || true
+  elif [ -n "$ROTA_LOG" ]; then
+    (exec_as_user tail -c "+$((logged + 1))" "$ROTA_LOG") | tail -n 15
+  fi
+}
+
 # Returns when the server answers. After a full stop, that needs the other nodes to start too. An abort ends a long wait.
 start_server() {
   begun=$(date +%s)
@@ -181,14 +222,14 @@ start_server() {
   patient_until=$(($(cut -d . -f 1 /proc/uptime) + 30))
   until (answers) >/dev/null 2>&1; do
     if ! alive; then
-      if [ -n "$ROTA_UNIT" ]; then
-        journalctl --no-pager --output cat --lines 15 --since "@$begun" --unit "$ROTA_UNIT" || true
-      elif [ -n "$ROTA_LOG" ]; then
-        (exec_as_user tail -c "+$((logged + 1))" "$ROTA_LOG") | tail -n 15
-      fi
+      startup_log
       fail "$product exited during startup"
     fi
-    [ ! -e "${ROTA_ABORTED:-}" ] || [ "$(cut -d . -f 1 /proc/uptime)" -lt "$patient_until" ] || exit 75
+    if [ "$(cut -d . -f 1 /proc/uptime)" -ge "$patient_until" ]; then
+      [ ! -e "${ROTA_ABORTED:-}" ] || exit 75
+      [ "${quoted:-}" = "$begun" ] || startup_log
+      quoted=$begun
+    fi
     sleep 0.2
   done
 }
