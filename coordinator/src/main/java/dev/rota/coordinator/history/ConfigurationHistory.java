@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What rollouts have done with the nodes' configuration. */
 public final class ConfigurationHistory {
@@ -115,16 +116,32 @@ public final class ConfigurationHistory {
                                 .filter(k -> k.node().equals(node) && k.code().equals(BaselineProblem.SMOKE_FAILED))
                                 .anyMatch(k -> SmokeEvaluation.tolerated(r).test(k)));
         return !untested
+                && !corrected(r, node)
                 && r.facts().verified().contains(node)
                 && !r.rollbacks().containsKey(node)
                 && (r.status() instanceof RolloutStatus.Succeeded || judged(r, node));
     }
 
-    /** An abort ends the gates after a turn without a verdict. */
-    private static boolean judged(RolloutState r, String node) {
-        List<StepRecord> since = Lists.reverse(r.historyOf(node)).stream()
+    /** Whether the node has failed, and may owe its recovery to other files than those that the rollout gave it. */
+    private static boolean corrected(RolloutState r, String node) {
+        List<String> digests = Stream.concat(
+                        change(r, node).map(Reconfiguration.Change::digest).stream(),
+                        r.historyOf(node).stream().flatMap(step -> step.configuration().stream()))
+                .toList();
+        return Set.copyOf(digests).size() > 1
+                && sinceActivation(r, node).stream()
+                        .anyMatch(step -> step.phase() == Phase.VERIFY && step.outcome() != StepReport.Outcome.DONE);
+    }
+
+    private static List<StepRecord> sinceActivation(RolloutState r, String node) {
+        return Lists.reverse(r.historyOf(node)).stream()
                 .takeWhile(step -> step.phase() != Phase.START && step.phase() != Phase.RELOAD)
                 .toList();
+    }
+
+    /** An abort ends the gates after a turn without a verdict. */
+    private static boolean judged(RolloutState r, String node) {
+        List<StepRecord> since = sinceActivation(r, node);
         List<GatePurpose> gates =
                 since.stream().flatMap(step -> step.gate().stream()).toList();
         return !TurnGates.rejected(r, node)

@@ -4,7 +4,6 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.plan.PlanBasis;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +43,7 @@ public final class PendingCompensations {
         List<String> nodes = out.stream().map(Compensation::node).distinct().toList();
         boolean stoppedMembers = out.stream()
                 .allMatch(c -> c.phase() != Phase.LEAVE && plan.basis().containsKey(PlanBasis.stopped(c.node())));
-        boolean recoveredFirst = plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent()
+        boolean recoveredFirst = plan.returnsToLastGood()
                 && out.stream().allMatch(c -> c.phase() != Phase.LEAVE)
                 && plan.turns().order().stream().limit(nodes.size()).allMatch(p -> nodes.contains(p.node()));
         return (plan.rollbackOf().isPresent() ? nodes.size() <= plan.maxUnavailable() : stoppedMembers || recoveredFirst)

@@ -89,6 +89,11 @@ public record Plan(
         return operation instanceof Reconfiguration r ? Optional.of(r) : Optional.empty();
     }
 
+    /** Whether it undoes edits of the configuration. */
+    public boolean returnsToLastGood() {
+        return operation instanceof Reconfiguration r && r.lastGood();
+    }
+
     /** How the node activates its configuration, if it has a turn in a reconfiguration. */
     public Optional<Activation> activation(String node) {
         return reconfiguration().map(r -> r.nodes().get(node)).map(Reconfiguration.Change::activation);

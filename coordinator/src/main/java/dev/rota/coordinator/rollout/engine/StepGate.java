@@ -352,7 +352,8 @@ enum StepGate implements GateStrategy {
             if (Duration.between(passing.passingSince().orElse(e.at()), e.at()).compareTo(stable(s.plan())) < 0) {
                 return s.with(e.node(), passing);
             }
-            RolloutState recorded = s.with(gateRecord(s, e.node(), passing, e.view(), StepReport.Outcome.DONE, e.at()));
+            RolloutState recorded = s.with(gateRecord(s, e.node(), passing, e.view(), StepReport.Outcome.DONE, e.at())
+                    .withConfiguration(e.view()));
             return passed(
                     recorded,
                     passing,
@@ -367,7 +368,8 @@ enum StepGate implements GateStrategy {
         if (!over && !Waits.endsGate(s, since, e.at())) {
             return t;
         }
-        StepRecord record = gateRecord(t, e.node(), failing, Map.of(), StepReport.Outcome.FAILED, e.at());
+        StepRecord record = gateRecord(t, e.node(), failing, Map.of(), StepReport.Outcome.FAILED, e.at())
+                .withConfiguration(e.view());
         if (!over) {
             Held ended = FailureHandler.with(hold(t, e.node(), failing, problems, e.at()), Waits.ENDED);
             return FailureHandler.hold(t.with(record).with(e.node(), failing.stuck()), ended);

@@ -4,9 +4,11 @@ import dev.rota.contract.BackupResult;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +40,8 @@ public record StepRecord(
         boolean back,
         boolean undo)
         implements WithStepRecord {
+    private static final String CONFIGURATION = "configuration.digest";
+
     /** The fact that marks a step that ended without a result. */
     public static final String UNKNOWN = "rota.unknown";
 
@@ -86,5 +90,17 @@ public record StepRecord(
     /** The verified backup that the step made. */
     public Optional<BackupResult> backup() {
         return BackupResult.of(facts);
+    }
+
+    /** The digest of the node's configuration that its gate saw. */
+    public Optional<String> configuration() {
+        return Optional.ofNullable(facts.get(CONFIGURATION));
+    }
+
+    public StepRecord withConfiguration(Map<String, NodeObservation> view) {
+        return Optional.ofNullable(view.get(node))
+                .flatMap(NodeObservation::configuration)
+                .map(seen -> withFact(CONFIGURATION, seen.digest()))
+                .orElse(this);
     }
 }

@@ -321,7 +321,7 @@ public final class SmokeEvaluation {
                     "",
                     node.equals(holder) ? facts : new TreeMap<>(),
                     false,
-                    false));
+                    false).withConfiguration(view));
         }
         return s;
     }

@@ -22,7 +22,6 @@ import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -221,9 +220,7 @@ public final class Dispatcher {
         if (!committed.status().ended()) {
             running.add(committed.id());
         } else if (running.remove(committed.id())
-                && recipes.apply(committed.plan())
-                        .flatMap(Recipe::configuration)
-                        .isPresent()) {
+                && namesConfiguration(committed.plan())) {
             // This tells the agents whether their configuration was verified. If it is lost, the next survey does.
             looks.start(committed.nodes().keySet(), Observe.newBuilder().setConfiguration(true), Set.of(), view -> {});
         }
@@ -511,6 +508,10 @@ public final class Dispatcher {
         return b.build();
     }
 
+    private boolean namesConfiguration(Plan plan) {
+        return recipes.apply(plan).flatMap(Recipe::configuration).isPresent();
+    }
+
     /** The rollback of an upgrade keeps the edits if the old release can be asked about them. */
     private boolean restoresConfiguration(Plan plan, Effect.RunStep step) {
         return step.back()
@@ -519,7 +520,7 @@ public final class Dispatcher {
                                 .flatMap(Recipe::configuration)
                                 .filter(c -> c.validate().isEmpty())
                                 .isPresent()
-                : plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent();
+                : plan.returnsToLastGood();
     }
 
     private SortedMap<String, String> values(RolloutState rollout, Effect.RunStep step) {
@@ -686,14 +687,14 @@ public final class Dispatcher {
     }
 
     /** A health gate asks what a take-out gate needs, because the next one may reuse its observations. */
-    private static Observe.Builder questions(RolloutState rollout, Effect.ObserveGate look) {
+    private Observe.Builder questions(RolloutState rollout, Effect.ObserveGate look) {
         return Observe.newBuilder()
                 .setReplicas(look.replicas())
                 .setMaster(look.purpose() == GatePurpose.TAKE_OUT
                         || look.purpose() == GatePurpose.VERIFY
                         || look.purpose() == GatePurpose.STOP)
                 .setSmoke(look.smoke())
-                .setConfiguration(rollout.plan().reconfiguration().isPresent())
+                .setConfiguration(rollout.plan().reconfiguration().isPresent() || namesConfiguration(rollout.plan()))
                 .setCensus(look.purpose() == GatePurpose.VERIFY && CensusComparison.startsFirst(rollout, look.node()))
                 .setPatches(rollout.plan().patch().isPresent())
                 .setInstalls(!rollout.plan().operation().keepsReleaseAndData())

@@ -132,6 +132,7 @@ public record Adviser(
             } else if (still) {
                 abort(s, all);
             }
+            RepairChoices.suspectEdits(s, all);
             all.sort(Choice.ranking(s));
             all.forEach(c -> b.addRemedies(remedy(s, c, rollbacks)));
         }

@@ -5,7 +5,6 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
@@ -59,8 +58,8 @@ record PastFailure(RolloutState rollout, StepRecord step) {
 
     /** Whether the node has come up since, and the plan only checks that, or whether the plan activates other files. */
     boolean mended(Situation s, Plan plan) {
-        if (returnsToLastGood(plan)) {
-            return !returnsToLastGood(rollout.plan());
+        if (plan.returnsToLastGood()) {
+            return !rollout.plan().returnsToLastGood();
         } else if (plan.reconfiguration().isPresent()) {
             return rollout.plan()
                     .reconfiguration()
@@ -71,10 +70,6 @@ record PastFailure(RolloutState rollout, StepRecord step) {
                 && !rollout.plan().operation().onlyCompensates()
                 && step.phase() != Phase.UNDRAIN
                 && s.healthy(step.node());
-    }
-
-    private static boolean returnsToLastGood(Plan plan) {
-        return plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent();
     }
 
     String task() {

@@ -137,6 +137,7 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
                 .filter(f -> f.cluster().equals(s.name())
                         && f.hop().from().equals(plan.to())
                         && plan.operation().keepsReleaseAndData()
+                        && !plan.returnsToLastGood()
                         && s.unsuccessful().stream().anyMatch(r -> r.id().equals(f.rollout()))
                         && nodes(plan, Phase.START).stream().anyMatch(f.nodes()::containsKey))
                 .ifPresent(f -> choice.refuted(f.sentence()));

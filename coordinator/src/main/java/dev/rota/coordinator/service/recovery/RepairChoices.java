@@ -5,7 +5,6 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.Finalization;
@@ -24,6 +23,7 @@ import dev.rota.coordinator.service.request.PlanRequests;
 import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
+import dev.rota.wire.operator.v1.Precondition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -37,6 +37,12 @@ import java.util.stream.Stream;
 public record RepairChoices(
         PlanTrials trials, Repairs repairs, Finalizations finalizations, DriftAcceptance acceptance) {
     private static final int MAX_MANUAL = 3;
+    private static final Set<HoldCode> FAILURES = Set.of(
+            HoldCode.STEP_FAILED,
+            HoldCode.STEP_TIMED_OUT,
+            HoldCode.NODE_UNHEALTHY,
+            HoldCode.VERSION_WRONG,
+            HoldCode.SMOKE_FAILED);
 
     List<Choice> of(Situation s) {
         List<Choice> all = new ArrayList<>();
@@ -64,9 +70,8 @@ public record RepairChoices(
             c.lastResort = s.has(HoldCode.MEMBERS_DISAGREE);
             add(s, all, () -> accept(s, c, subject, DriftAcceptance.Statement.NONE, ""));
         }
-        List<String> failing = s.nodes().filter(s::failsWithEdit).toList();
         List<String> edited = s.nodes()
-                .filter(node -> failing.contains(node) || s.hasBadEdit(node))
+                .filter(node -> s.canUndoEdit(node) && (s.failsWithEdit(node) || s.hasBadEdit(node)))
                 .toList();
         if (!edited.isEmpty() && !add(s, all, () -> lastGood(s, edited, ""))) {
             List<String> out = edited.stream().filter(node -> !s.works(node)).toList();
@@ -156,17 +161,33 @@ public record RepairChoices(
     private static void requireValidFiles(Situation s, Choice choice) {
         choice.plan.filter(p -> p.reconfiguration().isEmpty()).stream()
                 .flatMap(p -> PlanTrials.nodes(p, Phase.START).stream())
-                .forEach(node -> s.seen(node)
-                        .flatMap(NodeObservation::configuration)
-                        .filter(c -> !c.problems().isEmpty())
-                        .ifPresent(c -> choice.blockedBy(
-                                RefusalCode.CONFIGURATION_INVALID.name(),
-                                correction(node, c.restorable()))));
+                .filter(node ->
+                        s.configuration(node).filter(c -> !c.problems().isEmpty()).isPresent())
+                .forEach(node ->
+                        choice.blockedBy(RefusalCode.CONFIGURATION_INVALID.name(), correction(s, List.of(node))));
     }
 
-    private static String correction(String node, boolean restorable) {
-        return "correct the configuration of " + node
-                + (restorable ? ", or run 'rota-agent configuration --restore' there" : "");
+    /** Where the operator must fix a failure first, names the edits that may have caused it. */
+    static void suspectEdits(Situation s, List<Choice> all) {
+        List<String> nodes = s.nodes().filter(s::failsWithEdit).toList();
+        for (Choice c : nodes.isEmpty() ? List.<Choice>of() : all) {
+            Precondition first = c.remedy.getPrecondition();
+            boolean ofFailure = FAILURES.stream().anyMatch(code -> code.name().equals(first.getCode()))
+                    || (!RefusalCode.CONFIGURATION_INVALID.matches(first.getCode())
+                            && nodes.stream().anyMatch(node -> c.remedy.getName().equals("manual-" + node)));
+            if (ofFailure && c.plan.filter(Plan::returnsToLastGood).isEmpty()) {
+                c.remedy
+                        .getPreconditionBuilder()
+                        .setSentence(first.getSentence() + " (if an edit is the cause, first " + correction(s, nodes) + ")");
+            }
+        }
+    }
+
+    private static String correction(Situation s, List<String> nodes) {
+        return "correct the configuration of " + NameLists.text(nodes)
+                + (nodes.stream().allMatch(s::canUndoEdit)
+                        ? ", or run 'rota-agent configuration --restore' there"
+                        : "; see 'rota-agent configuration' there");
     }
 
     /** Adds a choice unless it is refused. */
@@ -291,12 +312,7 @@ public record RepairChoices(
                 .limit(MAX_MANUAL)
                 .map(f -> {
                     Choice c = new Choice("manual" + (f.node().isEmpty() ? "" : "-" + f.node()), Choice.REPAIR, "")
-                            .blockedBy(
-                                    f.code(),
-                                    (s.failsWithEdit(f.node()) && !RefusalCode.CONFIGURATION_INVALID.matches(f.code())
-                                                    ? "if an edit is the cause, " + correction(f.node(), true) + "; "
-                                                    : "")
-                                            + task(f))
+                            .blockedBy(f.code(), task(f))
                             .partial(true);
                     c.remedy.clearKeeps();
                     // Repairing data manually is riskier than restoring it.

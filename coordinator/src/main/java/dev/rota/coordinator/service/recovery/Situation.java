@@ -130,16 +130,19 @@ record Situation(
                                 .isEmpty());
     }
 
-    /** Whether the product fails, and may have read an edit that can be undone. */
+    /** Whether the product fails, and may have read an edit. */
     boolean failsWithEdit(String node) {
         return !(healthy(node) && passesSmokeTests(node))
-                && configuration(node).filter(c -> c.restorable() && c.loaded()).isPresent();
+                && configuration(node).filter(c -> !c.changes().isEmpty() && c.loaded()).isPresent();
     }
 
-    /** Whether an edit that can be undone is invalid, or has failed a rollout. */
+    /** Whether an edit is invalid, or has failed a rollout. */
     boolean hasBadEdit(String node) {
-        return findings.stream().anyMatch(f -> RefusalCode.CONFIGURATION_INVALID.matches(f.code()) && f.node().equals(node))
-                && configuration(node).filter(ObservedConfiguration::restorable).isPresent();
+        return findings.stream().anyMatch(f -> RefusalCode.CONFIGURATION_INVALID.matches(f.code()) && f.node().equals(node));
+    }
+
+    boolean canUndoEdit(String node) {
+        return configuration(node).filter(ObservedConfiguration::restorable).isPresent();
     }
 
     /** Whether the service is known to be down, so that a full stop costs nothing more. */

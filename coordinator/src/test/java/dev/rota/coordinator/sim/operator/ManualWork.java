@@ -13,7 +13,7 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
     private static final Pattern MANUAL_START = Pattern.compile("\\bstart (it|them|the product|the one|n\\d)");
     private static final Pattern REINSTALL = Pattern.compile("(n\\d) was changed by mistake, install (\\S+)");
 
-    private static final Pattern CORRECT = Pattern.compile("correct the (?:configuration of|files; .* on) (n\\d)");
+    private static final Pattern CORRECT = Pattern.compile("correct the (?:configuration of|files; .* on) ([n\\d, ]+)");
     private static final Pattern NAMED = Pattern.compile(
             "rota (plan approve|releases (review|add|remove)|rehearse|hold --release|freezes remove|nodes (replace|accept)|doctor \\S+ \\S+ --by-hand).*");
 
@@ -23,7 +23,7 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
         if (first.getCode().equals("DATA_UNKNOWN") && first.getBlocks()) {
             return answer(shop, commands::run);
         }
-        if (stopManually(text)) {
+        if (stopManually(text) || correctFiles(text)) {
             return true;
         }
         if (!first.getBlocks()) {
@@ -97,6 +97,16 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
         shop.servers().stream().filter(s -> !s.destroyed).forEach(shop::start);
     }
 
+    private boolean correctFiles(String advice) {
+        List<Server> bad = CORRECT.matcher(advice)
+                .results()
+                .flatMap(m -> shop.servers().stream().filter(s -> m.group(1).contains(s.name)))
+                .filter(s -> !s.files.disk.starts())
+                .toList();
+        bad.forEach(s -> world.edits().write(s, s.files.good(s.installed)));
+        return !bad.isEmpty();
+    }
+
     private boolean stopManually(String advice) {
         List<Server> named = MANUAL_STOP
                 .matcher(advice)
@@ -111,9 +121,6 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
     /** Starts and joins nodes with the product's own commands, if the advice says so. A release that cannot use its data does not start. */
     private boolean manually(String advice) {
         String before = situation();
-        CORRECT.matcher(advice)
-                .results()
-                .forEach(m -> shop.server(m.group(1)).ifPresent(s -> s.files.disk = s.files.good));
         REINSTALL
                 .matcher(advice)
                 .results()

@@ -86,6 +86,11 @@ final class NodeFiles {
                 .build();
     }
 
+    /** What a restore would give that release. */
+    Content good(int release) {
+        return goodByRelease.getOrDefault(release, good);
+    }
+
     boolean changed() {
         return !disk.equals(good) || !disk.equals(given());
     }

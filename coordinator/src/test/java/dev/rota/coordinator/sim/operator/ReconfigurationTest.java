@@ -103,6 +103,27 @@ class ReconfigurationTest {
     }
 
     @Test
+    void theAdviserSuspectsAnEditWhenAnUpgradeAndItsRollbackFail() {
+        after("downgrade full-stop", "edit all fatal reload; up; settle", s -> {
+            assertThat(s.output("rota recover shop")).contains("rota-agent configuration");
+            s.run("rota rollouts abort shop", "settle", "rota plan shop --rollback-of shop-1 --apply", "settle");
+            assertThat(s.session().advice().getRemedies(0).getName()).isEqualTo("last-good");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fatal, edit n1 good restart, unverified", "good, heal, active"})
+    void aRetryVerifiesTheFilesUnlessTheyWereCorrected(String quality, String repair, String outcome) {
+        after("quorum", "edit n1 " + quality + " restart; go --on-failure hold; until verify; crash n1; settle; " + repair, s -> {
+            s.world().shop().servers().forEach(s.world().shop()::start);
+            s.run("rota rollouts retry shop", "settle");
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+            assertThat(outcomes(s)).isEqualTo(outcome);
+            assertThat(s.output("rota reconfigure shop")).endsWith("[NOTHING_CHANGED]");
+        });
+    }
+
+    @Test
     void aSingleServerIsRolledBackInItsFullStop() {
         after("compose", "edit all fatal restart; go --mode full-stop; settle", s -> {
             assertThat(outcomes(s)).isEqualTo("restored");

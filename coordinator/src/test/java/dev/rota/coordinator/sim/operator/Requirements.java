@@ -5,7 +5,6 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.coordinator.sim.Schedule;
 import java.util.HashMap;
@@ -119,7 +118,7 @@ final class Requirements {
                 !inForce(FREEZE)
                         || kind == OperationKind.ROLLBACK
                         || kind == OperationKind.RESTORE
-                        || plan.reconfiguration().filter(Reconfiguration::lastGood).isPresent(),
+                        || plan.returnsToLastGood(),
                 "during a freeze");
         require(plan.options().binding().isEmpty() || schedule.nowMs() >= windowOpensMs, "outside its window");
         require(

@@ -41,15 +41,17 @@ final class ShopEdits {
                 ++edits,
                 Quality.valueOf(a.at(2).toUpperCase(Locale.ROOT)),
                 Activation.of(a.at(3)).orElseThrow());
-        for (Server s : world.shop().server(a.at(1)).map(List::of).orElseGet(world.shop()::servers)) {
-            s.files.disk = content;
-            world.active()
-                    .filter(r -> r.nodes().containsKey(s.name)
-                            && (r.plan().mode() == Mode.FULL_STOP
-                                    || r.changed(s.name)
-                                    || r.node(s.name) instanceof NodeState.Gating))
-                    .ifPresent(r -> raced.add(r.id() + "/" + s.name));
-        }
+        world.shop().server(a.at(1)).map(List::of).orElseGet(world.shop()::servers).forEach(s -> write(s, content));
+    }
+
+    void write(Server s, Content content) {
+        s.files.disk = content;
+        world.active()
+                .filter(r -> r.nodes().containsKey(s.name)
+                        && (r.plan().mode() == Mode.FULL_STOP
+                                || r.changed(s.name)
+                                || r.node(s.name) instanceof NodeState.Gating))
+                .ifPresent(r -> raced.add(r.id() + "/" + s.name));
     }
 
     void planned(dev.rota.wire.operator.v1.Plan plan) {
@@ -89,13 +91,15 @@ final class ShopEdits {
 
     void ended(RolloutState r) {
         for (ConfigurationHistory.Outcome o : ConfigurationHistory.outcomes(r)) {
-            NodeFiles files = world.shop().server(o.node()).orElseThrow().files;
+            Server server = world.shop().server(o.node()).orElseThrow();
+            NodeFiles files = server.files;
+            Content good = files.good(server.installed);
             Optional<Reconfiguration> change = r.plan().reconfiguration();
             if (change.isEmpty() || raced.contains(r.id() + "/" + o.node())) {
                 continue;
             }
             String wanted = change.get().lastGood()
-                    ? files.good.toString()
+                    ? good.toString()
                     : Objects.requireNonNull(change.get().nodes().get(o.node())).digest();
             boolean runs = files.loaded.toString().equals(wanted);
             boolean restored = files.restoredIn.equals(r.id());
@@ -112,7 +116,7 @@ final class ShopEdits {
             } else if (r.status() instanceof RolloutStatus.RolledBack
                     && r.rollbacks().containsKey(o.node())
                     && !o.state().equals("pending")
-                    && !files.loaded.equals(files.good)) {
+                    && !files.loaded.equals(good)) {
                 throw new Breach("a node is rolled back and does not run its last good files", o.node());
             }
         }
