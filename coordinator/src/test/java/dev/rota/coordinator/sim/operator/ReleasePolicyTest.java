@@ -240,7 +240,7 @@ class ReleasePolicyTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(), Optional.empty());
         LiveNode node = new LiveNode(
                 true,
                 Optional.empty(),
