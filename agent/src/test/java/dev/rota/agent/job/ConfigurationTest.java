@@ -80,7 +80,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void anEditIsPendingUntilItsRolloutHasVerifiedIt() throws Exception {
+    void anEditIsPendingUntilItsRolloutHasVerifiedIt() throws IOException, InterruptedException {
         assertThat(report().getActivation()).isEmpty();
         Files.writeString(main, "size 2\n");
         assertThat(report().getChangesMap()).containsOnlyKeys(main.toString());
@@ -99,7 +99,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aStartupFileOrTheStatusCallsForARestart() throws Exception {
+    void aStartupFileOrTheStatusCallsForARestart() throws IOException, InterruptedException {
         Files.writeString(root.resolve("shop.env"), "A=1\n");
         assertThat(report().getActivation()).isEqualTo("restart");
         Files.delete(root.resolve("shop.env"));
@@ -109,7 +109,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void anInvalidEditStopsNothingEvenIfItFollowsTheCheck() throws Exception {
+    void anInvalidEditStopsNothingEvenIfItFollowsTheCheck() throws IOException, InterruptedException {
         Files.writeString(main, "size 2\n");
         done("check", order -> {});
         Files.writeString(main, "typo\n");
@@ -120,7 +120,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aCertificateMustBeCompleteInDateAndHaveItsKey() throws Exception {
+    void aCertificateMustBeCompleteInDateAndHaveItsKey() throws IOException, InterruptedException {
         TestAuthority.PemFiles renewed = authority.agent(root.resolve("renewed"), "n1");
         link(renewed);
         assertThat(report().getProblemsList()).isEmpty();
@@ -143,7 +143,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aRollbackRestoresContentsModesAndLinksAndDestroysNothing() throws Exception {
+    void aRollbackRestoresContentsModesAndLinksAndDestroysNothing() throws IOException, InterruptedException {
         int mode = FileModes.of(main);
         Path included = Files.writeString(root.resolve("shared.conf"), "of another program\n");
         String edit = "fatal\ninclude " + included + "\nmaster n3\n";
@@ -169,7 +169,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aRetriedRollbackKeepsTheOperatorsRepair() throws Exception {
+    void aRetriedRollbackKeepsTheOperatorsRepair() throws IOException, InterruptedException {
         Files.delete(main);
         done("reload", order -> order.setActivation("reload").setLastGood(true));
         assertThat(main).hasContent("size 1\n");
@@ -180,7 +180,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aProductThatDiedOfAReloadIsStartedWithTheCopy() throws Exception {
+    void aProductThatDiedOfAReloadIsStartedWithTheCopy() throws IOException, InterruptedException {
         Files.writeString(main, "fatal\n");
         done("stop", order -> {});
 
@@ -190,7 +190,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aRestoreDoesNotWriteThroughARedirectedDirectory() throws Exception {
+    void aRestoreDoesNotWriteThroughARedirectedDirectory() throws IOException, InterruptedException {
         Path other = authority.agent(root.resolve("other"), "n1").cert();
         String content = Files.readString(other);
         Files.move(root.resolve("first"), root.resolve("moved"));
@@ -202,7 +202,7 @@ class ConfigurationTest {
 
     @ParameterizedTest
     @CsvSource({"not for 1.0, size 1", "size 2, size 2"})
-    void theOldReleaseKeepsTheEditsThatItAcceptsAndTheNewCertificate(String edit, String expected) throws Exception {
+    void theOldReleaseKeepsTheEditsThatItAcceptsAndTheNewCertificate(String edit, String expected) throws IOException, InterruptedException {
         Files.writeString(main, edit);
         link(authority.agent(root.resolve("renewed"), "n1"));
         release = "2.0";
@@ -220,7 +220,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void whatTheProductTookWithoutRotaBecomesTheCopyIfItWorks() throws Exception {
+    void whatTheProductTookWithoutRotaBecomesTheCopyIfItWorks() throws IOException, InterruptedException {
         Files.writeString(main, "size 1\nmaster n2\n");
         assertThat(report().getChangesMap()).as("its own rewrite").isEmpty();
 
@@ -244,7 +244,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aFirstCopyThatIsNewerThanTheProcessIsNotCalledGood() throws Exception {
+    void aFirstCopyThatIsNewerThanTheProcessIsNotCalledGood() throws IOException, InterruptedException {
         FileTrees.delete(root.resolve("data/configuration"));
         Files.writeString(main, "size 2\n");
         Files.setLastModifiedTime(main, FileTime.from(Instant.now().plusSeconds(1)));
@@ -257,7 +257,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aDamagedCopyIsReportedAndKeepsNoProductFromStarting() throws Exception {
+    void aDamagedCopyIsReportedAndKeepsNoProductFromStarting() throws IOException, InterruptedException {
         Files.writeString(root.resolve("data/configuration/good"), "cut off");
 
         assertThat(report().getError()).isNotEmpty();
@@ -266,7 +266,7 @@ class ConfigurationTest {
     }
 
     @Test
-void anOperatorSeesTheEditsWithoutKeysAndCanOverruleTheValidation() throws Exception {
+void anOperatorSeesTheEditsWithoutKeysAndCanOverruleTheValidation() throws IOException, InterruptedException {
 Files.writeString(main, "typo\n");
 link(authority.agent(root.resolve("renewed"), "n1"));
 List<String> lines = new ArrayList<>();

@@ -177,7 +177,7 @@ public final class ReconfigurationPlanner {
                                 ? "the replaced files are kept beside the originals"
                                 : change.rollbackObstacle(hop.mode()).isPresent()
                                         ? "a failure holds the full stop; 'rota recover " + plan.cluster()
-                                                + "' then shows the way back to the last good files"
+                                                + "' then shows how to return to the last good files"
                                         : "a node that fails can return to its last good files; the rejected ones are kept beside them",
                 Optional.empty());
         return plan.withHops(List.of(new PlannedHop(
