@@ -145,8 +145,9 @@ class QuorumConfigurationIT {
         assertThat(sh("rabbitmqctl eval 'application:get_env(rabbit, heartbeat).'"))
                 .isEqualTo("{ok,17}");
 
-        sh("echo 'listeners.tcp.default = 5671' > /etc/rabbitmq/conf.d/clash.conf");
-        sh(Scene.ENDED_BADLY, restart);
+        // This is the port for other nodes.
+        sh("echo 'listeners.tcp.default = 25672' > /etc/rabbitmq/conf.d/clash.conf");
+        assertThat(sh(Scene.ENDED_BADLY, restart)).containsPattern("n1 +start +failed");
         assertThat(sh("ls /etc/rabbitmq/conf.d")).matches("clash.conf.rota-rejected-\\S+\ntuning.conf");
         assertThat(sh("served 127.0.0.1:5671")).isEqualTo(sh("cat /srv/tls/broker.pem"));
         assertNothingPending("rabbitmq");
