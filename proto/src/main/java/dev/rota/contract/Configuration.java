@@ -34,6 +34,11 @@ public record Configuration(
         return Recipe.matches(when, values);
     }
 
+    /** Whether the product's own changes of its files look like edits. */
+    public boolean rewritesAnyLine() {
+        return rewrites.equals(Optional.of(NO_LINE));
+    }
+
     /** The definition of a phase of a reconfiguration. Even without actions, the agent validates, restores or compares the files in it. */
     Optional<Recipe.PhaseSpec> phase(Recipe recipe, Activation activation, Phase phase, boolean back) {
         if (phase == Phase.RELOAD) {

@@ -512,13 +512,14 @@ public final class Dispatcher {
         return recipes.apply(plan).flatMap(Recipe::configuration).isPresent();
     }
 
-    /** The rollback of an upgrade keeps the edits if the old release can be asked about them. */
+    /** The rollback of an upgrade keeps the edits if the old release can be asked about them. So does that of a restart, if they may be the product's own. */
     private boolean restoresConfiguration(Plan plan, Effect.RunStep step) {
         return step.back()
-                ? plan.operation().keepsReleaseAndData()
+                ? plan.reconfiguration().isPresent()
                         || recipes.apply(plan)
                                 .flatMap(Recipe::configuration)
-                                .filter(c -> c.validate().isEmpty())
+                                .filter(c -> c.validate().isEmpty()
+                                        || (plan.operation().keepsReleaseAndData() && !c.rewritesAnyLine()))
                                 .isPresent()
                 : plan.returnsToLastGood();
     }
