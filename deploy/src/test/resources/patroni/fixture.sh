@@ -113,6 +113,15 @@ END
     until [ "$(sql_at "$HOSTNAME" 'SHOW recovery_min_apply_delay')" = "$2" ]; do sleep 0.5; done
 }
 
+# parameter LINE: adds a line to postgresql.parameters in this member's file.
+parameter() { sed -i "s/^    logging_collector:.*/&\n    $1/" "$(configuration)"; }
+
+# renew NAME: replaces PostgreSQL's certificate and key.
+renew() {
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj "/CN=$1" \
+        -keyout /etc/ssl/private/ssl-cert-snakeoil.key -out /etc/ssl/certs/ssl-cert-snakeoil.pem
+}
+
 # offer_geo VERSION: apt offers the extension geo, whose library has the version in its name, as that of PostGIS had. It is PostgreSQL's seg.
 offer_geo() {
     local lib=usr/lib/postgresql/15/lib share=usr/share/postgresql/15/extension tree=/tmp/geo-$1

@@ -39,16 +39,7 @@ class PatroniCensusIT {
             abort(String.valueOf(e.getMessage()));
         }
         cluster.sh("n1", "ctl edit-config --force -p wal_level=logical -s 'ignore_slots=[{name: feed}]'");
-        cluster.sh(CLIENT, "start_coordinator");
-        cluster.await("the coordinator answers", "rota nodes");
-        for (String node : NODES) {
-            String join = cluster.sh(CLIENT, "rota tokens create --cluster db 2>/dev/null");
-            cluster.sh(
-                    node,
-                    ". /opt/rota/deploy/src/test/resources/hosts/rota.sh; install_units; " + join
-                            + " --recipe patroni");
-        }
-        cluster.await("all nodes serve", "[ $(rota nodes -o json | grep -c '\"serving\": true') = 3 ]");
+        cluster.startRota();
     }
 
     @AfterAll

@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 
 /**
  * A test fixture: three hosts that each run Debian's Patroni and etcd from enabled units, and a fourth for a writer and the coordinator.
- * It does not set Rota up.
  */
 final class PatroniHosts implements AutoCloseable {
     static final String IMAGE = "bookworm-patroni";
@@ -62,6 +61,20 @@ final class PatroniHosts implements AutoCloseable {
                 "two replicas stream",
                 "[ $(sql \"SELECT count(*) FROM pg_stat_replication WHERE application_name LIKE 'pg-%' AND state = 'streaming'\") = 2 ]");
         sh(CLIENT, "start_writer");
+    }
+
+    /** Starts the coordinator, and joins the nodes as the cluster db, with agents that survive a reboot. */
+    void startRota() throws IOException, InterruptedException {
+        sh(CLIENT, "start_coordinator");
+        await("the coordinator answers", "rota nodes");
+        for (String node : NODES) {
+            String join = sh(CLIENT, "rota tokens create --cluster db 2>/dev/null");
+            sh(
+                    node,
+                    ". /opt/rota/deploy/src/test/resources/hosts/rota.sh; install_units; " + join
+                            + " --recipe patroni");
+        }
+        await("all nodes serve", "[ $(rota nodes -o json | grep -c '\"serving\": true') = 3 ]");
     }
 
     /** Runs a script that may call the functions of {@code patroni/fixture.sh}. */

@@ -28,13 +28,16 @@ parameters:
   config: {default: /etc/patroni/config.yml, about: Patroni's configuration file.}
   member: {default: "${node.name}", about: The member's name in the cluster.}
   data: {default: "", about: PostgreSQL's data directory.}
+  user: {default: postgres, about: The user that runs Patroni.}
+  check_configuration: {default: "yes", about: "no: neither track nor validate the configuration files."}
   # 'rota patch' keeps the packages that are named after this default.
   package: {default: postgresql, about: "The package that contains the server, such as postgresql-15."}
   # Optional.
   max_lag: {default: "1048576", about: The bytes of WAL that a replica may still have to replay and count as caught up.}
 secrets:
   - {file: "${config}", each: '^ *\w*password: *["'']?(?<value>[^\s"'']+)'}
-environment: {ROTA_UNIT: "${unit}", ROTA_CONFIG: "${config}", ROTA_MEMBER: "${member}", ROTA_DATA: "${data}", ROTA_MAX_LAG: "${max_lag}"}
+environment: {ROTA_UNIT: "${unit}", ROTA_CONFIG: "${config}", ROTA_MEMBER: "${member}", ROTA_DATA: "${data}", ROTA_MAX_LAG: "${max_lag}",
+              ROTA_USER: "${user}", ROTA_STATE: "${state.dir}"}
 discover: {run: [/usr/bin/python3, -I, "${script.member}", discover], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey: {run: [/usr/bin/python3, -I, "${script.member}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
 member: "${member}"
@@ -49,6 +52,24 @@ smoke:
   - title: read the databases
     run: [/usr/bin/python3, -I, "${script.member}", smoke]
 census: {title: postgresql, run: [/usr/bin/python3, -I, "${script.census}", "${script.member}"]}
+configuration:
+  when: {data: .+, check_configuration: "(?i)yes|true|on"}
+  user: "${user}"
+  list: {run: [/usr/bin/python3, -I, "${script.configuration}", "${script.member}", files]}
+  validate: {run: [/usr/bin/python3, -I, "${script.configuration}", "${script.member}", validate]}
+  status: {run: [/usr/bin/python3, -I, "${script.configuration}", "${script.member}", status]}
+  reload:
+    within: 5m
+    estimate: 5s
+    do:
+      - title: reload Patroni, which reloads PostgreSQL
+        run: [/usr/bin/python3, -I, "${script.configuration}", "${script.member}", reload]
+  restart_master:
+    within: 20m
+    estimate: 15s
+    do:
+      - title: restart PostgreSQL without a switchover
+        run: [/usr/bin/python3, -I, "${script.configuration}", "${script.member}", restart-leader]
 installed: /usr/lib/postgresql
 phases:
   stage:
@@ -96,4 +117,5 @@ phases:
       - package: {do: clean, name: "${package}", keep: 3}
 scripts:
   census: {file: patroni/census.py}
+  configuration: {file: patroni/configuration.py}
   member: {file: patroni/member.py}

@@ -2,6 +2,7 @@
 # The ROTA_* variables are the recipe's `environment`; in discovery, unconfigured ones are empty.
 import base64
 import http.client
+import importlib.util
 import json
 import os
 import pwd
@@ -10,6 +11,7 @@ import ssl
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -17,6 +19,8 @@ from urllib.parse import urlsplit
 import yaml
 
 UNIT, CONFIG, MEMBER, DATA, MAX_LAG = (os.environ['ROTA_' + name] for name in ('UNIT', 'CONFIG', 'MEMBER', 'DATA', 'MAX_LAG'))
+# The file as discovery last parsed it. A malformed edit must not make a running member look dead.
+PARSED = Path(os.environ['ROTA_STATE'], 'patroni.yml')
 DOWN = ('stopped', 'start failed', 'crashed')
 DATABASES = 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 ORDER BY oid'
 PAUSED = "Patroni is paused, so it would neither stop nor start PostgreSQL. Run 'patronictl resume'"
@@ -72,6 +76,13 @@ def postmaster(data):
         return None
 
 
+def become(user: pwd.struct_passwd) -> None:
+    if os.getuid() == 0:
+        os.initgroups(user.pw_name, user.pw_gid)
+        os.setgid(user.pw_gid)
+        os.setuid(user.pw_uid)
+
+
 class Patroni:
     """The running Patroni of this host. Continues as its user, who controls the configuration."""
 
@@ -80,18 +91,19 @@ class Patroni:
         if len(running) != 1:
             raise Problem('several units of Patroni run on this host; set the parameter unit' if running
                           else f"{UNIT or 'patroni.service'} is not running")
-        self.unit = running[0]['Id']
+        self.unit, self.pid = running[0]['Id'], int(running[0]['MainPID'])
         process = Path('/proc', running[0]['MainPID'])
         self.file = CONFIG or str(process.joinpath('cwd').resolve() / process.joinpath('cmdline').read_text().split('\0')[-2])
         self.variables = dict(entry.partition('=')[::2] for entry in process.joinpath('environ').read_text().split('\0'))
-        if os.getuid() == 0:
-            user = pwd.getpwuid(process.stat().st_uid)
-            os.initgroups(user.pw_name, user.pw_gid)
-            os.setgid(user.pw_gid)
-            os.setuid(user.pw_uid)
-        try:
-            self.config = dict(yaml.load(Path(self.file).read_text(), yaml.CSafeLoader))
-        except (OSError, TypeError, ValueError, yaml.YAMLError):
+        earlier = PARSED.read_text() if os.access(PARSED, os.R_OK) else ''
+        self.user = pwd.getpwuid(process.stat().st_uid)
+        become(self.user)
+        for read in (Path(self.file).read_text, lambda: earlier):
+            with suppress(OSError, TypeError, ValueError, yaml.YAMLError):
+                self.text = read()
+                self.config = dict(yaml.load(self.text, yaml.CSafeLoader))
+                break
+        else:
             raise Problem(f"cannot read Patroni's configuration from {self.file}, which must be one YAML file")
         address = self.setting('restapi.connect_address') or self.setting('restapi.listen')
         self.url = f"{'https' if self.setting('restapi.certfile') else 'http'}://{address}"
@@ -215,7 +227,14 @@ class Patroni:
 
 
 def discover():
-    patroni = Patroni()
+    patroni = None
+    # Opened before Patroni() drops the privileges. A full disk must not prevent the discovery.
+    with suppress(OSError), open(os.open(PARSED, os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600), 'r+') as copy:
+        patroni = Patroni()
+        if copy.read() != patroni.text:
+            copy.truncate(0)
+            copy.write(patroni.text)
+    patroni = patroni or Patroni()
     data = patroni.setting('postgresql.data_dir')
     server = postmaster(data)
     if not server:
@@ -223,6 +242,7 @@ def discover():
     program = os.readlink(f'/proc/{server[0]}/exe').removesuffix(' (deleted)')
     package = output('dpkg-query', '--search', program).partition(':')[0]
     print(f"unit={patroni.unit}\nconfig={patroni.file}\nmember={patroni.setting('name')}\ndata={data}\npackage={package}")
+    print(f"user={patroni.user.pw_name}\ncheck_configuration={'yes' if importlib.util.find_spec('patroni') else 'no'}")
 
 
 def obstacle(patroni):
