@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.demo.Points;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.mattermost.MattermostProduct;
@@ -38,6 +39,21 @@ class MattermostIT {
     @Order(0)
     void whatWasInstalledByHandCanBeRestarted() throws IOException, InterruptedException {
         scene.restart();
+        scene.assertTracked(scene.product().root("n1").resolve("config/config.json"));
+    }
+
+    /** The server may have been told to read the file, which Rota cannot see. */
+    @Test
+    @Order(1)
+    void theRollbackOfARestartKeepsValidSettings() throws IOException, InterruptedException {
+        String edited = settings() + "\n";
+        Files.writeString(scene.product().root("n1").resolve("config/config.json"), edited);
+        scene.points.fail("verify", "n1", Points.END);
+        scene.apply(
+                scene.planned("restart", "talk", "--nodes", "n1", "--on-failure", "rollback-node"),
+                StandinScene.ENDED_BADLY);
+        assertThat(settings()).isEqualTo(edited);
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
     }
 
     @Test
@@ -77,6 +93,7 @@ class MattermostIT {
         scene.apply(plan, StandinScene.DONE);
         scene.assertNobodyNoticed();
         scene.assertRuns("11.4.2");
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
 
         assertThat(scene.product().sql("SELECT name FROM db_migrations ORDER BY version DESC LIMIT 1"))
                 .startsWith("add_posts_remindat");
@@ -108,6 +125,7 @@ class MattermostIT {
         scene.assertRuns("11.4.2");
         assertThat(scene.product().database()).isEqualTo(before);
         assertThat(settings()).isEqualTo(settings);
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
     }
 
     @Test

@@ -55,6 +55,7 @@ class NextcloudIT {
     @Order(0)
     void whatWasInstalledByHandCanBeRestarted() throws IOException, InterruptedException {
         scene.restart("--mode", "full-stop");
+        scene.assertTracked(Files.writeString(cloud().root("n1").resolve("config/own.config.php"), "<?php\n"));
     }
 
     @Test
@@ -152,6 +153,7 @@ class NextcloudIT {
         scene.takeBack();
         scene.assertRuns(INSTALLED);
         assertThat(cloud().data()).isEqualTo(before);
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
         cloud().heal();
     }
 
@@ -168,6 +170,7 @@ class NextcloudIT {
                         "undrain", "cleanup");
         scene.stopLoad();
         scene.assertRuns(LAST);
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
         assertThat(scene.dataVersions()).containsOnly(LAST);
         assertThat(Json.list(scene.rollout(), "path"))
                 .hasToString("[\"" + INSTALLED + "\",\"" + NEXT + "\",\"" + LAST + "\"]");

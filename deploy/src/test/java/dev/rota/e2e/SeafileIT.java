@@ -92,6 +92,7 @@ class SeafileIT {
         scene.takeBackAtTheThirdTry();
         scene.assertRuns(MAINTENANCE);
         assertThat(seafile().data()).isEqualTo(before);
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
         seafile().heal();
     }
 
@@ -105,6 +106,7 @@ class SeafileIT {
                         "undrain", "cleanup");
         scene.stopLoad();
         scene.assertRuns(TARGET);
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
         assertThat(seafile().get("kept")).contains("1");
         for (String node : seafile().nodes()) {
             assertThat(Files.readString(seafile().top(node).resolve("conf/seafile.conf")))
@@ -121,6 +123,7 @@ class SeafileIT {
         scene.assertRuns(MAINTENANCE);
         assertThat(seafile().get("kept")).contains("1");
         assertThat(seafile().top("n1").resolve("conf/seafile.conf")).content().doesNotContain("[notification]");
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.rota.demo.Product;
 import dev.rota.demo.Site;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.awaitility.Awaitility;
 
 /** A running stand-in of a product, with its releases and notes, and the fault scenarios that the stand-ins share. */
 final class StandinScene<P extends Product> extends Scene<P> {
-    private final Points points;
+    final Points points;
 
     StandinScene(Path directory, String name, int nodes, Function<Site, P> product)
             throws IOException, InterruptedException {
@@ -66,6 +67,20 @@ final class StandinScene<P extends Product> extends Scene<P> {
 
     private Outcome ended(Outcome first, int expected) throws IOException, InterruptedException {
         return expect(expected, confirming(first));
+    }
+
+    /** Asserts the code with which a reconfiguration is refused. */
+    void assertNoReconfiguration(String code) throws IOException, InterruptedException {
+        assertThat(rota("reconfigure", cluster(), "--dry-run", "-o", "json").output()).contains(code);
+    }
+
+    /** Asserts that a syntax error in the file is noticed, and that nothing is pending without it. */
+    void assertTracked(Path file) throws IOException, InterruptedException {
+        String text = Files.readString(file);
+        assertNoReconfiguration("NOTHING_CHANGED");
+        Files.writeString(file, text + "(");
+        assertNoReconfiguration("CONFIGURATION_INVALID");
+        Files.writeString(file, text);
     }
 
     /** Where the rollout is held: phase and node. */

@@ -79,6 +79,7 @@ parameters:
   # Discovered.
   package: {default: "", about: The package that contains Mattermost; empty for an archive installation.}
   log: {default: "${root}/logs/mattermost.log", about: "The server's log, whose end is shown when start or verify fails."}
+  config: {default: "", about: "The configuration file whose edits are tracked; discovered if it is config/config.json."}
   database_service: {default: "", about: "Under Compose: the service whose client programs dump the database; empty for those of the host."}
   # Optional.
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
@@ -149,6 +150,13 @@ census:
   - title: project
     when: {compose: .+}
     run: [sh, "${script.rota-compose}", census]
+configuration:
+  when: {compose: "", config: .+}
+  files: ["${config}"]
+  rewrites: true
+  list: {run: [sh, -c, '. "$ROTA_COMMON"; echo "process=$(server_pid)"']}
+  validate: {run: [sh, "${script.configuration}", validate, "${config}"]}
+  status: {run: [sh, "${script.configuration}", status, "${config}"]}
 doctor:
   - the parameters are valid
   - the running release and the free space are as expected
@@ -566,6 +574,7 @@ scripts:
   replace-lib: {file: lib/replace.sh}
   common: {file: mattermost/common.sh}
   container: {file: mattermost/container.sh}
+  configuration: {file: mattermost/configuration.sh}
   layout: {file: mattermost/layout.sh}
   preflight: {file: mattermost/preflight.sh}
   settings: {file: mattermost/settings.sh}

@@ -94,6 +94,13 @@ census:
   - title: project
     when: {compose: .+}
     run: [sh, "${script.rota-compose}", census]
+configuration:
+  when: {compose: ""}
+  files: ["${root}/config/config.php", "${root}/config/*.config.php"]
+  rewrites: true
+  validate: {run: [sh, "${script.syntax}", "${php}"]}
+  # PHP reads the files for each request.
+  status: {run: [sh, -c, 'printenv ROTA_CHANGED | sed s/^/active=/']}
 doctor:
   - the expected release runs, and there is enough disk space
   - occ runs as the owner of the configuration
@@ -616,6 +623,11 @@ modules:
         - title: the restored apps are enabled
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove-back, "${reloads}/${rollout.id}", "${module.names}", ""]
 scripts:
+  # PHP's own message may quote a password.
+  syntax: |
+    printenv ROTA_CHANGED | while read -r file; do
+      [ ! -e "$file" ] || "$1" -l "$file" >/dev/null 2>&1 || { echo "error: '$1 -l $file' fails"; exit 1; }
+    done
   replace-lib: {file: lib/replace.sh}
   install: {file: nextcloud/install.sh}
   occ: {file: nextcloud/occ.sh}

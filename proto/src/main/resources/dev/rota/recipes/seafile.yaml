@@ -157,6 +157,14 @@ census:
   - title: project
     when: {compose: .+}
     run: [sh, "${script.rota-compose}", census]
+configuration:
+  when: {compose: ""}
+  files: ["${conf}/{ccnet,seafile,seafdav,seafevents}.conf", "${conf}/{seahub_settings,gunicorn.conf}.py"]
+  startup_files: ["${conf}/.env"]
+  rewrites: true
+  list: {run: [sh, "${script.configuration}", list]}
+  validate: {run: [sh, "${script.configuration}", validate]}
+  status: {run: [sh, "${script.configuration}", status, "${conf}"]}
 doctor:
   - the running release is as expected, and there is room
   - the databases can be dumped
@@ -597,6 +605,7 @@ scripts:
   curl: |
     if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then exec sh "$ROTA_COMPOSE" curl "$@"; fi
     exec curl "$@"
+  configuration: {file: seafile/configuration.sh}
   units: {file: seafile/units.sh}
   needs: {file: seafile/needs.sh}
   migrations: {file: seafile/migrations.sh}

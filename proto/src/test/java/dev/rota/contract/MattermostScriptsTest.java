@@ -6,6 +6,7 @@ import dev.rota.contract.RecipeRun.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -67,6 +68,30 @@ class MattermostScriptsTest {
 
     private Map<String, String> installed() throws IOException {
         return RecipeRun.tree(top.resolve("chat"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"A": {"b": [1, -2.5e3, null, {}], "c": "n\\"}\\\\", "d": true}, "é": []} | 0
+            {"A": {"b": 1,}} | 1
+            {"A": 1 "b": 2}  | 1
+            {"A": True}      | 1
+            {"A": "\\d"}     | 1
+            {"A": {}         | 1
+            """)
+    void theConfigurationMustBeJson(String text, int code) throws IOException, InterruptedException {
+        chat.program("systemctl", "echo MainPID=0");
+        String file = chat.text("chat/config/config.json", text).toString();
+        assertThat(chat.script("configuration", "validate", file).code()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void onlyAFileAsTheServerSavesItIsActive(int newlines, boolean active) throws IOException, InterruptedException {
+        Path file = chat.text("chat/config/config.json", "{}" + "\n".repeat(newlines));
+        Files.setLastModifiedTime(file, FileTime.fromMillis(Files.getLastModifiedTime(file).toMillis() + 60_000));
+        assertThat(chat.script("configuration", "status", file.toString()).output().strip())
+                .isEqualTo(active ? "active=" + file : "");
     }
 
     @Test

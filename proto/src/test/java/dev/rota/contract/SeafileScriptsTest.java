@@ -1,6 +1,7 @@
 package dev.rota.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rota.contract.RecipeRun.Ended;
 import java.io.IOException;
@@ -56,6 +57,27 @@ class SeafileScriptsTest {
 
     private static String note(String name) {
         return "echo " + name + " >>../../ran";
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KEY = \"hidden\", 0", "KEY = \"hidden, 1"})
+    void settingsMustBePython(String text, int code) throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "Python is not installed");
+        Ended ended = seafile.variable("ROTA_CHANGED", file("conf/seahub_settings.py", text).toString())
+                .script("configuration", "validate");
+        assertThat(ended.code()).isEqualTo(code);
+        assertThat(ended.output()).doesNotContain("hidden");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, true", "500, false"})
+    void seahubHasReadTheSettingsThatAreOlderThanIt(int age, boolean active) throws IOException, InterruptedException {
+        Path settings = file("conf/seahub_settings.py", "");
+        seafile.program("pgrep", "echo 7");
+        seafile.program("ps", "echo ' " + age + "'");
+        seafile.program("date", "echo " + (Files.getLastModifiedTime(settings).toMillis() / 1000 + 60));
+        assertThat(seafile.script("configuration", "status", top + "/conf").output().strip())
+                .isEqualTo(active ? "active=" + settings : "");
     }
 
     @Test

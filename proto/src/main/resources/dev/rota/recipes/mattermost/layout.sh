@@ -51,6 +51,9 @@ case $1 in
     echo "package=$package"
     # The log is only evidence, so its default will do.
     if directory=$(log_directory); then echo "log=$directory/mattermost.log"; fi
+    # Another file may be named only in the arguments of the running server.
+    file=$root/config/config.json
+    if (inspect_server && [ "$(readlink -m -- "${store%%://*}")" = "$(readlink -m "$file")" ]); then echo "config=$file"; else echo config=; fi
     ;;
   switches)
     shift
