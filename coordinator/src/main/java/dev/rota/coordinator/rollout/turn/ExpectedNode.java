@@ -12,6 +12,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -23,6 +24,9 @@ public final class ExpectedNode {
 
     /** More than one after an installation that did not succeed. */
     private final SortedSet<Version> releases = new TreeSet<>();
+
+    /** The artifact before the installation, while a migration script may still have to switch to the new one. */
+    private String replaced = "";
 
     private String artifact;
     private boolean stopped;
@@ -60,6 +64,7 @@ public final class ExpectedNode {
             }
             case INSTALL -> install(step, hop, done);
             case MIGRATE, RESTORE -> {
+                replaced = done ? "" : replaced;
                 workedOnData = true;
                 migrationOpen = step.phase() == Phase.MIGRATE && !done;
             }
@@ -68,6 +73,7 @@ public final class ExpectedNode {
                 if (!releases.contains(step.back() ? hop.from() : hop.to())) {
                     install(step, hop, done);
                 }
+                replaced = "";
                 stopped = false;
                 unverified = true;
             }
@@ -92,6 +98,9 @@ public final class ExpectedNode {
             releases.clear();
         }
         releases.add(step.back() ? hop.from() : hop.to());
+        if (replaced.isEmpty() && !hop.migrations().isEmpty()) {
+            replaced = artifact;
+        }
         artifact = done && !step.back() ? hop.artifact().sha256() : "";
     }
 
@@ -129,7 +138,7 @@ public final class ExpectedNode {
     }
 
     private Optional<GateProblem> changedArtifact(NodeObservation o) {
-        return artifact.isEmpty() || o.artifactSha256().isEmpty() || artifact.equals(o.artifactSha256())
+        return artifact.isEmpty() || List.of("", artifact, replaced).contains(o.artifactSha256())
                 ? Optional.empty()
                 : Optional.of(changed("has another artifact installed"));
     }
