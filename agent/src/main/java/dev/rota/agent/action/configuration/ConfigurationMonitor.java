@@ -3,6 +3,7 @@ package dev.rota.agent.action.configuration;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.file.RememberedValue;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Configuration;
 import dev.rota.wire.agent.v1.ConfigurationReport;
@@ -165,7 +166,12 @@ Set<String> read = readAtStart(changes.keySet(), started.filter(at -> onlyAdded 
             active.addAll(read);
         }
         active.retainAll(changes.keySet());
-        if (failed
+        // A release that was rolled back may have saved settings of its own.
+        boolean own = failed
+                && context.recipe().configuration().orElseThrow().rewritesAnyLine()
+                && status.active().containsAll(changes.keySet())
+                && RememberedValue.read(store.restoredBy()).startsWith(trial.orElseThrow().rollout() + " ");
+        if ((failed && !own)
                 || (trial.isPresent() && active.size() < changes.size())
                 || report.getProblemsCount() > 0
                 || !product.serves()
