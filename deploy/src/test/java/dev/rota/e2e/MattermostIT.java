@@ -53,6 +53,8 @@ class MattermostIT {
                 scene.planned("restart", "talk", "--nodes", "n1", "--on-failure", "rollback-node"),
                 StandinScene.ENDED_BADLY);
         assertThat(settings()).isEqualTo(edited);
+
+        scene.apply(scene.planned("reconfigure", "talk"), StandinScene.DONE);
         scene.assertNoReconfiguration("NOTHING_CHANGED");
     }
 
@@ -78,6 +80,7 @@ class MattermostIT {
         scene.assertNobodyNoticed();
         scene.assertRuns("11.3.2");
         scene.product().heal();
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
     }
 
     @Test
