@@ -128,9 +128,12 @@ class RedisConfigurationIT {
     void theEditOfAReplicaThatIsLeftOutIsKeptAndReported() throws IOException, InterruptedException {
         String primary = primary();
         String replica = primary.equals("n2") ? "n3" : "n2";
-        hosts.sh(replica, "echo 'maxmemory 300mb' >>" + SERVER);
+        String restart = "restart redis --nodes " + primary + APPLY.replace(" --apply", "");
+String earlier = hosts.rota(Scene.DONE, restart).replaceFirst("(?s).*rota (apply \\w+ --wait).*", "$1");
+hosts.sh(replica, "echo 'maxmemory 300mb' >>" + SERVER);
 
-        hosts.rota(Scene.DONE, "restart redis --nodes " + primary + APPLY);
+        assertThat(hosts.rota(Scene.REFUSED, restart)).contains("[SELECTION]");
+hosts.rota(Scene.DONE, earlier);
 
         String plan = hosts.rota(Scene.DONE, "restart redis");
         String copy = hosts.sh(replica, "find /var/lib -name 'server.dropped-*'");

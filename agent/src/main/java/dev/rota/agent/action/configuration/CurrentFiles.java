@@ -1,5 +1,6 @@
 package dev.rota.agent.action.configuration;
 
+import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
@@ -253,7 +254,7 @@ final class CurrentFiles {
         Optional<OutputExpectations.Mismatch> mismatch =
                 OutputExpectations.mismatch(plain.text(), work, result.exit(), result.output());
         if (mismatch.isPresent()) {
-            throw new IOException(mismatch.get().text());
+            throw new IOException(FailureLine.of(result.output()).filter(line -> result.exit() != 0).orElse(mismatch.get().text()));
         } else if (result.truncated() && !query.equals(recipe.validate())) {
             throw new IOException("'" + plain.text() + "' printed too much");
         }
