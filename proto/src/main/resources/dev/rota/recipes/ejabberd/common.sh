@@ -221,12 +221,15 @@ evaluate() (
   pid=$(vm_pid) || fail "ejabberd is not running as $ROTA_NODE"
   [ -n "$ROTA_USER" ] || undiscovered_user=$(vm_user "$pid")
   text=$(program "$@") place=container
-  call=$(vm_argument "$pid" -bindir)/erl_call
+  # Starting processes is most of a query's cost, so the arguments are read once.
+  arguments=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline") || true
+  call=${arguments#*"$newline-bindir$newline"} port='' cookie=''
+  call=${call%%"$newline"*}/erl_call
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" ;; *) set -- -sname "$ROTA_NODE" ;; esac
-  port=$(vm_argument "$pid" -erl_epmd_port)
+  case $arguments in *-erl_epmd_port*) port=$(vm_argument "$pid" -erl_epmd_port) ;; esac
   [ -z "$port" ] || set -- -address "${ROTA_NODE#*@}:$port"
   set -- "$call" "$@"
-  cookie=$(vm_argument "$pid" -setcookie)
+  case $arguments in *-setcookie*) cookie=$(vm_argument "$pid" -setcookie) ;; esac
   [ -z "$cookie" ] || set -- sh -c "$with_cookie" sh "$@"
   output=$(printf '%s\n' "$cookie${cookie:+$newline}$text" | as_user "$@" -R -e -fetch_stdout -no_result_term 2>&1) || true
   case $output in *rota:begin*) ;; *) output=$(through_ctl help "$ROTA_NODE" "$text") || true ;; esac
