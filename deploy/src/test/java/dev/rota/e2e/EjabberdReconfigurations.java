@@ -53,6 +53,7 @@ public final class EjabberdReconfigurations {
         anEditThatPreventsTheStartIsUndone();
         scene.assertNobodyNoticed();
         recoverStartsANodeWithItsLastGoodFiles();
+        aRemovedModuleMustBeAccepted();
         aManualReloadDoesNotHideAnOptionThatNeedsARestart();
         scene.assertRuns("23.01");
     }
@@ -144,6 +145,17 @@ public final class EjabberdReconfigurations {
         scene.expect(Scene.DONE, scene.rota("recover", "chat", "--choose", "last-good", "--yes"));
 
         assertThat(hosts.sh("n3", "cat $1", MAIN)).doesNotContain("no_such_option");
+    }
+
+    private void aRemovedModuleMustBeAccepted() throws IOException, InterruptedException {
+        hosts.sh("n2", "sed -i '/^  mod_mam:/d' $1", MAIN);
+
+        scene.apply(scene.planned("reconfigure", "chat", "--gate-retry", "5s"), Scene.HELD);
+
+        assertThat(Json.text(scene.hold(), "code")).isEqualTo("CENSUS_DIFFERS");
+        scene.rota("rollouts", "skip", "chat").orThrow("skip");
+        scene.expect(Scene.DONE, scene.rota("rollouts", "watch", "chat"));
+        assertRefused("NOTHING_CHANGED");
     }
 
     private void aManualReloadDoesNotHideAnOptionThatNeedsARestart() throws IOException, InterruptedException {
