@@ -1,5 +1,8 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.exec.RunAs;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.util.ArrayList;
 import dev.rota.agent.action.configuration.LocalConfiguration;
 import dev.rota.wire.agent.v1.RunStep;
@@ -279,6 +282,24 @@ assertThat(lines).contains("  -size 1", "  +typo").noneMatch(line -> line.contai
 local.accept(release);
 assertThat(report().getChangesMap()).isEmpty();
 done("check", order -> {});
+}
+
+@Test
+void theProductsUserMustReadAFileWithTheGroupsOfItsProcess() throws IOException, InterruptedException {
+assumeTrue(RunAs.agentIsRoot(), "needs root");
+FileModes.set(root, 0755);
+FileModes.set(main, 0640);
+Files.setAttribute(main, "unix:gid", 4242);
+StepContext plain = jobs.subjects().product().earlyCheck(release);
+StepContext asNobody = new StepContext(TestRecipes.withPhases(RECIPE + "  user: nobody\n"), plain.values(), plain.user(), plain.places(), plain.artifact(), plain.source(), plain.keepBytes(), 0, plain.clock());
+var product = new ConfigurationMonitor.Product(release, true, () -> false);
+assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).hasSize(1);
+
+done("stop", order -> {});
+Process unit = new ProcessBuilder("setpriv", "--reuid=nobody", "--groups=4242", "sh", "-c", "echo; exec sleep 300").start();
+assertThat(unit.getInputStream().read()).isEqualTo('\n');
+Files.writeString(root.resolve("pid"), Long.toString(unit.pid()));
+assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).isEmpty();
 }
 
 private Path rejected(Path file) {

@@ -1,5 +1,8 @@
 package dev.rota.agent.action.configuration;
 
+import dev.rota.agent.file.RememberedValue;
+import java.util.regex.Matcher;
+import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
@@ -41,7 +44,8 @@ final class CurrentFiles {
     private final Configuration recipe;
     private final Deadline deadline;
     private final SnapshotStore.State saved;
-    private final Listing listing;
+    private final Path groupsFile;
+private final Listing listing;
     private final SortedMap<String, FileCopy> files;
 
     /** Lists and reads the files. A broken file can make the listing fail, and then those of the last good copy are read. */
@@ -50,6 +54,7 @@ final class CurrentFiles {
         this.recipe = context.recipe().configuration().orElseThrow();
         this.deadline = deadline;
         this.saved = store.state();
+this.groupsFile = store.groups();
         List<String> lines = new ArrayList<>(
                 recipe.listed().stream().map(context.values()::text).toList());
         String error = "";
@@ -141,14 +146,7 @@ final class CurrentFiles {
             if (file != null
                     && file.exists()
                     && !listing.needsRestart(path)
-                    && run(new CommandLine(
-                                            List.of("test", "-r", path),
-                                            Map.of(),
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            user))
-                                    .exit()
-                            != 0) {
+                    && !readable(path, user)) {
                 problems.add(user + " cannot read " + path + " (" + file.permissions() + ")");
             }
         }
@@ -158,7 +156,25 @@ final class CurrentFiles {
         return problems;
     }
 
-    /**
+    /** A unit can give the product groups that its user does not have. */
+private boolean readable(String path, RunAs user) throws IOException, InterruptedException {
+String groups = RememberedValue.read(groupsFile);
+return run(user, "test", "-r", path).exit() == 0
+|| (user.ids().isPresent() && !groups.isEmpty()
+&& run(RunAs.self(), "setpriv", "--reuid=" + user.ids().get().uid(), "--regid=" + user.ids().get().gid(), "--groups=" + groups, "test", "-r", path).exit() == 0);
+}
+
+/** Keeps a process's groups for the time when the product is stopped. Root's are not those of the product's user. */
+private void rememberGroups(String pid) throws IOException {
+String status = DurableFiles.readText(Path.of("/proc", pid, "status")).orElse("");
+Matcher found = Pattern.compile("(?s)\nUid:\t[1-9].*\nGid:\t(\\d+).*\nGroups:\t([\\d ]*)").matcher(status);
+if (found.find()) {
+DurableFiles.directories(groupsFile.resolveSibling(""));
+RememberedValue.write(groupsFile, (found.group(1) + " " + found.group(2)).strip().replace(' ', ','));
+}
+}
+
+/**
      * What the running product says about the files.
      *
      * @param pending what is not in effect, with what would activate it
@@ -218,22 +234,20 @@ final class CurrentFiles {
                         .running()
                         .ifPresent(pid -> pids.add(Long.toString(pid)));
             } else {
-                List<String> show = List.of(
-                        "systemctl",
-                        "show",
-                        "--value",
-                        "--property=MainPID",
-                        "--",
-                        context.values().text(service.unit()));
-                pids.add(run(new CommandLine(show, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()))
+                String unit = context.values().text(service.unit());
+                pids.add(run(RunAs.self(), "systemctl", "show", "--value", "--property=MainPID", "--", unit)
                         .output()
                         .strip());
             }
         }
-        // The JDK rounds the time of the boot down to a second, which is longer than an edit and a restart take.
+        pids.removeIf(pid -> !pid.matches("\\d{1,10}"));
+if (!pids.isEmpty()) {
+rememberGroups(pids.get(0));
+}
+// The JDK rounds the time of the boot down to a second, which is longer than an edit and a restart take.
         Instant boot = context.clock().instant().minus(StopChecks.hostUptime());
         return pids.stream()
-                .filter(pid -> pid.matches("\\d{1,10}"))
+                
                 .flatMap(pid ->
                         ProcessTable.started(Long.parseLong(pid)).stream().boxed())
                 .map(ticks -> boot.plusMillis(10 * (ticks + 1)))
@@ -261,7 +275,11 @@ final class CurrentFiles {
         return result.output().lines().toList();
     }
 
-    private CommandRunner.Result run(CommandLine command) throws IOException, InterruptedException {
+    private CommandRunner.Result run(RunAs user, String... argv) throws IOException, InterruptedException {
+return run(new CommandLine(List.of(argv), Map.of(), Optional.empty(), Optional.empty(), user));
+}
+
+private CommandRunner.Result run(CommandLine command) throws IOException, InterruptedException {
         CommandRunner.Result result = CommandRunner.run(command, deadline.remaining());
         if (result.timedOut()) {
             throw new InterruptedIOException("'" + command.text() + "' timed out");

@@ -75,7 +75,12 @@ public final class SnapshotStore {
         return directory.resolve("restored-by");
     }
 
-    private Path file(int age) {
+    /** The file with the groups of the product's process. */
+Path groups() {
+return directory.resolve("groups");
+}
+
+private Path file(int age) {
         return age == 0 ? good : directory.resolve("good." + age);
     }
 }

@@ -79,7 +79,8 @@ public final class PlanSurveys {
         // A soft turn asks about package locks at its own gate.
         boolean fullStop = plan.mode() == Mode.FULL_STOP && !plan.operation().recovers();
         Observe locks = Observe.newBuilder()
-                .setPatches(fullStop && plan.patch().isPresent())
+                .setConfiguration(plan.reconfiguration().isPresent())
+.setPatches(fullStop && plan.patch().isPresent())
                 .setInstalls(fullStop && !plan.operation().keepsReleaseAndData())
                 .build();
         return observer.survey(new Inventory.Cluster(plan.cluster(), plan.product(), nodes), locks)
