@@ -28,6 +28,7 @@ public record EjabberdCertificates(SystemdHosts hosts, List<String> nodes) {
     }
 
     String served(String node, String options) throws IOException, InterruptedException {
-        return hosts.sh(node, "openssl x509 -noout -fingerprint <<< \"$(openssl s_client $1 < /dev/null 2>&1)\"", options);
+        return hosts.sh(
+                node, "openssl x509 -noout -fingerprint <<< \"$(openssl s_client $1 < /dev/null 2>&1)\"", options);
     }
 }

@@ -33,7 +33,9 @@ class EjabberdConfigurationIT {
                 List.of(directory.toString()));
 
         assumeTrue(exit != UNAVAILABLE, "this machine cannot run the test hosts");
-        assertThat(exit).as("exit code; the failed assertion is on standard error").isZero();
+        assertThat(exit)
+                .as("exit code; the failed assertion is on standard error")
+                .isZero();
     }
 
     @Test
@@ -50,14 +52,19 @@ class EjabberdConfigurationIT {
 
             cluster.sh("n1", "echo \"$1: maybe\" >> $2", NEW_OPTION, FILE);
             operator.assertHeld(
-                    cluster.confirming(cluster.rota("rollouts", "watch", "chat")), "backup", "ejabberd 24.12", NEW_OPTION);
+                    cluster.confirming(cluster.rota("rollouts", "watch", "chat")),
+                    "backup",
+                    "ejabberd 24.12",
+                    NEW_OPTION);
 
             cluster.sh("n1", "sed -i 's/: maybe$/: true/' $1", FILE);
             cluster.expect(Scene.DONE, cluster.confirming(operator.answer("retry")));
-            assertThat(operator.erlang("n1", "ejabberd_option:" + NEW_OPTION + "()")).isEqualTo("true");
+            assertThat(operator.erlang("n1", "ejabberd_option:" + NEW_OPTION + "()"))
+                    .isEqualTo("true");
             assertThat(cluster.rota("reconfigure", "chat").output()).contains("NOTHING_CHANGED");
 
-            cluster.expect(Scene.DONE, operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--accept-loss"));
+            cluster.expect(
+                    Scene.DONE, operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--accept-loss"));
 
             operator.assertIntact("23.01");
             assertThat(cluster.sh("n1", "cat $1", FILE)).isEqualTo(original);

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,22 +73,32 @@ class PipelineIT {
     }
 
     @Test
-void theManualsHandlerActivatesAnEditOnce() throws IOException, InterruptedException {
-Runbook page = new Runbook("reconfigure.md", scene.rota(), directory);
-Files.write(directory.resolve("hosts"), scene.product().nodes().stream()
-.map(node -> node + " ansible_connection=local ansible_python_interpreter='{{ ansible_playbook_python }}' config_file=" + directory.resolve(node + "/node.properties")).toList());
-page.set("ansible-playbook -i hosts reconfigure.yaml", "LC_ALL=C.UTF-8 HOME=%s %s/bin/ansible-playbook -i hosts %s/deploy/doc/examples/ansible/reconfigure.yaml".formatted(directory, ansible(), Scene.repository()));
-page.set("cluster=chat", "cluster=" + cluster);
+    void theManualsHandlerActivatesAnEditOnce() throws IOException, InterruptedException {
+        Runbook page = new Runbook("reconfigure.md", scene.rota(), directory);
+        Files.write(
+                directory.resolve("hosts"),
+                scene.product().nodes().stream()
+                        .map(node -> node
+                                + " ansible_connection=local ansible_python_interpreter='{{ ansible_playbook_python }}' config_file="
+                                + directory.resolve(node + "/node.properties"))
+                        .toList());
+        page.set(
+                "ansible-playbook -i hosts reconfigure.yaml",
+                "LC_ALL=C.UTF-8 HOME=%s %s/bin/ansible-playbook -i hosts %s/deploy/doc/examples/ansible/reconfigure.yaml"
+                        .formatted(directory, ansible(), Scene.repository()));
+        page.set("cluster=chat", "cluster=" + cluster);
 
-assertThat(page.run("ansible-playbook")).containsPattern("ok=2 +changed=2 ");
-assertThat(Json.objects(scene.rollout(), "configuration")).extracting(o -> Json.text(o, "state")).containsExactly("active", "active", "active");
+        assertThat(page.run("ansible-playbook")).containsPattern("ok=2 +changed=2 ");
+        assertThat(Json.objects(scene.rollout(), "configuration"))
+                .extracting(o -> Json.text(o, "state"))
+                .containsExactly("active", "active", "active");
 
-page.repeat(1);
-assertThat(page.run("ansible-playbook")).doesNotContainPattern("changed=[1-9]");
-assertThat(changed("reconfigure " + cluster + " --apply")).isFalse();
-}
+        page.repeat(1);
+        assertThat(page.run("ansible-playbook")).doesNotContainPattern("changed=[1-9]");
+        assertThat(changed("reconfigure " + cluster + " --apply")).isFalse();
+    }
 
-@Test
+    @Test
     void aRepeatedChangeSucceedsAndADifferentOneIsRefused() throws IOException, InterruptedException {
         LocalDate end = LocalDate.now(ZoneOffset.UTC).plusDays(30);
         String window = "windows add w --weekly sun,sat --zone UTC --operation upgrade,restart --duration 4h --start ";

@@ -26,7 +26,8 @@ class QuorumConfigurationIT {
     private static final String HOST = "host";
     private static final String APPLY = " --stable 0s --gate-every 200ms --gate-retry 30s --apply";
     private static final String MEMBERS = "systemctl show --property MainPID etcd-n1 etcd-n2 etcd-n3";
-    private static final String COPY_N1 = "cd /srv/tls; for n in n2 n3; do cp -p n1.pem $n.pem; cp -p n1.key $n.key; done";
+    private static final String COPY_N1 =
+            "cd /srv/tls; for n in n2 n3; do cp -p n1.pem $n.pem; cp -p n1.key $n.key; done";
 
     private final SystemdHosts hosts;
 

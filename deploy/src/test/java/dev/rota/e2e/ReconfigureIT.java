@@ -1,17 +1,18 @@
 package dev.rota.e2e;
 
-import java.util.List;
-import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.io.TempDir;
-import dev.rota.demo.Json;
-import java.util.Optional;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Tag;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import dev.rota.demo.RecipeSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.demo.Json;
+import dev.rota.demo.RecipeSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Edits of the sample product's file, under load. The product has no reload, so each is activated by a restart. */
 @Tag("soak")
@@ -32,7 +33,7 @@ class ReconfigureIT {
     void aFatalEditIsUndoneAndAGoodOneActivated(@TempDir Path directory) throws IOException, InterruptedException {
         try (SampleScene scene = scene(directory)) {
             String cluster = scene.cluster();
-scene.product().startLoad();
+            scene.product().startLoad();
             scene.expect(Scene.DONE, scene.rota("reconfigure", cluster, "--apply", "--if-needed"));
             Path first = directory.resolve("n1/node.properties");
             Path second = directory.resolve("n2/node.properties");
@@ -41,15 +42,14 @@ scene.product().startLoad();
             scene.expect(Scene.REFUSED, scene.rota("reconfigure", cluster, "--apply"));
 
             // Two listeners on one port.
-String fatal = good.replaceFirst("(node.n1 = )(\\d+) \\d+", "$1$2 $2");
-Files.writeString(first, fatal);
+            String fatal = good.replaceFirst("(node.n1 = )(\\d+) \\d+", "$1$2 $2");
+            Files.writeString(first, fatal);
             Files.writeString(second, "# unknown\n", StandardOpenOption.APPEND);
-            
+
             scene.apply(scene.planned("reconfigure", cluster), Scene.ENDED_BADLY);
             assertThat(outcomes(scene)).containsExactly("n1 restored", "n2 pending");
             assertThat(first).hasContent(good);
             assertThat(Path.of(first + ".rota-rejected-" + cluster + "-1")).hasContent(fatal);
-            
 
             scene.apply(scene.planned("reconfigure", cluster, "--last-good"), Scene.DONE);
             assertThat(outcomes(scene)).containsExactly("n2 restored");
@@ -64,6 +64,8 @@ Files.writeString(first, fatal);
     }
 
     private static List<String> outcomes(SampleScene scene) throws IOException, InterruptedException {
-        return Json.objects(scene.rollout(), "configuration").stream().map(o -> Json.text(o, "node") + " " + Json.text(o, "state")).toList();
+        return Json.objects(scene.rollout(), "configuration").stream()
+                .map(o -> Json.text(o, "node") + " " + Json.text(o, "state"))
+                .toList();
     }
 }

@@ -129,11 +129,11 @@ class RedisConfigurationIT {
         String primary = primary();
         String replica = primary.equals("n2") ? "n3" : "n2";
         String restart = "restart redis --nodes " + primary + APPLY.replace(" --apply", "");
-String earlier = hosts.rota(Scene.DONE, restart).replaceFirst("(?s).*rota (apply \\w+ --wait).*", "$1");
-hosts.sh(replica, "echo 'maxmemory 300mb' >>" + SERVER);
+        String earlier = hosts.rota(Scene.DONE, restart).replaceFirst("(?s).*rota (apply \\w+ --wait).*", "$1");
+        hosts.sh(replica, "echo 'maxmemory 300mb' >>" + SERVER);
 
         assertThat(hosts.rota(Scene.REFUSED, restart)).contains("[SELECTION]");
-hosts.rota(Scene.DONE, earlier);
+        hosts.rota(Scene.DONE, earlier);
 
         String plan = hosts.rota(Scene.DONE, "restart redis");
         String copy = hosts.sh(replica, "find /var/lib -name 'server.dropped-*'");

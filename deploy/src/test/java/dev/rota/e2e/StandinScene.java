@@ -11,7 +11,6 @@ import dev.rota.demo.Product;
 import dev.rota.demo.Site;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +70,8 @@ final class StandinScene<P extends Product> extends Scene<P> {
 
     /** Asserts the code with which a reconfiguration is refused. */
     void assertNoReconfiguration(String code) throws IOException, InterruptedException {
-        assertThat(rota("reconfigure", cluster(), "--dry-run", "-o", "json").output()).contains(code);
+        assertThat(rota("reconfigure", cluster(), "--dry-run", "-o", "json").output())
+                .contains(code);
     }
 
     /** Asserts that a syntax error in the file is noticed, and that nothing is pending without it. */

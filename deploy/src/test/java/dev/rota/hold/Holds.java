@@ -263,7 +263,8 @@ final class Holds {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                o.census(), o.configuration());
+                o.census(),
+                o.configuration());
     }
 
     private static String unfit(String code, String message) {

@@ -1,15 +1,14 @@
 package dev.rota.hold;
 
 import dev.rota.contract.Activation;
-import java.util.TreeMap;
-import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
-import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.MetricResult;
 import dev.rota.coordinator.domain.monitoring.ProbeResult;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Watched;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Holds for what was seen from outside the nodes. */
@@ -61,21 +61,36 @@ final class OutsideHolds {
         all.put("smoke-failed", Holds.why(tested));
         all.put("census-differs", Holds.why(lostModule()));
         all.put("configuration-changed", Holds.why(editedAgain()));
-return all;
+        return all;
     }
 
-private static Drive editedAgain() {
-var planned = new Reconfiguration.Change(Activation.RESTART, "planned", new TreeMap<>(), List.of());
-var edited = new ObservedConfiguration("edited", Map.of(), new TreeMap<>(), List.of(), Optional.empty(), List.of(), List.of(), "", Optional.empty(), false);
-Drive d = Drive.of(Holds.chat(), Holds.chat().plan().withOperation(new Reconfiguration(new TreeMap<>(Map.of("n1", planned)), false, false))).untilGating("n1", Phase.DRAIN);
-while (d.rollout().node("n1") instanceof Gating) {
-d.wait(Duration.ofSeconds(40)).look("n1", view -> {
-view.replaceAll((node, o) -> o.withConfiguration(Optional.of(edited)));
-return view;
-});
-}
-return d;
-}
+    private static Drive editedAgain() {
+        var planned = new Reconfiguration.Change(Activation.RESTART, "planned", new TreeMap<>(), List.of());
+        var edited = new ObservedConfiguration(
+                "edited",
+                Map.of(),
+                new TreeMap<>(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                "",
+                Optional.empty(),
+                false);
+        Drive d = Drive.of(
+                        Holds.chat(),
+                        Holds.chat()
+                                .plan()
+                                .withOperation(new Reconfiguration(new TreeMap<>(Map.of("n1", planned)), false, false)))
+                .untilGating("n1", Phase.DRAIN);
+        while (d.rollout().node("n1") instanceof Gating) {
+            d.wait(Duration.ofSeconds(40)).look("n1", view -> {
+                view.replaceAll((node, o) -> o.withConfiguration(Optional.of(edited)));
+                return view;
+            });
+        }
+        return d;
+    }
 
     private static Drive lostModule() {
         Drive d = Watched.drive(Holds.chat(), Holds.chat().plan().oversight().withCensus(List.of("ejabberd")));

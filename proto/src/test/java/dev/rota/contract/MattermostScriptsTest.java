@@ -89,8 +89,11 @@ class MattermostScriptsTest {
     @CsvSource({"0, true", "1, false"})
     void onlyAFileAsTheServerSavesItIsActive(int newlines, boolean active) throws IOException, InterruptedException {
         Path file = chat.text("chat/config/config.json", "{}" + "\n".repeat(newlines));
-        Files.setLastModifiedTime(file, FileTime.fromMillis(Files.getLastModifiedTime(file).toMillis() + 60_000));
-        assertThat(chat.script("configuration", "status", file.toString()).output().strip())
+        Files.setLastModifiedTime(
+                file, FileTime.fromMillis(Files.getLastModifiedTime(file).toMillis() + 60_000));
+        assertThat(chat.script("configuration", "status", file.toString())
+                        .output()
+                        .strip())
                 .isEqualTo(active ? "active=" + file : "");
     }
 

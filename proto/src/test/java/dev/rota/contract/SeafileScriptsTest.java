@@ -63,7 +63,8 @@ class SeafileScriptsTest {
     @CsvSource({"KEY = \"hidden\", 0", "KEY = \"hidden, 1"})
     void settingsMustBePython(String text, int code) throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "Python is not installed");
-        Ended ended = seafile.variable("ROTA_CHANGED", file("conf/seahub_settings.py", text).toString())
+        Ended ended = seafile.variable(
+                        "ROTA_CHANGED", file("conf/seahub_settings.py", text).toString())
                 .script("configuration", "validate");
         assertThat(ended.code()).isEqualTo(code);
         assertThat(ended.output()).doesNotContain("hidden");
@@ -76,7 +77,9 @@ class SeafileScriptsTest {
         seafile.program("pgrep", "echo 7");
         seafile.program("ps", "echo ' " + age + "'");
         seafile.program("date", "echo " + (Files.getLastModifiedTime(settings).toMillis() / 1000 + 60));
-        assertThat(seafile.script("configuration", "status", top + "/conf").output().strip())
+        assertThat(seafile.script("configuration", "status", top + "/conf")
+                        .output()
+                        .strip())
                 .isEqualTo(active ? "active=" + settings : "");
     }
 

@@ -1,18 +1,17 @@
 package dev.rota.agent.app;
 
-import picocli.CommandLine.ParameterException;
-import java.nio.file.Path;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.configuration.LocalConfiguration;
 import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.contract.Version;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code rota-agent configuration}: compares the product's configuration with its last good copy. */
@@ -22,8 +21,12 @@ import picocli.CommandLine.Spec;
         description =
                 "Show how the product's configuration differs from its last good copy. Exit with 1 if it is invalid.")
 final class ConfigurationCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", description = "The agent's configuration file; default: ${DEFAULT-VALUE}.", defaultValue = "/etc/rota/agent.yaml")
-private Path config;
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The agent's configuration file; default: ${DEFAULT-VALUE}.",
+            defaultValue = "/etc/rota/agent.yaml")
+    private Path config;
 
     @Option(
             names = "--restore",
@@ -32,9 +35,9 @@ private Path config;
     private boolean restore;
 
     @Option(names = "--accept", description = "Make the current files the last good copy, without validating them.")
-private boolean accept;
+    private boolean accept;
 
-@Spec
+    @Spec
     private CommandSpec spec;
 
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
@@ -43,9 +46,9 @@ private boolean accept;
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (restore && accept) {
-throw new ParameterException(spec.commandLine(), "use either --restore or --accept, not both");
-}
-ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
+            throw new ParameterException(spec.commandLine(), "use either --restore or --accept, not both");
+        }
+        ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
         var unused = Wiring.prepareQueries(contexts); // a stopped product keeps its discovered parameters
         if (!ConfigurationMonitor.applies(contexts.observation())) {
             throw new IOException(
@@ -61,8 +64,8 @@ ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
         if (restore) {
             files.restore(release);
         } else if (accept) {
-files.accept(release);
-}
+            files.accept(release);
+        }
         return (restore || accept || files.show() ? ExitCode.OK : ExitCode.INTERNAL).code();
     }
 }

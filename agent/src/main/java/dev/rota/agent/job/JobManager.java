@@ -1,6 +1,5 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.job.store.RolloutHistory;
 import dev.rota.agent.action.ActionDispatcher;
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;
@@ -19,6 +18,7 @@ import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;
+import dev.rota.agent.job.store.RolloutHistory;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.secret.MessageRedactor;

@@ -268,7 +268,8 @@ final class ObservationQueue {
         StepContext context = contexts.observation();
         String running = seen.getRunningVersion();
         boolean serves = seen.getHealthy() && !running.isEmpty();
-        if ((also.getSurvey() && !also.getConfiguration()) || (serves && also.equals(Observe.getDefaultInstance()) && configuration.due(context, running))) {
+        if ((also.getSurvey() && !also.getConfiguration())
+                || (serves && also.equals(Observe.getDefaultInstance()) && configuration.due(context, running))) {
             return Optional.of(pool.submit(() -> {
                 String release = running.isEmpty() ? installed(context).orElse("") : running;
                 return configuration.inspect(

@@ -1,38 +1,38 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.exec.RunAs;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.util.ArrayList;
-import dev.rota.agent.action.configuration.LocalConfiguration;
-import dev.rota.wire.agent.v1.RunStep;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AfterEach;
-import dev.rota.agent.action.configuration.ConfigurationMonitor;
-import java.nio.file.Files;
-import dev.rota.wire.agent.v1.ConfigurationReport;
-import dev.rota.wire.agent.v1.StepOutcome;
-import dev.rota.agent.file.FileModes;
-import java.nio.file.attribute.FileTime;
-import java.util.List;
-import dev.rota.agent.file.FileTrees;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Instant;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.function.Consumer;
-import java.util.Map;
-import java.time.Duration;
-import dev.rota.internal.ConfigurationFacts;
-import dev.rota.agent.exec.PidFile;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rota.agent.TestAuthority;
 import dev.rota.agent.TestRecipes;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.configuration.ConfigurationMonitor;
+import dev.rota.agent.action.configuration.LocalConfiguration;
+import dev.rota.agent.exec.PidFile;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.FileModes;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.internal.ConfigurationFacts;
+import dev.rota.wire.agent.v1.ConfigurationReport;
+import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The product is a process that copies its configuration to the file "loaded" when it starts or reloads. */
 class ConfigurationTest {
@@ -167,7 +167,10 @@ class ConfigurationTest {
         assertThat(rejected(main)).hasContent(edit);
         assertThat(rejected(added)).hasContent("more\n");
         assertThat(rejected(root.resolve("key.pem"))).hasSameTextualContentAs(root.resolve("renewed/key.pem"));
-        assertThat(back.getFactsMap()).hasSize(5).containsKey(ConfigurationFacts.RESTORED).containsValue(rejected(main).toString());
+        assertThat(back.getFactsMap())
+                .hasSize(5)
+                .containsKey(ConfigurationFacts.RESTORED)
+                .containsValue(rejected(main).toString());
         assertThat(report().getChangesMap()).isEmpty();
     }
 
@@ -199,13 +202,16 @@ class ConfigurationTest {
         Files.move(root.resolve("first"), root.resolve("moved"));
         Files.createSymbolicLink(root.resolve("first"), root.resolve("other"));
 
-        assertThat(step("reload", order -> order.setActivation("reload").setLastGood(true)).getCode()).isEqualTo("IO_ERROR");
+        assertThat(step("reload", order -> order.setActivation("reload").setLastGood(true))
+                        .getCode())
+                .isEqualTo("IO_ERROR");
         assertThat(other).hasContent(content);
     }
 
     @ParameterizedTest
     @CsvSource({"not for 1.0, size 1", "size 2, size 2"})
-    void theOldReleaseKeepsTheEditsThatItAcceptsAndTheNewCertificate(String edit, String expected) throws IOException, InterruptedException {
+    void theOldReleaseKeepsTheEditsThatItAcceptsAndTheNewCertificate(String edit, String expected)
+            throws IOException, InterruptedException {
         Files.writeString(main, edit);
         link(authority.agent(root.resolve("renewed"), "n1"));
         release = "2.0";
@@ -256,7 +262,9 @@ class ConfigurationTest {
         assertThat(report().hasLastGood()).isFalse();
 
         Files.writeString(main, "size 3\n");
-        assertThat(done("reload", order -> order.setActivation("reload").setLastGood(true)).getFactsMap()).isEmpty();
+        assertThat(done("reload", order -> order.setActivation("reload").setLastGood(true))
+                        .getFactsMap())
+                .isEmpty();
     }
 
     @Test
@@ -269,40 +277,52 @@ class ConfigurationTest {
     }
 
     @Test
-void anOperatorSeesTheEditsWithoutKeysAndCanOverruleTheValidation() throws IOException, InterruptedException {
-Files.writeString(main, "typo\n");
-link(authority.agent(root.resolve("renewed"), "n1"));
-List<String> lines = new ArrayList<>();
-LocalConfiguration local = new LocalConfiguration(jobs.subjects().product().earlyCheck(release), lines::add);
+    void anOperatorSeesTheEditsWithoutKeysAndCanOverruleTheValidation() throws IOException, InterruptedException {
+        Files.writeString(main, "typo\n");
+        link(authority.agent(root.resolve("renewed"), "n1"));
+        List<String> lines = new ArrayList<>();
+        LocalConfiguration local =
+                new LocalConfiguration(jobs.subjects().product().earlyCheck(release), lines::add);
 
-assertThat(local.show()).isFalse();
-String key = Files.readAllLines(root.resolve("key.pem")).get(2);
-assertThat(lines).contains("  -size 1", "  +typo").noneMatch(line -> line.contains(key));
+        assertThat(local.show()).isFalse();
+        String key = Files.readAllLines(root.resolve("key.pem")).get(2);
+        assertThat(lines).contains("  -size 1", "  +typo").noneMatch(line -> line.contains(key));
 
-local.accept(release);
-assertThat(report().getChangesMap()).isEmpty();
-done("check", order -> {});
-}
+        local.accept(release);
+        assertThat(report().getChangesMap()).isEmpty();
+        done("check", order -> {});
+    }
 
-@Test
-void theProductsUserMustReadAFileWithTheGroupsOfItsProcess() throws IOException, InterruptedException {
-assumeTrue(RunAs.agentIsRoot(), "needs root");
-FileModes.set(root, 0755);
-FileModes.set(main, 0640);
-Files.setAttribute(main, "unix:gid", 4242);
-StepContext plain = jobs.subjects().product().earlyCheck(release);
-StepContext asNobody = new StepContext(TestRecipes.withPhases(RECIPE + "  user: nobody\n"), plain.values(), plain.user(), plain.places(), plain.artifact(), plain.source(), plain.keepBytes(), 0, plain.clock());
-var product = new ConfigurationMonitor.Product(release, true, () -> false);
-assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).hasSize(1);
+    @Test
+    void theProductsUserMustReadAFileWithTheGroupsOfItsProcess() throws IOException, InterruptedException {
+        assumeTrue(RunAs.agentIsRoot(), "needs root");
+        FileModes.set(root, 0755);
+        FileModes.set(main, 0640);
+        Files.setAttribute(main, "unix:gid", 4242);
+        StepContext plain = jobs.subjects().product().earlyCheck(release);
+        StepContext asNobody = new StepContext(
+                TestRecipes.withPhases(RECIPE + "  user: nobody\n"),
+                plain.values(),
+                plain.user(),
+                plain.places(),
+                plain.artifact(),
+                plain.source(),
+                plain.keepBytes(),
+                0,
+                plain.clock());
+        var product = new ConfigurationMonitor.Product(release, true, () -> false);
+        assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).hasSize(1);
 
-done("stop", order -> {});
-Process unit = new ProcessBuilder("setpriv", "--reuid=nobody", "--groups=4242", "sh", "-c", "echo; exec sleep 300").start();
-assertThat(unit.getInputStream().read()).isEqualTo('\n');
-Files.writeString(root.resolve("pid"), Long.toString(unit.pid()));
-assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).isEmpty();
-}
+        done("stop", order -> {});
+        Process unit = new ProcessBuilder(
+                        "setpriv", "--reuid=nobody", "--groups=4242", "sh", "-c", "echo; exec sleep 300")
+                .start();
+        assertThat(unit.getInputStream().read()).isEqualTo('\n');
+        Files.writeString(root.resolve("pid"), Long.toString(unit.pid()));
+        assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).isEmpty();
+    }
 
-private Path rejected(Path file) {
+    private Path rejected(Path file) {
         return Path.of(file + ".rota-rejected-" + rollout);
     }
 
@@ -315,7 +335,10 @@ private Path rejected(Path file) {
     }
 
     private ConfigurationReport report() throws InterruptedException {
-        return monitor.inspect(jobs.subjects().product().earlyCheck(release), new ConfigurationMonitor.Product(release, true, () -> smokePasses), true);
+        return monitor.inspect(
+                jobs.subjects().product().earlyCheck(release),
+                new ConfigurationMonitor.Product(release, true, () -> smokePasses),
+                true);
     }
 
     private StepResult done(String phase, Consumer<RunStep.Builder> options) {
@@ -326,7 +349,9 @@ private Path rejected(Path file) {
 
     private StepResult step(String phase, Consumer<RunStep.Builder> options) {
         int earlier = scene.results.size();
-        RunStep.Builder order = scene.order(phase).toBuilder().putValues("release.version", release).putValues("release.previous", release);
+        RunStep.Builder order = scene.order(phase).toBuilder()
+                .putValues("release.version", release)
+                .putValues("release.previous", release);
         order.getIdBuilder().setRolloutId(rollout).setAttempt(earlier + 1);
         options.accept(order);
         jobs.run(order.build());

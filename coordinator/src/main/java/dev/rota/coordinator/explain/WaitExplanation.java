@@ -287,8 +287,10 @@ public record WaitExplanation(
                 .forEach(n -> left.add(n + " is out of service"
                         + (f.left().contains(n) ? ", outside the cluster" : "")
                         + (f.down().contains(n) ? ", stopped" : "")));
-        ReloadRules.unproven(s).forEach(n -> left.add(n + (s.plan().reload().isPresent() ? " has changed modules" : " has changed files")
-                + " that are not verified"));
+        ReloadRules.unproven(s)
+                .forEach(n ->
+                        left.add(n + (s.plan().reload().isPresent() ? " has changed modules" : " has changed files")
+                                + " that are not verified"));
         String first = Compensations.noneOpen(s) ? "" : "undo the side effects that are safe to undo, then ";
         return left.isEmpty()
                 ? first + "end the rollout here; every node stays as it is"

@@ -489,7 +489,9 @@ public final class RolloutHistory {
             case PATCH -> "not possible: updated packages are not downgraded; the product's release is unchanged";
             case RECONFIGURE ->
                 state.status().ended()
-                        ? (state.facts().upgraded().isEmpty() ? "" : "not possible for a change that was activated: edit the files, and reconfigure again")
+                        ? (state.facts().upgraded().isEmpty()
+                                ? ""
+                                : "not possible for a change that was activated: edit the files, and reconfigure again")
                         : state.plan()
                                 .reconfiguration()
                                 .flatMap(r -> r.rollbackObstacle(state.plan().mode()))

@@ -46,7 +46,9 @@ public final class PendingCompensations {
         boolean recoveredFirst = plan.returnsToLastGood()
                 && out.stream().allMatch(c -> c.phase() != Phase.LEAVE)
                 && plan.turns().order().stream().limit(nodes.size()).allMatch(p -> nodes.contains(p.node()));
-        return (plan.rollbackOf().isPresent() ? nodes.size() <= plan.maxUnavailable() : stoppedMembers || recoveredFirst)
+        return (plan.rollbackOf().isPresent()
+                        ? nodes.size() <= plan.maxUnavailable()
+                        : stoppedMembers || recoveredFirst)
                 && nodes.stream()
                         .allMatch(n -> plan.batches().stream()
                                 .flatMap(b -> b.lane(n).stream())

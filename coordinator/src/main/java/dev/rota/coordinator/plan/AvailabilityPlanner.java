@@ -62,7 +62,7 @@ public final class AvailabilityPlanner implements Planner {
                         .flatMap(g -> breaksQuorum(in, plan, g, request.options()).or(() -> tooFew(plan, g)).stream())
                         .findFirst())
                 .or(() -> overwritesEdit(in, plan))
-.or(() -> outOfOrder(in, plan))
+                .or(() -> outOfOrder(in, plan))
                 .or(() -> absentGoesFirst(in, plan))
                 .or(() -> absentMayServe(plan, in.recipe(), in.observations())
                         .map(why -> new Refused(RefusalCode.NODE_UNKNOWN, why)));
@@ -90,21 +90,32 @@ public final class AvailabilityPlanner implements Planner {
     }
 
     /** A product that keeps its state in its files rewrites them on every node when the master changes. */
-private static Optional<Refused> overwritesEdit(PlanInputs in, Plan plan) {
-boolean rewrites = in.recipe().configuration().filter(c -> c.rewrites().isPresent() && !c.rewritesAnyLine()).isPresent();
-if (!rewrites || plan.operation().recovers() || Collections.disjoint(takingTurns(plan), NodeStatus.masters(in.observations()))) {
-return Optional.empty();
-}
-Set<String> restarted = takingTurns(plan);
-return in.observations().values().stream()
-.filter(o -> o.answers() && !restarted.contains(o.node()) && plan.activation(o.node()).isEmpty())
-.filter(o -> o.configuration().filter(c -> !c.changes().isEmpty()).isPresent())
-.findFirst()
-.map(o -> new Refused(RefusalCode.SELECTION, "the master's handover would make " + o.node() + " rewrite its files and drop a pending edit; first run 'rota reconfigure "
-+ plan.cluster() + " --nodes " + o.node() + "'"));
-}
+    private static Optional<Refused> overwritesEdit(PlanInputs in, Plan plan) {
+        boolean rewrites = in.recipe()
+                .configuration()
+                .filter(c -> c.rewrites().isPresent() && !c.rewritesAnyLine())
+                .isPresent();
+        if (!rewrites
+                || plan.operation().recovers()
+                || Collections.disjoint(takingTurns(plan), NodeStatus.masters(in.observations()))) {
+            return Optional.empty();
+        }
+        Set<String> restarted = takingTurns(plan);
+        return in.observations().values().stream()
+                .filter(o -> o.answers()
+                        && !restarted.contains(o.node())
+                        && plan.activation(o.node()).isEmpty())
+                .filter(o ->
+                        o.configuration().filter(c -> !c.changes().isEmpty()).isPresent())
+                .findFirst()
+                .map(o -> new Refused(
+                        RefusalCode.SELECTION,
+                        "the master's handover would make " + o.node()
+                                + " rewrite its files and drop a pending edit; first run 'rota reconfigure "
+                                + plan.cluster() + " --nodes " + o.node() + "'"));
+    }
 
-private static Optional<Refused> tooFew(Plan plan, NodeGroup g) {
+    private static Optional<Refused> tooFew(Plan plan, NodeGroup g) {
         if (g.id().equals(GroupId.NONE)
                 || g.nodes().size() > g.minServing()
                 || g.among(takingTurns(plan)).isEmpty()) {

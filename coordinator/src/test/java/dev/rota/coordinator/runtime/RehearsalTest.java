@@ -197,10 +197,17 @@ final class RehearsalTest {
         site.restartBesideAnOldCoordinator();
         var choice = ConfigurationChoice.getDefaultInstance();
         var script = RunScriptRequest.newBuilder().setRequestId("script");
-        script.getScriptBuilder().setName("renew").addStepsBuilder().getOperationBuilder().setCluster("chat").setReconfigure(choice);
+        script.getScriptBuilder()
+                .setName("renew")
+                .addStepsBuilder()
+                .getOperationBuilder()
+                .setCluster("chat")
+                .setReconfigure(choice);
 
-        assertThat(refusal(() -> site.plan(q -> q.clearTo().setReconfigure(choice)))).startsWith("FEATURE_LEVEL");
-        assertThat(refusal(() -> site.api().scripts().run(ADA, script.build()).join())).startsWith("FEATURE_LEVEL");
+        assertThat(refusal(() -> site.plan(q -> q.clearTo().setReconfigure(choice))))
+                .startsWith("FEATURE_LEVEL");
+        assertThat(refusal(() -> site.api().scripts().run(ADA, script.build()).join()))
+                .startsWith("FEATURE_LEVEL");
     }
 
     @Test

@@ -158,9 +158,12 @@ public final class ConfigurationMonitor {
         CurrentFiles.Status status = product.serves() && report.getProblemsCount() == 0
                 ? current.status(changes.keySet())
                 : new CurrentFiles.Status(new TreeMap<>(), Set.of());
-        // The same process has not read a file that differs, however old. But an old file may be new only to the recipe.
-boolean onlyAdded = changes.values().stream().allMatch(Snapshot.ADDED::equals);
-Set<String> read = readAtStart(changes.keySet(), started.filter(at -> onlyAdded || at.isAfter(trial.orElse(good).taken())));
+        // The same process has not read a file that differs, however old. But an old file may be new only to the
+        // recipe.
+        boolean onlyAdded = changes.values().stream().allMatch(Snapshot.ADDED::equals);
+        Set<String> read = readAtStart(
+                changes.keySet(),
+                started.filter(at -> onlyAdded || at.isAfter(trial.orElse(good).taken())));
         Set<String> active = new TreeSet<>(status.active());
         if (status.pending().isEmpty()) {
             active.addAll(read);
@@ -170,7 +173,8 @@ Set<String> read = readAtStart(changes.keySet(), started.filter(at -> onlyAdded 
         boolean own = failed
                 && context.recipe().configuration().orElseThrow().rewritesAnyLine()
                 && status.active().containsAll(changes.keySet())
-                && RememberedValue.read(store.restoredBy()).startsWith(trial.orElseThrow().rollout() + " ");
+                && RememberedValue.read(store.restoredBy())
+                        .startsWith(trial.orElseThrow().rollout() + " ");
         if ((failed && !own)
                 || (trial.isPresent() && active.size() < changes.size())
                 || report.getProblemsCount() > 0
@@ -247,7 +251,11 @@ Set<String> read = readAtStart(changes.keySet(), started.filter(at -> onlyAdded 
                 }
             });
         }
-        return new Snapshot(release, "", pending.isEmpty() ? now : good.taken(), good.unproven().stream().filter(pending::contains).collect(Collectors.toSet()),
+        return new Snapshot(
+                release,
+                "",
+                pending.isEmpty() ? now : good.taken(),
+                good.unproven().stream().filter(pending::contains).collect(Collectors.toSet()),
                 files);
     }
 

@@ -63,8 +63,9 @@ public final class ConfigurationSteps {
         try {
             CurrentFiles current = current(context);
             required |= !current.changesSince(current.saved().good()).isEmpty();
-            required |= returns && !current.changesSince(store.of(release(order))).isEmpty();
-if (!returns) {
+            required |=
+                    returns && !current.changesSince(store.of(release(order))).isEmpty();
+            if (!returns) {
                 validate(order, context, current);
             } else if (restore(order, context, current, facts)) {
                 facts.put(ConfigurationFacts.RESTORED, "yes");

@@ -1,10 +1,7 @@
 package dev.rota.agent.action.configuration;
 
-import dev.rota.agent.file.RememberedValue;
-import java.util.regex.Matcher;
-import dev.rota.agent.file.DurableFiles;
-import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.StopChecks;
@@ -13,6 +10,8 @@ import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.RememberedValue;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Configuration;
 import dev.rota.contract.Digest;
@@ -35,6 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -45,7 +45,7 @@ final class CurrentFiles {
     private final Deadline deadline;
     private final SnapshotStore.State saved;
     private final Path groupsFile;
-private final Listing listing;
+    private final Listing listing;
     private final SortedMap<String, FileCopy> files;
 
     /** Lists and reads the files. A broken file can make the listing fail, and then those of the last good copy are read. */
@@ -54,7 +54,7 @@ private final Listing listing;
         this.recipe = context.recipe().configuration().orElseThrow();
         this.deadline = deadline;
         this.saved = store.state();
-this.groupsFile = store.groups();
+        this.groupsFile = store.groups();
         List<String> lines = new ArrayList<>(
                 recipe.listed().stream().map(context.values()::text).toList());
         String error = "";
@@ -143,10 +143,7 @@ this.groupsFile = store.groups();
         RunAs user = name.isEmpty() ? context.user() : RunAs.user(name);
         for (String path : changed) {
             FileCopy file = files.get(path);
-            if (file != null
-                    && file.exists()
-                    && !listing.needsRestart(path)
-                    && !readable(path, user)) {
+            if (file != null && file.exists() && !listing.needsRestart(path) && !readable(path, user)) {
                 problems.add(user + " cannot read " + path + " (" + file.permissions() + ")");
             }
         }
@@ -157,24 +154,37 @@ this.groupsFile = store.groups();
     }
 
     /** A unit can give the product groups that its user does not have. */
-private boolean readable(String path, RunAs user) throws IOException, InterruptedException {
-String groups = RememberedValue.read(groupsFile);
-return run(user, "test", "-r", path).exit() == 0
-|| (user.ids().isPresent() && !groups.isEmpty()
-&& run(RunAs.self(), "setpriv", "--reuid=" + user.ids().get().uid(), "--regid=" + user.ids().get().gid(), "--groups=" + groups, "test", "-r", path).exit() == 0);
-}
+    private boolean readable(String path, RunAs user) throws IOException, InterruptedException {
+        String groups = RememberedValue.read(groupsFile);
+        return run(user, "test", "-r", path).exit() == 0
+                || (user.ids().isPresent()
+                        && !groups.isEmpty()
+                        && run(
+                                                RunAs.self(),
+                                                "setpriv",
+                                                "--reuid=" + user.ids().get().uid(),
+                                                "--regid=" + user.ids().get().gid(),
+                                                "--groups=" + groups,
+                                                "test",
+                                                "-r",
+                                                path)
+                                        .exit()
+                                == 0);
+    }
 
-/** Keeps a process's groups for the time when the product is stopped. Root's are not those of the product's user. */
-private void rememberGroups(String pid) throws IOException {
-String status = DurableFiles.readText(Path.of("/proc", pid, "status")).orElse("");
-Matcher found = Pattern.compile("(?s)\nUid:\t[1-9].*\nGid:\t(\\d+).*\nGroups:\t([\\d ]*)").matcher(status);
-if (found.find()) {
-DurableFiles.directories(groupsFile.resolveSibling(""));
-RememberedValue.write(groupsFile, (found.group(1) + " " + found.group(2)).strip().replace(' ', ','));
-}
-}
+    /** Keeps a process's groups for the time when the product is stopped. Root's are not those of the product's user. */
+    private void rememberGroups(String pid) throws IOException {
+        String status = DurableFiles.readText(Path.of("/proc", pid, "status")).orElse("");
+        Matcher found = Pattern.compile("(?s)\nUid:\t[1-9].*\nGid:\t(\\d+).*\nGroups:\t([\\d ]*)")
+                .matcher(status);
+        if (found.find()) {
+            DurableFiles.directories(groupsFile.resolveSibling(""));
+            RememberedValue.write(
+                    groupsFile, (found.group(1) + " " + found.group(2)).strip().replace(' ', ','));
+        }
+    }
 
-/**
+    /**
      * What the running product says about the files.
      *
      * @param pending what is not in effect, with what would activate it
@@ -241,13 +251,12 @@ RememberedValue.write(groupsFile, (found.group(1) + " " + found.group(2)).strip(
             }
         }
         pids.removeIf(pid -> !pid.matches("\\d{1,10}"));
-if (!pids.isEmpty()) {
-rememberGroups(pids.get(0));
-}
-// The JDK rounds the time of the boot down to a second, which is longer than an edit and a restart take.
+        if (!pids.isEmpty()) {
+            rememberGroups(pids.get(0));
+        }
+        // The JDK rounds the time of the boot down to a second, which is longer than an edit and a restart take.
         Instant boot = context.clock().instant().minus(StopChecks.hostUptime());
         return pids.stream()
-                
                 .flatMap(pid ->
                         ProcessTable.started(Long.parseLong(pid)).stream().boxed())
                 .map(ticks -> boot.plusMillis(10 * (ticks + 1)))
@@ -268,7 +277,9 @@ rememberGroups(pids.get(0));
         Optional<OutputExpectations.Mismatch> mismatch =
                 OutputExpectations.mismatch(plain.text(), work, result.exit(), result.output());
         if (mismatch.isPresent()) {
-            throw new IOException(FailureLine.of(result.output()).filter(line -> result.exit() != 0).orElse(mismatch.get().text()));
+            throw new IOException(FailureLine.of(result.output())
+                    .filter(line -> result.exit() != 0)
+                    .orElse(mismatch.get().text()));
         } else if (result.truncated() && !query.equals(recipe.validate())) {
             throw new IOException("'" + plain.text() + "' printed too much");
         }
@@ -276,10 +287,10 @@ rememberGroups(pids.get(0));
     }
 
     private CommandRunner.Result run(RunAs user, String... argv) throws IOException, InterruptedException {
-return run(new CommandLine(List.of(argv), Map.of(), Optional.empty(), Optional.empty(), user));
-}
+        return run(new CommandLine(List.of(argv), Map.of(), Optional.empty(), Optional.empty(), user));
+    }
 
-private CommandRunner.Result run(CommandLine command) throws IOException, InterruptedException {
+    private CommandRunner.Result run(CommandLine command) throws IOException, InterruptedException {
         CommandRunner.Result result = CommandRunner.run(command, deadline.remaining());
         if (result.timedOut()) {
             throw new InterruptedIOException("'" + command.text() + "' timed out");

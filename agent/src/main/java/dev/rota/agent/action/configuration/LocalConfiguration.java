@@ -73,13 +73,13 @@ public final class LocalConfiguration {
     }
 
     /** Makes the current files the last good copy, on the operator's word. */
-public void accept(String release) throws IOException, InterruptedException {
-CurrentFiles current = new CurrentFiles(context, store, Deadline.in(LIMIT, context.clock()));
-store.replace(current.saved(), new Snapshot(release, "", context.clock().instant(), Set.of(), current.files()));
-out.accept("the current files are now the last good copy");
-}
+    public void accept(String release) throws IOException, InterruptedException {
+        CurrentFiles current = new CurrentFiles(context, store, Deadline.in(LIMIT, context.clock()));
+        store.replace(current.saved(), new Snapshot(release, "", context.clock().instant(), Set.of(), current.files()));
+        out.accept("the current files are now the last good copy");
+    }
 
-/** Restores the copy of that release, or the latest one if the release is unknown. The product is neither restarted nor reloaded. */
+    /** Restores the copy of that release, or the latest one if the release is unknown. The product is neither restarted nor reloaded. */
     public void restore(String release) throws IOException, InterruptedException {
         Snapshot copy = store.of(release)
                 .orElseThrow(() -> new IOException("there is no last good copy for the installed release"));

@@ -36,16 +36,22 @@ final class Restoration {
     boolean restore(Snapshot copy, Set<String> spared, Deadline deadline) throws IOException, InterruptedException {
         boolean changed = false;
         for (Map.Entry<String, FileCopy> file : copy.files().entrySet()) {
-            if (file.getValue().content().isPresent() && !copy.unproven().contains(file.getKey()) && !spared.contains(file.getKey())) {
+            if (file.getValue().content().isPresent()
+                    && !copy.unproven().contains(file.getKey())
+                    && !spared.contains(file.getKey())) {
                 changed |= restore(Path.of(file.getKey()), file.getValue());
             }
         }
-        // A new file is set aside only if the restored ones still include it. An older one may belong to another program.
+        // A new file is set aside only if the restored ones still include it. An older one may belong to another
+        // program.
         for (Map.Entry<String, String> change : new CurrentFiles(context, store, deadline)
                 .changesSince(Optional.of(copy))
                 .entrySet()) {
             Path path = Path.of(change.getKey());
-            if (change.getValue().equals(Snapshot.ADDED) && copy.unproven().isEmpty() && FileCopy.time(path, "unix:ctime").isAfter(copy.taken()) && !spared.contains(change.getKey())) {
+            if (change.getValue().equals(Snapshot.ADDED)
+                    && copy.unproven().isEmpty()
+                    && FileCopy.time(path, "unix:ctime").isAfter(copy.taken())
+                    && !spared.contains(change.getKey())) {
                 moveAside(path);
                 changed = true;
             }

@@ -32,7 +32,7 @@ record Snapshot(
         String release, String rollout, Instant taken, Set<String> unproven, SortedMap<String, FileCopy> files) {
     static final String ADDED = "added";
 
-private static final int FORMAT = 1;
+    private static final int FORMAT = 1;
 
     boolean isOf(String other) {
         return Version.tryParse(release).equals(Version.tryParse(other));

@@ -76,11 +76,11 @@ public final class SnapshotStore {
     }
 
     /** The file with the groups of the product's process. */
-Path groups() {
-return directory.resolve("groups");
-}
+    Path groups() {
+        return directory.resolve("groups");
+    }
 
-private Path file(int age) {
+    private Path file(int age) {
         return age == 0 ? good : directory.resolve("good." + age);
     }
 }

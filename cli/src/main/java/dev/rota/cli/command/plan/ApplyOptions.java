@@ -41,13 +41,13 @@ final class ApplyOptions {
     ExitCode run(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request) {
         Plan plan = client.createPlan(request.setDryRun(dryRun).build());
         context.console().changed(true);
-if (!apply) {
+        if (!apply) {
             return context.show(client, plan, explain::text);
         }
         if (!context.json()) {
             context.show(client, plan, explain::preview);
         }
-        
+
         return context.follow(client, ApplyCommand.start(context, client, plan.getId(), noWait));
     }
 }

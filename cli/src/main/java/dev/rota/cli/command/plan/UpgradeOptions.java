@@ -1,8 +1,8 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.cli.command.option.MixedVersionOption;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
+import dev.rota.cli.command.option.MixedVersionOption;
 import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.rota.cli.view.rollout;
 
-import dev.rota.contract.OperationKind;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
@@ -18,6 +17,7 @@ import dev.rota.cli.view.plan.PlanView;
 import dev.rota.cli.view.plan.ReasonView;
 import dev.rota.cli.view.plan.SafeguardsView;
 import dev.rota.contract.MigrationFacts;
+import dev.rota.contract.OperationKind;
 import dev.rota.summary.ConfigurationSummary;
 import dev.rota.wire.operator.v1.Amendment;
 import dev.rota.wire.operator.v1.NodeProgress;
@@ -178,8 +178,11 @@ public final class RolloutView {
         String nodes = TextWidth.printable(String.join(", ", back.getNodesList()));
         text.field(
                         "rollback",
-                        nodes + (rollout.hasEndedAt() ? " rolled" : " rolling") + " back" + (rollout.getOperation().equals(OperationKind.RECONFIGURE.label()) ? "" : " to " + back.getTo()) + ", by "
-                                + TextWidth.printable(back.getBy()) + " at " + TimeFormat.full(back.getAt()),
+                        nodes + (rollout.hasEndedAt() ? " rolled" : " rolling") + " back"
+                                + (rollout.getOperation().equals(OperationKind.RECONFIGURE.label())
+                                        ? ""
+                                        : " to " + back.getTo())
+                                + ", by " + TextWidth.printable(back.getBy()) + " at " + TimeFormat.full(back.getAt()),
                         Tone.WARN)
                 .field("cause", TextWidth.printable(back.getWhy()));
         if (back.getAll()) {

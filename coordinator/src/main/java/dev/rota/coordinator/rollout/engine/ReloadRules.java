@@ -54,8 +54,8 @@ public final class ReloadRules {
         }
         SortedSet<String> out = after.facts().outOfService();
         if (!out.isEmpty()) {
-            return Optional.of(new Violation(
-                    1, out.first(), Phase.RELOAD, "rule 1: " + out + " would leave service to reload"));
+            return Optional.of(
+                    new Violation(1, out.first(), Phase.RELOAD, "rule 1: " + out + " would leave service to reload"));
         }
         SortedSet<String> unproven = unproven(after);
         return unproven.size() > 1

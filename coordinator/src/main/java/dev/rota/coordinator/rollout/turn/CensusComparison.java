@@ -174,7 +174,8 @@ public final class CensusComparison {
         }
         String node = own.node();
         // A node that already has the release sees the cluster change when the last of the others gets it.
-boolean otherRelease = !state.hop().from().equals(state.hop().to()) || !state.versionBefore(node).equals(state.hop().to())
+        boolean otherRelease = !state.hop().from().equals(state.hop().to())
+                || !state.versionBefore(node).equals(state.hop().to())
                 || state.plan().operation() instanceof Operation.Finalize;
         items.forEach(item -> {
             List<Peer> usable = item.shared() && !item.is(Mark.UNEVEN) ? controls : List.of();

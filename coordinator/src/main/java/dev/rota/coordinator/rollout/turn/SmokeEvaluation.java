@@ -307,21 +307,22 @@ public final class SmokeEvaluation {
         RolloutState s = state;
         for (String node : judged(state)) {
             s = s.with(new StepRecord(
-                    s.batch(),
-                    node,
-                    gate.phase(),
-                    Optional.of(gate.purpose()),
-                    gate.attempt(),
-                    node,
-                    outcome,
-                    gate.since(),
-                    now,
-                    productMs,
-                    0,
-                    "",
-                    node.equals(holder) ? facts : new TreeMap<>(),
-                    false,
-                    false).withConfiguration(view));
+                            s.batch(),
+                            node,
+                            gate.phase(),
+                            Optional.of(gate.purpose()),
+                            gate.attempt(),
+                            node,
+                            outcome,
+                            gate.since(),
+                            now,
+                            productMs,
+                            0,
+                            "",
+                            node.equals(holder) ? facts : new TreeMap<>(),
+                            false,
+                            false)
+                    .withConfiguration(view));
         }
         return s;
     }

@@ -219,8 +219,7 @@ public final class Dispatcher {
         holds.committed(committed);
         if (!committed.status().ended()) {
             running.add(committed.id());
-        } else if (running.remove(committed.id())
-                && namesConfiguration(committed.plan())) {
+        } else if (running.remove(committed.id()) && namesConfiguration(committed.plan())) {
             // This tells the agents whether their configuration was verified. If it is lost, the next survey does.
             looks.start(committed.nodes().keySet(), Observe.newBuilder().setConfiguration(true), Set.of(), view -> {});
         }

@@ -80,7 +80,7 @@ public final class PlanSurveys {
         boolean fullStop = plan.mode() == Mode.FULL_STOP && !plan.operation().recovers();
         Observe locks = Observe.newBuilder()
                 .setConfiguration(plan.reconfiguration().isPresent())
-.setPatches(fullStop && plan.patch().isPresent())
+                .setPatches(fullStop && plan.patch().isPresent())
                 .setInstalls(fullStop && !plan.operation().keepsReleaseAndData())
                 .build();
         return observer.survey(new Inventory.Cluster(plan.cluster(), plan.product(), nodes), locks)

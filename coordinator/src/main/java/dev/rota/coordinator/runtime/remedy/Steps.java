@@ -110,7 +110,7 @@ public final class Steps {
                 .toList();
         return switch (plan.operation().kind()) {
             case UPGRADE -> CommandLines.upgrade(q.build());
-            case RECONFIGURE -> 
+            case RECONFIGURE ->
                 skipped
                         ? CommandLines.plan(q.addAllNodes(
                                         remaining.stream().filter(r::leftOut).toList())

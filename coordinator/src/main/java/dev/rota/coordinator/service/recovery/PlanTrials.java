@@ -118,7 +118,9 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
                 .setDowntime(plan.mode() == Mode.FULL_STOP ? plan.mode().label() : "none")
                 .addAllWarnings(plan.evidence().warnings());
         if (plan.mode() == Mode.SOFT
-                && plan.reconfiguration().map(Reconfiguration::strongest).equals(Optional.of(Activation.MASTER_FIRST))) {
+                && plan.reconfiguration()
+                        .map(Reconfiguration::strongest)
+                        .equals(Optional.of(Activation.MASTER_FIRST))) {
             choice.remedy.setDowntime("planned");
         }
         List<PastFailure> repeated = s.unsuccessful().stream()

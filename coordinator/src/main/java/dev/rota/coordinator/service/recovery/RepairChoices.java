@@ -134,26 +134,27 @@ public record RepairChoices(
     /** Plans the rest of a reconfiguration again, if files were edited while it was waiting to activate them. */
     List<Choice> replan(Situation s) {
         List<Choice> all = new ArrayList<>();
-        s.active().ifPresent(r -> r.plan().reconfiguration().ifPresent(change -> {
-            List<String> rest = s.nodes()
-                    .filter(node -> r.plan().options().selection().includes(node) && !r.leftOut(node))
-                    .filter(node -> change.nodes().containsKey(node) || !change.lastGood())
-                    .filter(node -> s.configuration(node).isPresent())
-                    .toList();
-            if (!rest.isEmpty()
-                    && r.rollbacks().isEmpty()
-                    && s.nodes().noneMatch(node -> r.changed(node) && !s.works(node))
-                    && s.survey().nodes().values().stream()
-                            .anyMatch(o -> change.editedAgain(o).isPresent() && !r.changed(o.node()))) {
-                var q = OriginalRequest.of(r.plan(), trials.config().defaults(s.name()));
-                if (!r.untouched()) {
-                    q.clearExclude().clearNodes().addAllNodes(rest);
-                    q.clearCanaries().clearCanaryCount().clearPauseAfterCanary();
-                }
-                Choice c = new Choice("replan", Choice.CONTINUE, "plan again with the current files");
-                add(s, all, () -> Optional.of(trials.check(s, c, q)));
-            }
-        }));
+        s.active()
+                .ifPresent(r -> r.plan().reconfiguration().ifPresent(change -> {
+                    List<String> rest = s.nodes()
+                            .filter(node -> r.plan().options().selection().includes(node) && !r.leftOut(node))
+                            .filter(node -> change.nodes().containsKey(node) || !change.lastGood())
+                            .filter(node -> s.configuration(node).isPresent())
+                            .toList();
+                    if (!rest.isEmpty()
+                            && r.rollbacks().isEmpty()
+                            && s.nodes().noneMatch(node -> r.changed(node) && !s.works(node))
+                            && s.survey().nodes().values().stream()
+                                    .anyMatch(o -> change.editedAgain(o).isPresent() && !r.changed(o.node()))) {
+                        var q = OriginalRequest.of(r.plan(), trials.config().defaults(s.name()));
+                        if (!r.untouched()) {
+                            q.clearExclude().clearNodes().addAllNodes(rest);
+                            q.clearCanaries().clearCanaryCount().clearPauseAfterCanary();
+                        }
+                        Choice c = new Choice("replan", Choice.CONTINUE, "plan again with the current files");
+                        add(s, all, () -> Optional.of(trials.check(s, c, q)));
+                    }
+                }));
         return all;
     }
 
@@ -161,8 +162,9 @@ public record RepairChoices(
     private static void requireValidFiles(Situation s, Choice choice) {
         choice.plan.filter(p -> p.reconfiguration().isEmpty()).stream()
                 .flatMap(p -> PlanTrials.nodes(p, Phase.START).stream())
-                .filter(node ->
-                        s.configuration(node).filter(c -> !c.problems().isEmpty()).isPresent())
+                .filter(node -> s.configuration(node)
+                        .filter(c -> !c.problems().isEmpty())
+                        .isPresent())
                 .forEach(node ->
                         choice.blockedBy(RefusalCode.CONFIGURATION_INVALID.name(), correction(s, List.of(node))));
     }
@@ -174,11 +176,13 @@ public record RepairChoices(
             Precondition first = c.remedy.getPrecondition();
             boolean ofFailure = FAILURES.stream().anyMatch(code -> code.name().equals(first.getCode()))
                     || (!RefusalCode.CONFIGURATION_INVALID.matches(first.getCode())
-                            && nodes.stream().anyMatch(node -> c.remedy.getName().equals("manual-" + node)));
+                            && nodes.stream()
+                                    .anyMatch(node -> c.remedy.getName().equals("manual-" + node)));
             if (ofFailure && c.plan.filter(Plan::returnsToLastGood).isEmpty()) {
                 c.remedy
                         .getPreconditionBuilder()
-                        .setSentence(first.getSentence() + " (if an edit is the cause, first " + correction(s, nodes) + ")");
+                        .setSentence(
+                                first.getSentence() + " (if an edit is the cause, first " + correction(s, nodes) + ")");
             }
         }
     }

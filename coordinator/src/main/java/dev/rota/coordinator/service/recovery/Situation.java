@@ -133,12 +133,16 @@ record Situation(
     /** Whether the product fails, and may have read an edit. */
     boolean failsWithEdit(String node) {
         return !(healthy(node) && passesSmokeTests(node))
-                && configuration(node).filter(c -> !c.changes().isEmpty() && c.loaded()).isPresent();
+                && configuration(node)
+                        .filter(c -> !c.changes().isEmpty() && c.loaded())
+                        .isPresent();
     }
 
     /** Whether an edit is invalid, or has failed a rollout. */
     boolean hasBadEdit(String node) {
-        return findings.stream().anyMatch(f -> RefusalCode.CONFIGURATION_INVALID.matches(f.code()) && f.node().equals(node));
+        return findings.stream()
+                .anyMatch(f -> RefusalCode.CONFIGURATION_INVALID.matches(f.code())
+                        && f.node().equals(node));
     }
 
     boolean canUndoEdit(String node) {

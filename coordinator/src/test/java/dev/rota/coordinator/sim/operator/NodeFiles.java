@@ -133,7 +133,9 @@ final class NodeFiles {
 
     StepResult withFacts(StepResult result) {
         return restoringSteps.contains(result.getId())
-                ? result.toBuilder().putFacts(ConfigurationFacts.RESTORED, "yes").build()
+                ? result.toBuilder()
+                        .putFacts(ConfigurationFacts.RESTORED, "yes")
+                        .build()
                 : result;
     }
 }

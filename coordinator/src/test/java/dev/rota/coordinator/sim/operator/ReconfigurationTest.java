@@ -62,9 +62,12 @@ class ReconfigurationTest {
             edit n1 good reload   | reconfigure shop --last-good | 0
             """)
     void aPlanWarnsOfEditsThatAreUnevenOrNotItsPurpose(String edit, String command, int warnings) {
-        after("downgrade", edit + "; rota " + command, s -> assertThat(s.plan().getWarningsList())
-                .filteredOn(warning -> warning.contains("shop.conf"))
-                .hasSize(warnings));
+        after(
+                "downgrade",
+                edit + "; rota " + command,
+                s -> assertThat(s.plan().getWarningsList())
+                        .filteredOn(warning -> warning.contains("shop.conf"))
+                        .hasSize(warnings));
     }
 
     @ParameterizedTest
@@ -96,10 +99,12 @@ class ReconfigurationTest {
 
     @Test
     void aNodeThatHasLeftIsNotStartedWithoutAJoin() {
-        after("join", "edit n1 fatal restart; go --on-failure hold; settle; abort; settle", s -> assertThat(
-                        s.session().advice().getRemediesList())
-                .extracting(Remedy::getName)
-                .containsExactly("manual-n1"));
+        after(
+                "join",
+                "edit n1 fatal restart; go --on-failure hold; settle; abort; settle",
+                s -> assertThat(s.session().advice().getRemediesList())
+                        .extracting(Remedy::getName)
+                        .containsExactly("manual-n1"));
     }
 
     @Test
@@ -114,13 +119,16 @@ class ReconfigurationTest {
     @ParameterizedTest
     @CsvSource({"fatal, edit n1 good restart, unverified", "good, heal, active"})
     void aRetryVerifiesTheFilesUnlessTheyWereCorrected(String quality, String repair, String outcome) {
-        after("quorum", "edit n1 " + quality + " restart; go --on-failure hold; until verify; crash n1; settle; " + repair, s -> {
-            s.world().shop().servers().forEach(s.world().shop()::start);
-            s.run("rota rollouts retry shop", "settle");
-            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
-            assertThat(outcomes(s)).isEqualTo(outcome);
-            assertThat(s.output("rota reconfigure shop")).endsWith("[NOTHING_CHANGED]");
-        });
+        after(
+                "quorum",
+                "edit n1 " + quality + " restart; go --on-failure hold; until verify; crash n1; settle; " + repair,
+                s -> {
+                    s.world().shop().servers().forEach(s.world().shop()::start);
+                    s.run("rota rollouts retry shop", "settle");
+                    assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+                    assertThat(outcomes(s)).isEqualTo(outcome);
+                    assertThat(s.output("rota reconfigure shop")).endsWith("[NOTHING_CHANGED]");
+                });
     }
 
     @Test
@@ -133,10 +141,13 @@ class ReconfigurationTest {
 
     @Test
     void aFurtherEditHoldsItsNodePromptly() {
-        after("quorum", "edit all good reload; go; until reload; edit n2 good reload; sleep 12", s -> assertThat(
-                        s.world().active().orElseThrow().status())
-                .isInstanceOfSatisfying(
-                        RolloutStatus.Held.class, h -> assertThat(h.code()).isEqualTo("CONFIGURATION_CHANGED")));
+        after(
+                "quorum",
+                "edit all good reload; go; until reload; edit n2 good reload; sleep 12",
+                s -> assertThat(s.world().active().orElseThrow().status())
+                        .isInstanceOfSatisfying(
+                                RolloutStatus.Held.class,
+                                h -> assertThat(h.code()).isEqualTo("CONFIGURATION_CHANGED")));
     }
 
     @Test
@@ -148,8 +159,11 @@ class ReconfigurationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fail start FAILS_BEFORE_EFFECT; go --on-failure hold; settle; abort; settle; rota doctor shop --fix",
-        "go --on-failure hold; settle; abort; settle; rota restart shop --nodes n1 --apply"})
+    @ValueSource(
+            strings = {
+                "fail start FAILS_BEFORE_EFFECT; go --on-failure hold; settle; abort; settle; rota doctor shop --fix",
+                "go --on-failure hold; settle; abort; settle; rota restart shop --nodes n1 --apply"
+            })
     void aRolloutThatCannotNoticeAHarmfulEditDoesNotKeepIt(String lines) {
         after("quorum", "edit n1 harmful restart; " + lines + "; settle", s -> {
             assertThat(s.rollouts()).endsWith("shop-2 succeeded");
@@ -164,9 +178,11 @@ class ReconfigurationTest {
             rota windows add night; go --in-window night | true
             """)
     void onlyARecoveryIgnoresTheCalendar(String lines, boolean waits) {
-        after("quorum", "edit n1 good reload; " + lines + "; sleep 10", s -> assertThat(
-                        s.world().committed().inOrder().get(0).status())
-                .isInstanceOf(waits ? RolloutStatus.WaitingForCalendar.class : RolloutStatus.Succeeded.class));
+        after(
+                "quorum",
+                "edit n1 good reload; " + lines + "; sleep 10",
+                s -> assertThat(s.world().committed().inOrder().get(0).status())
+                        .isInstanceOf(waits ? RolloutStatus.WaitingForCalendar.class : RolloutStatus.Succeeded.class));
     }
 
     @ParameterizedTest
@@ -188,6 +204,7 @@ class ReconfigurationTest {
     }
 
     private static String expanded(String lines) {
-        return lines.replaceAll("\\bgo\\b", "rota reconfigure shop --apply").replace("abort", "rota rollouts abort shop");
+        return lines.replaceAll("\\bgo\\b", "rota reconfigure shop --apply")
+                .replace("abort", "rota rollouts abort shop");
     }
 }

@@ -240,7 +240,8 @@ class ReleasePolicyTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(), Optional.empty());
+                new TreeMap<>(),
+                Optional.empty());
         LiveNode node = new LiveNode(
                 true,
                 Optional.empty(),

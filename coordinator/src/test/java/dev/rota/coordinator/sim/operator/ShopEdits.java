@@ -41,7 +41,11 @@ final class ShopEdits {
                 ++edits,
                 Quality.valueOf(a.at(2).toUpperCase(Locale.ROOT)),
                 Activation.of(a.at(3)).orElseThrow());
-        world.shop().server(a.at(1)).map(List::of).orElseGet(world.shop()::servers).forEach(s -> write(s, content));
+        world.shop()
+                .server(a.at(1))
+                .map(List::of)
+                .orElseGet(world.shop()::servers)
+                .forEach(s -> write(s, content));
     }
 
     void write(Server s, Content content) {
@@ -78,7 +82,9 @@ final class ShopEdits {
                         && r.attempts(s.name, Phase.START) + r.attempts(s.name, Phase.RELOAD) > 0
                         && !r.monitoring().known(s.name, HoldCode.NODE_UNHEALTHY))
                 .toList();
-        if (reconfigures && r.plan().mode() == Mode.SOFT && felled.size() > r.plan().maxUnavailable()) {
+        if (reconfigures
+                && r.plan().mode() == Mode.SOFT
+                && felled.size() > r.plan().maxUnavailable()) {
             throw new Breach("an edit takes down more nodes than the limit", r.id());
         }
     }

@@ -106,7 +106,10 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
             b.getSmokeBuilder().putFailures("checkout/time limit", "no result in 10s");
         } else if (ask.getSmoke()
                 && answers
-                && (server.failing || server.files.loaded.quality() == NodeFiles.Quality.HARMFUL || shop.outdated(server) || !server.brokenIn.isEmpty())) {
+                && (server.failing
+                        || server.files.loaded.quality() == NodeFiles.Quality.HARMFUL
+                        || shop.outdated(server)
+                        || !server.brokenIn.isEmpty())) {
             b.getSmokeBuilder().putFailures("checkout", "the cart is empty");
         }
         if ((ask.getSurvey() || ask.getConfiguration()) && shop.has(Trait.CONFIGURATION)) {
