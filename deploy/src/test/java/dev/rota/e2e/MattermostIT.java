@@ -120,7 +120,7 @@ class MattermostIT {
         assertThat(scene.rota("plan", "show", plan, "--explain").output()).contains(">> NOTES_BAN", "must be stopped");
         scene.failInTurn(
                 plan, "n1", "11.5.1", List.of("check", "announce", "drain", "stop", "backup", "install", "start"));
-        assertThat(scene.why()).contains("Failed to apply database migrations");
+        assertThat(scene.why()).contains("Unable to start the server").doesNotContain("rota-agent configuration");
         scene.rota("rollouts", "abort", "talk").orThrow("rota rollouts abort");
         scene.product().heal();
 

@@ -49,8 +49,9 @@ public final class ConfigurationSummary {
     private static String outcome(ConfigurationOutcome o) {
         String state = switch (o.getState()) {
             case "active" -> "activated";
-            case "restored" -> "returned to the last good files";
-            case "pending" -> "not activated; the change is still in place, and the next start will read it";
+            case "reloaded" -> "reloaded; the recipe has no 'status', so it is unknown whether the change is in effect";
+case "restored" -> "returned to the last good files";
+            case "pending" -> "not activated and not restored; the next start will read the files that are in place";
             default -> "not verified; the change may be in place and in effect";
         };
         return state

@@ -37,7 +37,10 @@ final class ConfigurationCommand implements Callable<Integer> {
     @Option(names = "--accept", description = "Make the current files the last good copy, without validating them.")
     private boolean accept;
 
-    @Spec
+    @Option(names = "--previous", description = "With --restore: use the copy before the last good one.")
+private boolean previous;
+
+@Spec
     private CommandSpec spec;
 
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
@@ -47,7 +50,9 @@ final class ConfigurationCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (restore && accept) {
             throw new ParameterException(spec.commandLine(), "use either --restore or --accept, not both");
-        }
+        } else if (previous && !restore) {
+throw new ParameterException(spec.commandLine(), "--previous needs --restore");
+}
         ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
         var unused = Wiring.prepareQueries(contexts); // a stopped product keeps its discovered parameters
         if (!ConfigurationMonitor.applies(contexts.observation())) {
@@ -62,7 +67,7 @@ final class ConfigurationCommand implements Callable<Integer> {
                 contexts.earlyCheck(release),
                 new RedactedOutput(spec.commandLine().getOut())::println);
         if (restore) {
-            files.restore(release);
+            files.restore(release, previous);
         } else if (accept) {
             files.accept(release);
         }

@@ -52,7 +52,7 @@ record ConfiguredStep(
             verdict = end.verdict();
             ledger = end.ledger();
             if (verdict.outcome() == Outcome.DONE) {
-                configuration.after(order, phase, context);
+                configuration.after(order, phase, context, facts);
             } else {
                 verdict = new Verdict(
                         verdict.outcome(),

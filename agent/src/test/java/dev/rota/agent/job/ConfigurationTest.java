@@ -1,5 +1,9 @@
 package dev.rota.agent.job;
 
+import java.util.TreeMap;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.contract.Phase;
+import dev.rota.agent.action.configuration.ConfigurationSteps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -183,6 +187,7 @@ class ConfigurationTest {
         Files.writeString(main, "repaired\n");
         done("reload", order -> order.setActivation("reload").setLastGood(true));
         assertThat(root.resolve("loaded")).hasContent("repaired\n");
+assertThat(report().getChangesMap()).isEmpty();
     }
 
     @Test
@@ -291,7 +296,10 @@ class ConfigurationTest {
         local.accept(release);
         assertThat(report().getChangesMap()).isEmpty();
         done("check", order -> {});
-    }
+
+local.restore(release, true);
+assertThat(main).hasContent("size 1\n");
+}
 
     @Test
     void theProductsUserMustReadAFileWithTheGroupsOfItsProcess() throws IOException, InterruptedException {
@@ -299,17 +307,7 @@ class ConfigurationTest {
         FileModes.set(root, 0755);
         FileModes.set(main, 0640);
         Files.setAttribute(main, "unix:gid", 4242);
-        StepContext plain = jobs.subjects().product().earlyCheck(release);
-        StepContext asNobody = new StepContext(
-                TestRecipes.withPhases(RECIPE + "  user: nobody\n"),
-                plain.values(),
-                plain.user(),
-                plain.places(),
-                plain.artifact(),
-                plain.source(),
-                plain.keepBytes(),
-                0,
-                plain.clock());
+        StepContext asNobody = contextOf(RECIPE + "  user: nobody\n");
         var product = new ConfigurationMonitor.Product(release, true, () -> false);
         assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).hasSize(1);
 
@@ -322,7 +320,22 @@ class ConfigurationTest {
         assertThat(monitor.inspect(asNobody, product, true).getProblemsList()).isEmpty();
     }
 
-    private Path rejected(Path file) {
+    @Test
+void withoutAStatusAReloadIsNotCalledEffective() throws IOException, InterruptedException, ActionFailure {
+Files.writeString(main, "size 2\n");
+Map<String, String> facts = new TreeMap<>();
+
+new ConfigurationSteps(jobs.snapshots()).after(RunStep.newBuilder().setActivation("reload").build(), Phase.VERIFY, contextOf(RECIPE.replaceFirst("  status: .*", "")), facts);
+
+assertThat(facts).containsOnlyKeys(ConfigurationFacts.UNCHECKED);
+}
+
+private StepContext contextOf(String recipe) {
+StepContext plain = jobs.subjects().product().earlyCheck(release);
+return new StepContext(TestRecipes.withPhases(recipe), plain.values(), plain.user(), plain.places(), plain.artifact(), plain.source(), plain.keepBytes(), 0, plain.clock());
+}
+
+private Path rejected(Path file) {
         return Path.of(file + ".rota-rejected-" + rollout);
     }
 

@@ -62,11 +62,12 @@ public final class ConfigurationHistory {
                     .filter(fact -> fact.getKey().startsWith(ConfigurationFacts.REJECTED))
                     .map(Map.Entry::getValue)
                     .toList();
-            if (r.historyOf(node).stream().anyMatch(step -> step.facts().containsKey(ConfigurationFacts.RESTORED))) {
+            if (reported(r, node, ConfigurationFacts.RESTORED)) {
                 all.add(new Outcome(node, "restored", rejected));
             } else if (change(r, node).isPresent() || !rejected.isEmpty()) {
+String passed = reported(r, node, ConfigurationFacts.UNCHECKED) ? "reloaded" : "active";
                 all.add(new Outcome(
-                        node, !activated(r, node) ? "pending" : verified(r, node) ? "active" : "unverified", rejected));
+                        node, !activated(r, node) ? "pending" : verified(r, node) ? passed : "unverified", rejected));
             }
         }
         return all;
@@ -104,7 +105,17 @@ public final class ConfigurationHistory {
                 .filter(c -> !c.files().isEmpty() || !c.pending().isEmpty());
     }
 
-    private static boolean activated(RolloutState r, String node) {
+    private static boolean reported(RolloutState r, String node, String fact) {
+return r.historyOf(node).stream().anyMatch(step -> step.facts().containsKey(fact));
+}
+
+/** An operator who aborts at the pause after the canaries has not accepted their files. */
+private static boolean endedAtCanaries(RolloutState r) {
+return r.plan().reconfiguration().isPresent() && r.status() instanceof RolloutStatus.Aborted
+&& r.plan().turns().pausesBefore().stream().anyMatch(pause -> r.history().stream().noneMatch(step -> step.batch() >= pause && !step.undo()));
+}
+
+private static boolean activated(RolloutState r, String node) {
         return r.attempts(node, Phase.START) + r.attempts(node, Phase.RELOAD) > 0;
     }
 
@@ -115,7 +126,7 @@ public final class ConfigurationHistory {
                         && r.monitoring().known().stream()
                                 .filter(k -> k.node().equals(node) && k.code().equals(BaselineProblem.SMOKE_FAILED))
                                 .anyMatch(k -> SmokeEvaluation.tolerated(r).test(k)));
-        return !untested
+        return !untested && !endedAtCanaries(r)
                 && !corrected(r, node)
                 && r.facts().verified().contains(node)
                 && !r.rollbacks().containsKey(node)

@@ -145,8 +145,10 @@ public final class ConfigurationMonitor {
                 : first(current, product, started, now);
         SortedMap<String, String> edits = current.changesSince(Optional.of(good));
         SortedMap<String, String> changes = current.changesSince(trial);
-        // Files with which the node failed a rollout's gates do not become good because the product has read them.
-        boolean failed = trial.isPresent() && changes.isEmpty() && !edits.isEmpty();
+        // Files with which the node failed its gates do not become good because the product has read them.
+// Those of its rollback do, such as an operator's repair.
+boolean tried = trial.isPresent() && changes.isEmpty() && !edits.isEmpty();
+boolean failed = tried && !(good.unproven().isEmpty() && RememberedValue.read(store.restoredBy()).startsWith(trial.orElseThrow().rollout() + " "));
         changes.putAll(edits);
         report.putAllChanges(changes)
                 .addAllExpiries(bounded(current.certificates().stream()
@@ -166,16 +168,10 @@ public final class ConfigurationMonitor {
                 started.filter(at -> onlyAdded || at.isAfter(trial.orElse(good).taken())));
         Set<String> active = new TreeSet<>(status.active());
         if (status.pending().isEmpty()) {
-            active.addAll(read);
+            active.addAll(tried ? changes.keySet() : read);
         }
         active.retainAll(changes.keySet());
-        // A release that was rolled back may have saved settings of its own.
-        boolean own = failed
-                && context.recipe().configuration().orElseThrow().rewritesAnyLine()
-                && status.active().containsAll(changes.keySet())
-                && RememberedValue.read(store.restoredBy())
-                        .startsWith(trial.orElseThrow().rollout() + " ");
-        if ((failed && !own)
+if (failed
                 || (trial.isPresent() && active.size() < changes.size())
                 || report.getProblemsCount() > 0
                 || !product.serves()

@@ -85,7 +85,7 @@ public final class ConfigurationSteps {
     }
 
     /** Called after the actions of a step of this node have succeeded. */
-    public void after(RunStep order, Phase phase, StepContext context) throws ActionFailure, InterruptedException {
+    public void after(RunStep order, Phase phase, StepContext context, Map<String, String> facts) throws ActionFailure, InterruptedException {
         if (!applies(order, context)) {
             return;
         }
@@ -95,8 +95,10 @@ public final class ConfigurationSteps {
                 ? order.getActivation().equals(Activation.RELOAD.label())
                 : !order.getActivation().isEmpty();
         if (phase == Phase.VERIFY && proves) {
-            awaitEffect(context);
-        } else if (phase == Phase.START
+            if (!awaitEffect(context) && order.getActivation().equals(Activation.RELOAD.label())) {
+facts.put(ConfigurationFacts.UNCHECKED, "yes");
+}
+} else if (phase == Phase.START
                 && context.recipe()
                         .configuration()
                         .flatMap(Configuration::rewrites)
@@ -176,7 +178,8 @@ public final class ConfigurationSteps {
                     .restore(copy.get(), spared, Deadline.in(LIMIT, context.clock()));
         }
         RememberedValue.write(store.restoredBy(), occasion);
-        return restored;
+// Another node may have restored the files that they share.
+return restored || (changed.isEmpty() && !order.getActivation().isEmpty() && !current.changesSince(current.saved().trial()).isEmpty());
     }
 
     private void beginTrial(RunStep order, StepContext context, CurrentFiles current) throws IOException {
@@ -184,16 +187,17 @@ public final class ConfigurationSteps {
                 release(order), order.getId().getRolloutId(), context.clock().instant(), Set.of(), current.files()));
     }
 
-    private void awaitEffect(StepContext context) throws ActionFailure, InterruptedException {
+    /** Returns whether the recipe can tell for all changes. */
+private boolean awaitEffect(StepContext context) throws ActionFailure, InterruptedException {
         Deadline deadline = Deadline.in(TAKES_EFFECT, context.clock());
         while (true) {
             String cause;
             try {
                 CurrentFiles current = current(context);
-                Set<String> pending =
-                        current.status(current.files().keySet()).pending().keySet();
-                if (pending.isEmpty()) {
-                    return;
+                CurrentFiles.Status status = current.status(current.files().keySet());
+Set<String> pending = status.pending().keySet();
+if (pending.isEmpty()) {
+return context.recipe().configuration().flatMap(Configuration::status).isPresent() || status.active().containsAll(current.changesSince(current.saved().good()).keySet());
                 }
                 cause = "still not in effect: " + String.join(", ", pending);
             } catch (IOException | IllegalArgumentException e) {

@@ -79,10 +79,10 @@ public final class LocalConfiguration {
         out.accept("the current files are now the last good copy");
     }
 
-    /** Restores the copy of that release, or the latest one if the release is unknown. The product is neither restarted nor reloaded. */
-    public void restore(String release) throws IOException, InterruptedException {
-        Snapshot copy = store.of(release)
-                .orElseThrow(() -> new IOException("there is no last good copy for the installed release"));
+    /** Restores the copy of that release, or the {@code previous} one. The product is neither restarted nor reloaded. */
+    public void restore(String release, boolean previous) throws IOException, InterruptedException {
+        Snapshot copy = (previous ? store.previous().filter(s -> release.isEmpty() || s.isOf(release)) : store.of(release))
+                .orElseThrow(() -> new IOException("there is no such copy for the installed release"));
         boolean changed = new Restoration(context, store, "manually", path -> out.accept("kept " + path))
                 .restore(copy, Set.of(), Deadline.in(LIMIT, context.clock()));
         out.accept(

@@ -39,7 +39,12 @@ public final class SnapshotStore {
         return Optional.empty();
     }
 
-    synchronized void beginTrial(Snapshot files) throws IOException {
+    /** The copy that the last good one has replaced. */
+synchronized Optional<Snapshot> previous() throws IOException {
+return Snapshot.read(directory.resolve("previous"));
+}
+
+synchronized void beginTrial(Snapshot files) throws IOException {
         DurableFiles.directories(directory);
         files.write(trial);
     }
@@ -66,7 +71,10 @@ public final class SnapshotStore {
             }
             seen.good().orElseThrow().write(file(1));
         }
-        files.write(good);
+        if (seen.good().filter(old -> !old.files().equals(files.files())).isPresent()) {
+seen.good().orElseThrow().write(directory.resolve("previous"));
+}
+files.write(good);
         Files.deleteIfExists(trial);
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import java.util.Collections;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
@@ -45,7 +46,7 @@ public final class ConfigurationWarnings {
                     .filter(c -> c.error().isEmpty())
                     .ifPresent(c -> roles.computeIfAbsent(o.group().role(), any -> new TreeMap<>())
                             .put(node, c)));
-            roles.values().forEach(alike -> warnings.addAll(partial(alike)));
+            roles.values().forEach(alike -> warnings.addAll(partial(alike, affected.keySet())));
         }
         return warnings.isEmpty() ? plan : plan.withWarnings(warnings);
     }
@@ -85,7 +86,7 @@ public final class ConfigurationWarnings {
     }
 
     /** A node has a change if its file is like a changed one. Files may be named after their nodes, so any change stands in for an absent file. */
-    private static List<String> partial(SortedMap<String, ObservedConfiguration> nodes) {
+    private static List<String> partial(SortedMap<String, ObservedConfiguration> nodes, Set<String> affected) {
         List<String> warnings = new ArrayList<>();
         SortedSet<String> names = new TreeSet<>();
         nodes.values().forEach(c -> c.changes().keySet().forEach(path -> names.add(name(path))));
@@ -98,7 +99,7 @@ public final class ConfigurationWarnings {
             without.values()
                     .removeIf(c -> digests.contains(named(c.files(), name))
                             || (named(c.files(), name).isEmpty() && !c.changes().isEmpty()));
-            if (!without.isEmpty()) {
+            if (!without.isEmpty() && !Collections.disjoint(with.keySet(), affected)) {
                 warnings.add(name + " has changed on " + NameLists.text(with.keySet()) + ", but not on "
                         + NameLists.text(without.keySet()));
             }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.recovery;
 
+import dev.rota.contract.Configuration;
+import dev.rota.contract.Activation;
 import com.google.common.collect.Lists;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -130,11 +132,12 @@ record Situation(
                                 .isEmpty());
     }
 
-    /** Whether the product fails, and may have read an edit. */
+    /** Whether the product fails, and may have read an edit. What a new release writes to its own files is none. */
     boolean failsWithEdit(String node) {
-        return !(healthy(node) && passesSmokeTests(node))
+        boolean rewritten = recipe.configuration().filter(Configuration::rewritesAnyLine).isPresent() && unsuccessful().stream().anyMatch(r -> !r.plan().operation().keepsReleaseAndData());
+return !rewritten && !(healthy(node) && passesSmokeTests(node))
                 && configuration(node)
-                        .filter(c -> !c.changes().isEmpty() && c.loaded())
+                        .filter(c -> !c.changes().isEmpty() && (c.loaded() || c.activation().equals(Optional.of(Activation.RELOAD))))
                         .isPresent();
     }
 

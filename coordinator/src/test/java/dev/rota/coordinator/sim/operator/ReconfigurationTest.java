@@ -27,6 +27,7 @@ class ReconfigurationTest {
             quorum  | edit all good reload; go --exclude n2            | n1 n3    | ''
             master  | edit n2 good restart; go --mode full-stop        | ''       | n2 n3 n1
             compose | edit all good reload; go                         | n1       | ''
+            master  | edit all good reload; go --last-good; until verify; edit n1 good reload | n2 n3 n1 | ''
             master  | edit n2 invalid restart; go --last-good          | n2       | ''
             master  | edit n2 good reload; rota run reconfigure reconfigure | n2  | ''
             """)
@@ -52,7 +53,12 @@ class ReconfigurationTest {
         after(traits, lines, s -> assertThat(s.output(expanded(command))).endsWith("[" + code + "]"));
     }
 
-    @ParameterizedTest
+    @Test
+void aCanaryCanBeUndoneAfterAnAbortAtItsPause() {
+after("quorum", "edit all good reload; go --canary 1 --pause-after canary; settle; abort; settle; rota reconfigure shop --last-good", s -> assertThat(s.plan().getConfigurationCount()).isEqualTo(3));
+}
+
+@ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             sleep 1               | restart shop              | 0
             edit all good reload  | restart shop              | 1
