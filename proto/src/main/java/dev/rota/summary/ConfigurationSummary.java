@@ -36,11 +36,10 @@ public final class ConfigurationSummary {
                 .entrySet().stream()
                         .map(e -> e.getKey() + " (" + e.getValue() + ")")
                         .collect(Collectors.joining(", "));
-        String how = switch (Activation.of(c.getActivation()).orElse(Activation.RESTART)) {
+        String how = Activation.of(c.getActivation()).map(known -> switch (known) {
             case RELOAD -> lastGood ? "without a restart" : "a reload is enough";
             case RESTART -> "with a restart";
-            case MASTER_FIRST -> "with a restart as the master";
-        };
+            case MASTER_FIRST -> "with a restart as the master"; }).orElse(c.getActivation());
         return (files.isEmpty() ? "no file has changed" : (lastGood ? "undo " : "") + files)
                 + (c.getPendingCount() == 0 ? "" : "; not in effect: " + String.join(", ", c.getPendingList())) + "; "
                 + how;
