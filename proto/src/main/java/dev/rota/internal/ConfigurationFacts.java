@@ -8,7 +8,7 @@ public final class ConfigurationFacts {
     public static final String REJECTED = "configuration.rejected.";
 
     /** The product has reloaded, and its recipe cannot ask whether that took effect. */
-public static final String UNCHECKED = "configuration.unchecked";
+    public static final String UNCHECKED = "configuration.unchecked";
 
-private ConfigurationFacts() {}
+    private ConfigurationFacts() {}
 }

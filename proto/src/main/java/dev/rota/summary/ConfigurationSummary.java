@@ -36,10 +36,13 @@ public final class ConfigurationSummary {
                 .entrySet().stream()
                         .map(e -> e.getKey() + " (" + e.getValue() + ")")
                         .collect(Collectors.joining(", "));
-        String how = Activation.of(c.getActivation()).map(known -> switch (known) {
-            case RELOAD -> lastGood ? "without a restart" : "a reload is enough";
-            case RESTART -> "with a restart";
-            case MASTER_FIRST -> "with a restart as the master"; }).orElse(c.getActivation());
+        String how = Activation.of(c.getActivation())
+                .map(known -> switch (known) {
+                    case RELOAD -> lastGood ? "without a restart" : "a reload is enough";
+                    case RESTART -> "with a restart";
+                    case MASTER_FIRST -> "with a restart as the master";
+                })
+                .orElse(c.getActivation());
         return (files.isEmpty() ? "no file has changed" : (lastGood ? "undo " : "") + files)
                 + (c.getPendingCount() == 0 ? "" : "; not in effect: " + String.join(", ", c.getPendingList())) + "; "
                 + how;
@@ -49,7 +52,7 @@ public final class ConfigurationSummary {
         String state = switch (o.getState()) {
             case "active" -> "activated";
             case "reloaded" -> "reloaded; the recipe has no 'status', so it is unknown whether the change is in effect";
-case "restored" -> "returned to the last good files";
+            case "restored" -> "returned to the last good files";
             case "pending" -> "not activated and not restored; the next start will read the files that are in place";
             default -> "not verified; the change may be in place and in effect";
         };

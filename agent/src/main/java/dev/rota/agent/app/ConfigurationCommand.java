@@ -38,9 +38,9 @@ final class ConfigurationCommand implements Callable<Integer> {
     private boolean accept;
 
     @Option(names = "--previous", description = "With --restore: use the copy before the last good one.")
-private boolean previous;
+    private boolean previous;
 
-@Spec
+    @Spec
     private CommandSpec spec;
 
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
@@ -51,8 +51,8 @@ private boolean previous;
         if (restore && accept) {
             throw new ParameterException(spec.commandLine(), "use either --restore or --accept, not both");
         } else if (previous && !restore) {
-throw new ParameterException(spec.commandLine(), "--previous needs --restore");
-}
+            throw new ParameterException(spec.commandLine(), "--previous needs --restore");
+        }
         ContextFactory contexts = Wiring.offline(new ConfigOption(config).load());
         var unused = Wiring.prepareQueries(contexts); // a stopped product keeps its discovered parameters
         if (!ConfigurationMonitor.applies(contexts.observation())) {

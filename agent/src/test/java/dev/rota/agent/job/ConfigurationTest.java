@@ -1,22 +1,21 @@
 package dev.rota.agent.job;
 
-import java.util.TreeMap;
-import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.contract.Phase;
-import dev.rota.agent.action.configuration.ConfigurationSteps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rota.agent.TestAuthority;
 import dev.rota.agent.TestRecipes;
+import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
+import dev.rota.agent.action.configuration.ConfigurationSteps;
 import dev.rota.agent.action.configuration.LocalConfiguration;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Phase;
 import dev.rota.internal.ConfigurationFacts;
 import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.RunStep;
@@ -31,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -187,7 +187,7 @@ class ConfigurationTest {
         Files.writeString(main, "repaired\n");
         done("reload", order -> order.setActivation("reload").setLastGood(true));
         assertThat(root.resolve("loaded")).hasContent("repaired\n");
-assertThat(report().getChangesMap()).isEmpty();
+        assertThat(report().getChangesMap()).isEmpty();
     }
 
     @Test
@@ -297,9 +297,9 @@ assertThat(report().getChangesMap()).isEmpty();
         assertThat(report().getChangesMap()).isEmpty();
         done("check", order -> {});
 
-local.restore(release, true);
-assertThat(main).hasContent("size 1\n");
-}
+        local.restore(release, true);
+        assertThat(main).hasContent("size 1\n");
+    }
 
     @Test
     void theProductsUserMustReadAFileWithTheGroupsOfItsProcess() throws IOException, InterruptedException {
@@ -321,21 +321,35 @@ assertThat(main).hasContent("size 1\n");
     }
 
     @Test
-void withoutAStatusAReloadIsNotCalledEffective() throws IOException, InterruptedException, ActionFailure {
-Files.writeString(main, "size 2\n");
-Map<String, String> facts = new TreeMap<>();
+    void withoutAStatusAReloadIsNotCalledEffective() throws IOException, InterruptedException, ActionFailure {
+        Files.writeString(main, "size 2\n");
+        Map<String, String> facts = new TreeMap<>();
 
-new ConfigurationSteps(jobs.snapshots()).after(RunStep.newBuilder().setActivation("reload").build(), Phase.VERIFY, contextOf(RECIPE.replaceFirst("  status: .*", "")), facts);
+        new ConfigurationSteps(jobs.snapshots())
+                .after(
+                        RunStep.newBuilder().setActivation("reload").build(),
+                        Phase.VERIFY,
+                        contextOf(RECIPE.replaceFirst("  status: .*", "")),
+                        facts);
 
-assertThat(facts).containsOnlyKeys(ConfigurationFacts.UNCHECKED);
-}
+        assertThat(facts).containsOnlyKeys(ConfigurationFacts.UNCHECKED);
+    }
 
-private StepContext contextOf(String recipe) {
-StepContext plain = jobs.subjects().product().earlyCheck(release);
-return new StepContext(TestRecipes.withPhases(recipe), plain.values(), plain.user(), plain.places(), plain.artifact(), plain.source(), plain.keepBytes(), 0, plain.clock());
-}
+    private StepContext contextOf(String recipe) {
+        StepContext plain = jobs.subjects().product().earlyCheck(release);
+        return new StepContext(
+                TestRecipes.withPhases(recipe),
+                plain.values(),
+                plain.user(),
+                plain.places(),
+                plain.artifact(),
+                plain.source(),
+                plain.keepBytes(),
+                0,
+                plain.clock());
+    }
 
-private Path rejected(Path file) {
+    private Path rejected(Path file) {
         return Path.of(file + ".rota-rejected-" + rollout);
     }
 

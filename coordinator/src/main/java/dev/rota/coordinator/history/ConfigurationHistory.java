@@ -65,7 +65,7 @@ public final class ConfigurationHistory {
             if (reported(r, node, ConfigurationFacts.RESTORED)) {
                 all.add(new Outcome(node, "restored", rejected));
             } else if (change(r, node).isPresent() || !rejected.isEmpty()) {
-String passed = reported(r, node, ConfigurationFacts.UNCHECKED) ? "reloaded" : "active";
+                String passed = reported(r, node, ConfigurationFacts.UNCHECKED) ? "reloaded" : "active";
                 all.add(new Outcome(
                         node, !activated(r, node) ? "pending" : verified(r, node) ? passed : "unverified", rejected));
             }
@@ -106,16 +106,19 @@ String passed = reported(r, node, ConfigurationFacts.UNCHECKED) ? "reloaded" : "
     }
 
     private static boolean reported(RolloutState r, String node, String fact) {
-return r.historyOf(node).stream().anyMatch(step -> step.facts().containsKey(fact));
-}
+        return r.historyOf(node).stream().anyMatch(step -> step.facts().containsKey(fact));
+    }
 
-/** An operator who aborts at the pause after the canaries has not accepted their files. */
-private static boolean endedAtCanaries(RolloutState r) {
-return r.plan().reconfiguration().isPresent() && r.status() instanceof RolloutStatus.Aborted
-&& r.plan().turns().pausesBefore().stream().anyMatch(pause -> r.history().stream().noneMatch(step -> step.batch() >= pause && !step.undo()));
-}
+    /** An operator who aborts at the pause after the canaries has not accepted their files. */
+    private static boolean endedAtCanaries(RolloutState r) {
+        return r.plan().reconfiguration().isPresent()
+                && r.status() instanceof RolloutStatus.Aborted
+                && r.plan().turns().pausesBefore().stream()
+                        .anyMatch(
+                                pause -> r.history().stream().noneMatch(step -> step.batch() >= pause && !step.undo()));
+    }
 
-private static boolean activated(RolloutState r, String node) {
+    private static boolean activated(RolloutState r, String node) {
         return r.attempts(node, Phase.START) + r.attempts(node, Phase.RELOAD) > 0;
     }
 
@@ -126,7 +129,8 @@ private static boolean activated(RolloutState r, String node) {
                         && r.monitoring().known().stream()
                                 .filter(k -> k.node().equals(node) && k.code().equals(BaselineProblem.SMOKE_FAILED))
                                 .anyMatch(k -> SmokeEvaluation.tolerated(r).test(k)));
-        return !untested && !endedAtCanaries(r)
+        return !untested
+                && !endedAtCanaries(r)
                 && !corrected(r, node)
                 && r.facts().verified().contains(node)
                 && !r.rollbacks().containsKey(node)

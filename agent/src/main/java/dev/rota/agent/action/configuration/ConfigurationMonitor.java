@@ -146,9 +146,12 @@ public final class ConfigurationMonitor {
         SortedMap<String, String> edits = current.changesSince(Optional.of(good));
         SortedMap<String, String> changes = current.changesSince(trial);
         // Files with which the node failed its gates do not become good because the product has read them.
-// Those of its rollback do, such as an operator's repair.
-boolean tried = trial.isPresent() && changes.isEmpty() && !edits.isEmpty();
-boolean failed = tried && !(good.unproven().isEmpty() && RememberedValue.read(store.restoredBy()).startsWith(trial.orElseThrow().rollout() + " "));
+        // Those of its rollback do, such as an operator's repair.
+        boolean tried = trial.isPresent() && changes.isEmpty() && !edits.isEmpty();
+        boolean failed = tried
+                && !(good.unproven().isEmpty()
+                        && RememberedValue.read(store.restoredBy())
+                                .startsWith(trial.orElseThrow().rollout() + " "));
         changes.putAll(edits);
         report.putAllChanges(changes)
                 .addAllExpiries(bounded(current.certificates().stream()
@@ -171,7 +174,7 @@ boolean failed = tried && !(good.unproven().isEmpty() && RememberedValue.read(st
             active.addAll(tried ? changes.keySet() : read);
         }
         active.retainAll(changes.keySet());
-if (failed
+        if (failed
                 || (trial.isPresent() && active.size() < changes.size())
                 || report.getProblemsCount() > 0
                 || !product.serves()

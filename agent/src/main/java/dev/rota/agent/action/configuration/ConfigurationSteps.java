@@ -85,7 +85,8 @@ public final class ConfigurationSteps {
     }
 
     /** Called after the actions of a step of this node have succeeded. */
-    public void after(RunStep order, Phase phase, StepContext context, Map<String, String> facts) throws ActionFailure, InterruptedException {
+    public void after(RunStep order, Phase phase, StepContext context, Map<String, String> facts)
+            throws ActionFailure, InterruptedException {
         if (!applies(order, context)) {
             return;
         }
@@ -96,9 +97,9 @@ public final class ConfigurationSteps {
                 : !order.getActivation().isEmpty();
         if (phase == Phase.VERIFY && proves) {
             if (!awaitEffect(context) && order.getActivation().equals(Activation.RELOAD.label())) {
-facts.put(ConfigurationFacts.UNCHECKED, "yes");
-}
-} else if (phase == Phase.START
+                facts.put(ConfigurationFacts.UNCHECKED, "yes");
+            }
+        } else if (phase == Phase.START
                 && context.recipe()
                         .configuration()
                         .flatMap(Configuration::rewrites)
@@ -178,8 +179,11 @@ facts.put(ConfigurationFacts.UNCHECKED, "yes");
                     .restore(copy.get(), spared, Deadline.in(LIMIT, context.clock()));
         }
         RememberedValue.write(store.restoredBy(), occasion);
-// Another node may have restored the files that they share.
-return restored || (changed.isEmpty() && !order.getActivation().isEmpty() && !current.changesSince(current.saved().trial()).isEmpty());
+        // Another node may have restored the files that they share.
+        return restored
+                || (changed.isEmpty()
+                        && !order.getActivation().isEmpty()
+                        && !current.changesSince(current.saved().trial()).isEmpty());
     }
 
     private void beginTrial(RunStep order, StepContext context, CurrentFiles current) throws IOException {
@@ -188,16 +192,23 @@ return restored || (changed.isEmpty() && !order.getActivation().isEmpty() && !cu
     }
 
     /** Returns whether the recipe can tell for all changes. */
-private boolean awaitEffect(StepContext context) throws ActionFailure, InterruptedException {
+    private boolean awaitEffect(StepContext context) throws ActionFailure, InterruptedException {
         Deadline deadline = Deadline.in(TAKES_EFFECT, context.clock());
         while (true) {
             String cause;
             try {
                 CurrentFiles current = current(context);
                 CurrentFiles.Status status = current.status(current.files().keySet());
-Set<String> pending = status.pending().keySet();
-if (pending.isEmpty()) {
-return context.recipe().configuration().flatMap(Configuration::status).isPresent() || status.active().containsAll(current.changesSince(current.saved().good()).keySet());
+                Set<String> pending = status.pending().keySet();
+                if (pending.isEmpty()) {
+                    return context.recipe()
+                                    .configuration()
+                                    .flatMap(Configuration::status)
+                                    .isPresent()
+                            || status.active()
+                                    .containsAll(
+                                            current.changesSince(current.saved().good())
+                                                    .keySet());
                 }
                 cause = "still not in effect: " + String.join(", ", pending);
             } catch (IOException | IllegalArgumentException e) {

@@ -277,7 +277,10 @@ final class CurrentFiles {
         Optional<OutputExpectations.Mismatch> mismatch =
                 OutputExpectations.mismatch(plain.text(), work, result.exit(), result.output());
         if (mismatch.isPresent()) {
-            throw new IOException(result.exit() == 0 || result.output().isBlank() ? mismatch.get().text() : cause(result.output()));
+            throw new IOException(
+                    result.exit() == 0 || result.output().isBlank()
+                            ? mismatch.get().text()
+                            : cause(result.output()));
         } else if (result.truncated() && !query.equals(recipe.validate())) {
             throw new IOException("'" + plain.text() + "' printed too much");
         }
@@ -285,13 +288,17 @@ final class CurrentFiles {
     }
 
     /** A script marks its cause. A product's own test often ends with a summary, after the line that names the fault. */
-private static String cause(String output) {
-List<String> lines = output.lines().filter(line -> !line.isBlank()).map(String::strip).toList();
-return FailureLine.of(output).filter(any -> lines.stream().anyMatch(line -> line.startsWith("error: ")))
-.orElseGet(() -> String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size())));
-}
+    private static String cause(String output) {
+        List<String> lines = output.lines()
+                .filter(line -> !line.isBlank())
+                .map(String::strip)
+                .toList();
+        return FailureLine.of(output)
+                .filter(any -> lines.stream().anyMatch(line -> line.startsWith("error: ")))
+                .orElseGet(() -> String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size())));
+    }
 
-private CommandRunner.Result run(RunAs user, String... argv) throws IOException, InterruptedException {
+    private CommandRunner.Result run(RunAs user, String... argv) throws IOException, InterruptedException {
         return run(new CommandLine(List.of(argv), Map.of(), Optional.empty(), Optional.empty(), user));
     }
 

@@ -81,7 +81,9 @@ public final class LocalConfiguration {
 
     /** Restores the copy of that release, or the {@code previous} one. The product is neither restarted nor reloaded. */
     public void restore(String release, boolean previous) throws IOException, InterruptedException {
-        Snapshot copy = (previous ? store.previous().filter(s -> release.isEmpty() || s.isOf(release)) : store.of(release))
+        Snapshot copy = (previous
+                        ? store.previous().filter(s -> release.isEmpty() || s.isOf(release))
+                        : store.of(release))
                 .orElseThrow(() -> new IOException("there is no such copy for the installed release"));
         boolean changed = new Restoration(context, store, "manually", path -> out.accept("kept " + path))
                 .restore(copy, Set.of(), Deadline.in(LIMIT, context.clock()));

@@ -40,11 +40,11 @@ public final class SnapshotStore {
     }
 
     /** The copy that the last good one has replaced. */
-synchronized Optional<Snapshot> previous() throws IOException {
-return Snapshot.read(directory.resolve("previous"));
-}
+    synchronized Optional<Snapshot> previous() throws IOException {
+        return Snapshot.read(directory.resolve("previous"));
+    }
 
-synchronized void beginTrial(Snapshot files) throws IOException {
+    synchronized void beginTrial(Snapshot files) throws IOException {
         DurableFiles.directories(directory);
         files.write(trial);
     }
@@ -72,9 +72,9 @@ synchronized void beginTrial(Snapshot files) throws IOException {
             seen.good().orElseThrow().write(file(1));
         }
         if (seen.good().filter(old -> !old.files().equals(files.files())).isPresent()) {
-seen.good().orElseThrow().write(directory.resolve("previous"));
-}
-files.write(good);
+            seen.good().orElseThrow().write(directory.resolve("previous"));
+        }
+        files.write(good);
         Files.deleteIfExists(trial);
     }
 

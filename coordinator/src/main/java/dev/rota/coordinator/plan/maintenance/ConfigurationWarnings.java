@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import java.util.Collections;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.plan.Plan;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

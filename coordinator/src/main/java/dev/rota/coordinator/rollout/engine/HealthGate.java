@@ -197,7 +197,7 @@ final class HealthGate {
     void takeOut() {
         Optional.ofNullable(view.get(node))
                 // A return to the last good files keeps any later edit, and changes the files that nodes share.
-.filter(own -> !state.changed(node) && !plan.returnsToLastGood())
+                .filter(own -> !state.changed(node) && !plan.returnsToLastGood())
                 .flatMap(own -> plan.reconfiguration().flatMap(r -> r.editedAgain(own)))
                 .ifPresent(why -> add(HoldCode.CONFIGURATION_CHANGED, why, node));
         quorum();

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.service.recovery;
 
-import dev.rota.contract.Configuration;
-import dev.rota.contract.Activation;
 import com.google.common.collect.Lists;
+import dev.rota.contract.Activation;
+import dev.rota.contract.Configuration;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -134,10 +134,15 @@ record Situation(
 
     /** Whether the product fails, and may have read an edit. What a new release writes to its own files is none. */
     boolean failsWithEdit(String node) {
-        boolean rewritten = recipe.configuration().filter(Configuration::rewritesAnyLine).isPresent() && unsuccessful().stream().anyMatch(r -> !r.plan().operation().keepsReleaseAndData());
-return !rewritten && !(healthy(node) && passesSmokeTests(node))
+        boolean rewritten =
+                recipe.configuration().filter(Configuration::rewritesAnyLine).isPresent()
+                        && unsuccessful().stream()
+                                .anyMatch(r -> !r.plan().operation().keepsReleaseAndData());
+        return !rewritten
+                && !(healthy(node) && passesSmokeTests(node))
                 && configuration(node)
-                        .filter(c -> !c.changes().isEmpty() && (c.loaded() || c.activation().equals(Optional.of(Activation.RELOAD))))
+                        .filter(c -> !c.changes().isEmpty()
+                                && (c.loaded() || c.activation().equals(Optional.of(Activation.RELOAD))))
                         .isPresent();
     }
 

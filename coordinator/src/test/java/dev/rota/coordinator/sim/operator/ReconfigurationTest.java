@@ -54,11 +54,14 @@ class ReconfigurationTest {
     }
 
     @Test
-void aCanaryCanBeUndoneAfterAnAbortAtItsPause() {
-after("quorum", "edit all good reload; go --canary 1 --pause-after canary; settle; abort; settle; rota reconfigure shop --last-good", s -> assertThat(s.plan().getConfigurationCount()).isEqualTo(3));
-}
+    void aCanaryCanBeUndoneAfterAnAbortAtItsPause() {
+        after(
+                "quorum",
+                "edit all good reload; go --canary 1 --pause-after canary; settle; abort; settle; rota reconfigure shop --last-good",
+                s -> assertThat(s.plan().getConfigurationCount()).isEqualTo(3));
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             sleep 1               | restart shop              | 0
             edit all good reload  | restart shop              | 1
