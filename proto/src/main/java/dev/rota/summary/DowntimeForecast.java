@@ -33,7 +33,7 @@ public final class DowntimeForecast {
             return "no writes while the master " + String.join(", ", masters) + " restarts";
         }
         boolean reloads = plan.getConfigurationCount() > 0
-                && ConfigurationSummary.nodes(plan, Activation.RESTART).isEmpty();
+                && ConfigurationSummary.nodes(plan, Activation.RELOAD).size() == plan.getConfigurationCount();
         if (stops.isEmpty() && (plan.getModulesCount() > 0 || reloads)) {
             return "none expected: no node leaves service";
         }
