@@ -53,7 +53,9 @@ class MattermostIT {
                 scene.planned("restart", "talk", "--nodes", "n1", "--on-failure", "rollback-node"),
                 StandinScene.ENDED_BADLY);
         assertThat(settings()).isEqualTo(edited);
+        scene.assertNoReconfiguration("NOTHING_CHANGED");
 
+        Files.writeString(scene.product().root("n1").resolve("config/config.json"), edited + "\n");
         scene.apply(scene.planned("reconfigure", "talk"), StandinScene.DONE);
         scene.assertNoReconfiguration("NOTHING_CHANGED");
     }
