@@ -25,6 +25,7 @@ final class ComposeReader {
                             "volumes",
                             "restore",
                             "images",
+                            "version",
                             "files",
                             "commands",
                             "service",

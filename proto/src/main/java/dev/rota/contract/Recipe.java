@@ -435,7 +435,7 @@ public record Recipe(
                 availability.mixEndsAtDrain(),
                 availability.roles(),
                 role.shard().or(availability::shard));
-        return copy(hazards, parameters, phases, needs, watching, Optional.of(role));
+        return copy(name, hazards, parameters, phases, needs, watching, Optional.of(role));
     }
 
     /** The names of the cluster facts that its hazards and manual steps depend on, as given to {@code --assume}. */
@@ -479,10 +479,16 @@ public record Recipe(
 
     private Recipe copy(
             List<Hazard> known, Map<String, Parameter> declared, Map<Phase, PhaseSpec> others, Availability needs) {
-        return copy(known, declared, others, needs, watching, Optional.empty());
+        return copy(name, known, declared, others, needs, watching, Optional.empty());
+    }
+
+    /** The same recipe for another product, with the same digest. */
+    Recipe named(String product) {
+        return copy(product, hazards, parameters, phases, availability, watching, Optional.empty());
     }
 
     private Recipe copy(
+            String product,
             List<Hazard> known,
             Map<String, Parameter> declared,
             Map<Phase, PhaseSpec> others,
@@ -490,7 +496,7 @@ public record Recipe(
             Watching checks,
             Optional<NodeRole> role) {
         return new Recipe(
-                name,
+                product,
                 digest,
                 source,
                 about,
@@ -583,6 +589,7 @@ public record Recipe(
     /** A copy with these smoke tests and census queries appended, and the same digest. */
     public Recipe withChecks(List<SmokeTest> tests, List<CensusQuery> queries) {
         return copy(
+                name,
                 hazards,
                 parameters,
                 phases,

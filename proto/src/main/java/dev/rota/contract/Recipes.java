@@ -1,5 +1,6 @@
 package dev.rota.contract;
 
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlDocument;
 import java.io.IOException;
@@ -86,8 +87,11 @@ public final class Recipes {
         return new Recipes(byName);
     }
 
+    /** A name {@code compose.APPLICATION} finds the recipe {@link #COMPOSE} under that name. */
     public Optional<Recipe> find(String name) {
-        return Optional.ofNullable(byName.get(name));
+        return ComposeProducts.isApplication(name)
+                ? find(COMPOSE).map(generic -> generic.named(name))
+                : Optional.ofNullable(byName.get(name));
     }
 
     /** The revision of a recipe with that digest, if it is one of its {@link #revisions}. */
@@ -104,6 +108,10 @@ public final class Recipes {
      * the product and concern only the planner.
      */
     public List<Recipe> revisions(String name) {
+        if (ComposeProducts.isApplication(name)) {
+            // No earlier release knows such a product.
+            return find(name).stream().toList();
+        }
         return find(name)
                 .map(current -> revisions.computeIfAbsent(name, unused -> loadRevisions(current)))
                 .orElse(List.of());

@@ -1,7 +1,7 @@
 package dev.rota.summary;
 
 import dev.rota.contract.OperationKind;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -86,7 +86,7 @@ public final class PlanSummary {
                         + " (backoff " + Durations.setting(policy.getBackoffMs()) + "), then ";
         boolean onlyFullStop =
                 plan.getMode().equals("full-stop") && plan.getHopsCount() <= 1 && plan.getConfigurationCount() != 1;
-        boolean composeService = plan.getProduct().equals(Recipes.COMPOSE)
+        boolean composeService = ComposeProducts.isGeneric(plan.getProduct())
                 && OperationKind.of(plan.getOperation()).equals(Optional.of(OperationKind.UPGRADE))
                 && plan.getRollbackOf().isEmpty();
         String ofFullStop = composeService

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.explain;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -44,7 +44,7 @@ public final class RestoreForecast {
         HopProgress turns = HopProgress.after(plan.batchesOf(hop).stream()
                 .filter(batch -> !batch.has(Phase.FINALIZE))
                 .toList());
-        return (hop.mode() == Mode.SOFT || plan.product().equals(Recipes.COMPOSE))
+        return (hop.mode() == Mode.SOFT || ComposeProducts.isGeneric(plan.product()))
                 && RollbackFeasibility.of(plan, hop)
                                 .decide(turns, RollbackFeasibility.Scope.NODE)
                                 .reversibility()

@@ -2,6 +2,7 @@ package dev.rota.coordinator.history;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
+import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Patch;
@@ -122,7 +123,10 @@ public final class MeasuredDurations {
         Map<Phase, List<Duration>> product = new EnumMap<>(Phase.class);
         Map<Phase, List<Duration>> own = new EnumMap<>(Phase.class);
         for (RolloutState r : s.inOrder()) {
-            if (!r.plan().product().equals(cluster.recipe())) {
+            // The clusters of the product "compose" run unrelated applications.
+            if (!r.plan().product().equals(cluster.recipe())
+                    || (cluster.recipe().equals(Recipes.COMPOSE)
+                            && !r.plan().cluster().equals(cluster.name()))) {
                 continue;
             }
             for (StepRecord step : r.history()) {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
@@ -25,6 +26,7 @@ import dev.rota.wire.operator.v1.RemovedRelease;
 import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Manages releases and their notes. See {@link OperatorApi} for the contract. */
 public final class CatalogueService {
@@ -65,13 +67,16 @@ public final class CatalogueService {
                 Requests.product(recipes.get(), q.getProduct());
             }
             ReleaseList.Builder b = ReleaseList.newBuilder();
-            for (Recipe recipe : recipes.get().all()) {
-                if (q.getProduct().isEmpty() || recipe.name().equals(q.getProduct())) {
-                    NoteIndex notes = catalogue.index(recipe.name());
-                    catalogue.releases(recipe.name()).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));
-                    if (!notes.refs().isEmpty()) {
-                        b.addNotes(ReleaseViews.notes(recipe.name(), notes));
-                    }
+            Stream<String> products = q.getProduct().isEmpty()
+                    ? Stream.concat(
+                            recipes.get().all().stream().map(Recipe::name),
+                            catalogue.products().filter(ComposeProducts::isApplication))
+                    : Stream.of(q.getProduct());
+            for (String product : products.distinct().sorted().toList()) {
+                NoteIndex notes = catalogue.index(product);
+                catalogue.releases(product).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));
+                if (!notes.refs().isEmpty()) {
+                    b.addNotes(ReleaseViews.notes(product, notes));
                 }
             }
             return b.build();

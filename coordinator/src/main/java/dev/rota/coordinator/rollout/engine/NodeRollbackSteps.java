@@ -1,7 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -172,7 +172,7 @@ public final class NodeRollbackSteps {
 
     /** Only the plan's failure policy accepts the loss of what the new release has written, which grows while a rollout is held. */
     private boolean restoresComposeService() {
-        return state.plan().product().equals(Recipes.COMPOSE)
+        return ComposeProducts.isGeneric(state.plan().product())
                 && state.plan().options().failure().then() != FailurePolicy.Then.HOLD
                 && state.plan().members().size() == 1
                 && state.plan().operation() instanceof Operation.Upgrade;

@@ -283,6 +283,12 @@ public final class Catalogue {
                 .toList();
     }
 
+    /** The products that have releases or notes. */
+    public Stream<String> products() {
+        CoordinatorState s = state.get();
+        return Stream.concat(s.releases().values().stream().map(Release::product), s.notes().keySet().stream());
+    }
+
     /** The bytes of a product's notes. */
     public List<StoredArtifact> noteBytes(String product) {
         return state.get().notes(product).stream()

@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.loop;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -124,7 +125,7 @@ public final class ClusterConfig {
         PlanDefaults configured = checks(cluster).defaults();
         return inventory()
                         .cluster(cluster)
-                        .filter(c -> c.recipe().equals(Recipes.COMPOSE))
+                        .filter(c -> ComposeProducts.isGeneric(c.recipe()))
                         .flatMap(c -> recipes().find(c.recipe()))
                         .filter(Compose::supports)
                         .isPresent()
