@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,12 @@ public record ContextFactory(
      * @return why the last attempt failed
      */
     public Optional<String> discover(boolean force) throws InterruptedException {
-        Optional<String> failure = parameters.refresh(observation(parameters.hints()), force);
+        return discover(force, NodeParameters.LIMIT.multipliedBy(2));
+    }
+
+    /** The same for a caller that has a deadline. A query that outlasts its patience continues. */
+    public Optional<String> discover(boolean force, Duration patience) throws InterruptedException {
+        Optional<String> failure = parameters.refresh(observation(parameters.hints()), force, patience);
         KnownSecrets.add(secrets());
         return failure;
     }

@@ -33,6 +33,10 @@ import org.slf4j.LoggerFactory;
 public final class ModuleLister {
     private static final Logger LOG = LoggerFactory.getLogger(ModuleLister.class);
     private static final Duration FETCH_LIMIT = Duration.ofMinutes(2);
+
+    /** The coordinator waits 45 s for the origin. */
+    private static final Duration DISCOVERY_WAIT = Duration.ofSeconds(20);
+
     private static final int MAX_WAITING = 4;
     private static final int MAX_NAMES = 200;
     private static final int MAX_LISTED = 2_000;
@@ -133,7 +137,9 @@ public final class ModuleLister {
     /** Shares the queue, because a patch's query also refreshes the package lists. */
     private synchronized ModuleList origin(ContextFactory contexts, ListModules request)
             throws ActionFailure, IOException, InterruptedException {
-        Optional<String> undiscovered = contexts.discover(false);
+        // A Compose service's origin is its image, whatever is discovered.
+        Optional<String> undiscovered =
+                contexts.observation().isComposeService() ? Optional.empty() : contexts.discover(false, DISCOVERY_WAIT);
         if (undiscovered.isPresent() && contexts.parameters().discovered().isEmpty()) {
             throw new ActionFailure(StepCode.NOT_PROVEN, undiscovered.get());
         }

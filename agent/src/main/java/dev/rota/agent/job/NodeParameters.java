@@ -11,6 +11,7 @@ import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.NodeRole;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Text;
 import dev.rota.contract.yaml.Problems;
 import java.io.IOException;
 import java.io.StringReader;
@@ -24,6 +25,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,7 +40,9 @@ import java.util.regex.Pattern;
  */
 public final class NodeParameters {
     private static final Duration MAX_AGE = Duration.ofSeconds(30);
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+
+    /** For one query. Under Compose it runs many Docker commands, which are slow on a busy host. */
+    static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Recipe recipe;
     private final String node;
@@ -41,7 +50,8 @@ public final class NodeParameters {
     private volatile Map<String, String> discovered = Map.of();
     private volatile Optional<Path> roleFile = Optional.empty();
     private Instant attempted = Instant.EPOCH;
-    private Optional<String> failure = Optional.empty();
+    private volatile Optional<String> failure = Optional.empty();
+    private volatile Future<Optional<String>> attempt = CompletableFuture.completedFuture(Optional.empty());
 
     /** Starts with nothing discovered. The values of secret parameters are redacted from now on. */
     public NodeParameters(Recipe recipe, String node, Map<String, String> configured) {
@@ -107,47 +117,84 @@ public final class NodeParameters {
      *
      * @param context with the {@link #hints}
      * @param force also if the last attempt is recent
-     * @return why the last attempt failed
+     * @param patience how long to wait; a slower query continues, and later callers get its result
+     * @return why the last attempt failed, or that it has not ended
      */
-    synchronized Optional<String> refresh(StepContext context, boolean force) throws InterruptedException {
+    Optional<String> refresh(StepContext context, boolean force, Duration patience) throws InterruptedException {
         Optional<Recipe.Query> query = recipe.installation().discover();
+        if (query.isEmpty()) {
+            return Optional.empty();
+        }
+        Deadline deadline = Deadline.in(patience, context.clock());
+        try {
+            if (force) {
+                // A query that has already begun may have missed a change.
+                var unused = await(attempt, deadline);
+            }
+            return await(startIfDue(query.get(), context, force), deadline);
+        } catch (TimeoutException e) {
+            return failure.or(() -> Optional.of("cannot query the installation: the wait timed out after "
+                    + Text.duration(patience) + ", and the query continues"));
+        }
+    }
+
+    private static Optional<String> await(Future<Optional<String>> attempt, Deadline deadline)
+            throws InterruptedException, TimeoutException {
+        try {
+            return attempt.get(deadline.remaining().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            return Optional.of("cannot query the installation: " + e.getCause());
+        }
+    }
+
+    private synchronized Future<Optional<String>> startIfDue(Recipe.Query query, StepContext context, boolean force) {
         Instant now = context.clock().instant();
         boolean due = force
                 || discovered.isEmpty()
                 || Duration.between(attempted, now).abs().compareTo(MAX_AGE) > 0;
-        if (query.isEmpty() || !due) {
-            return failure;
+        if (due && attempt.isDone()) {
+            attempted = now;
+            FutureTask<Optional<String>> task = new FutureTask<>(() -> {
+                failure = discover(query, context);
+                return failure;
+            });
+            Thread thread = new Thread(task, "discovery");
+            thread.setDaemon(true);
+            thread.start();
+            attempt = task;
         }
-        attempted = now;
+        return attempt;
+    }
+
+    private Optional<String> discover(Recipe.Query query, StepContext context) throws InterruptedException {
         try {
-            Map<String, String> found = ask(query.get(), context);
+            Map<String, String> found = ask(query, context);
             if (!discovered.isEmpty() && !found.equals(discovered)) {
                 // A process that exits during the query seems to have no settings. A second query then fails.
-                found = ask(query.get(), context);
+                found = ask(query, context);
             }
             if (!found.equals(discovered)) {
                 store(found, context.places().data());
                 use(found);
             }
-            failure = Optional.empty();
+            return Optional.empty();
         } catch (ActionFailure e) {
             // The message quotes the output, which may have got as far as a secret.
-            Matcher pair = Pattern.compile(context.values().pattern(query.get().pattern()), Pattern.MULTILINE)
+            Matcher pair = Pattern.compile(context.values().pattern(query.pattern()), Pattern.MULTILINE)
                     .matcher(e.output());
             while (pair.find()) {
                 KnownSecrets.add(secretsOf(Collections.singletonMap(pair.group("name"), pair.group("value"))));
             }
-            failure = Optional.of(e.message());
+            return Optional.of(e.message());
         } catch (IOException e) {
-            failure = Optional.of("cannot store the discovered parameters: " + e);
+            return Optional.of("cannot store the discovered parameters: " + e);
         }
-        return failure;
     }
 
     private Map<String, String> ask(Recipe.Query query, StepContext context)
             throws ActionFailure, InterruptedException {
         Map<String, String> found = new TreeMap<>();
-        new ProductQueries(context)
+        new ProductQueries(context, LIMIT)
                 .pairs(query, Deadline.in(LIMIT, context.clock()), "the installation")
                 .forEach(pair -> found.put(pair.getKey(), pair.getValue()));
         found.keySet().retainAll(recipe.parameters().keySet());

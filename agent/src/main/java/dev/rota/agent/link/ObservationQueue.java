@@ -54,6 +54,9 @@ final class ObservationQueue {
     /** The coordinator waits 25 s for a survey, and any extra minutes for the doctor's checks. */
     private static final Duration CHECKS_END = Duration.ofSeconds(23);
 
+    /** The coordinator waits 12 s for an observation. */
+    private static final Duration DISCOVERY_WAIT = Duration.ofSeconds(5);
+
     private final StaleModules stale;
     private final ConfigurationMonitor configuration;
     private final ExecutorService pool;
@@ -154,7 +157,8 @@ final class ObservationQueue {
         if (also.hasVerifiedRollout()) {
             configuration.verified(also.getVerifiedRollout());
         }
-        Optional<String> undiscovered = contexts.discover(also.getSurvey());
+        Optional<String> undiscovered = contexts.discover(also.getSurvey(), DISCOVERY_WAIT)
+                .filter(failure -> contexts.parameters().discovered().isEmpty());
         StepContext context = contexts.observation();
         Optional<Future<List<String>>> log =
                 also.getLog() ? Optional.of(pool.submit(() -> ProductLog.tail(context))) : Optional.empty();
@@ -251,7 +255,7 @@ final class ObservationQueue {
                     .setInstalledVersion(found.installed());
         }
         // Without any discovery the queries ran with defaults, and their failure is only a consequence.
-        if (undiscovered.isPresent() && contexts.parameters().discovered().isEmpty()) {
+        if (undiscovered.isPresent()) {
             if (!b.getHealthy()) {
                 b.setUnhealthyReason(undiscovered.get());
             }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -98,6 +99,22 @@ class InstallationTest {
 
         assertThat(restarted.discover(true)).get().asString().contains("exited with code 1");
         assertThat(restarted.parameters().values()).containsEntry("home", "/srv/Müller = a\\b");
+    }
+
+    @Test
+    void aSlowDiscoveryOutlastsTheCallerThatStartedIt() throws IOException, InterruptedException {
+        Path found = root.resolve("found");
+        assertThat(new ProcessBuilder("mkfifo", found.toString()).start().waitFor())
+                .isZero();
+        ContextFactory agent = agent(Map.of("root", root.toString()));
+
+        assertThat(agent.discover(false, Duration.ZERO)).isPresent();
+        assertThat(agent.discover(true, Duration.ZERO)).isPresent();
+        // A pipe answers only one query.
+        Files.writeString(found, "layout=deb\n");
+
+        assertThat(agent.discover(false)).isEmpty();
+        assertThat(agent.parameters().values()).containsEntry("layout", "deb");
     }
 
     @Test

@@ -41,12 +41,12 @@ class ObservationQueueTest {
                 clustered: false
                 version: {detect: {run: [echo, "1.0"], capture: '(?<version>.+)'}}
                 path: {rule: direct}
-                discover: {run: [sleep, "600"], each: '(?<name>.+)=(?<value>.*)'}
+                discover: {run: [sh, -c, 'while [ -d "%s" ]; do sleep 1; done'], each: '(?<name>.+)=(?<value>.*)'}
                 survey: {run: [echo, unsupported_installation=no unit], each: '(?<name>.+)=(?<value>.*)'}
                 health: [{run: ["true"]}]
                 installed: /nonexistent
                 phases: {check: {do: [{run: ["true"]}]}}
-                """, "shop.yaml");
+                """.formatted(data), "shop.yaml");
 
         assertThat(survey(recipe, data).getSurveyError()).contains("cannot query the installation", "timed out");
     }

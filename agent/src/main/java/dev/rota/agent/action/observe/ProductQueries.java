@@ -39,7 +39,7 @@ public final class ProductQueries {
     }
 
     /** Each command ends after {@code commandLimit}, even if the caller's deadline is later. */
-    ProductQueries(StepContext context, Duration commandLimit) {
+    public ProductQueries(StepContext context, Duration commandLimit) {
         this.context = context;
         this.commandLimit = commandLimit;
     }
