@@ -17,6 +17,8 @@ public final class FactValues {
     public static final String SCHEMA = "schema";
     /** Whether the agent's configuration lets Rota run SQL. */
     public static final String APPLY_SQL = "apply_sql";
+    /** How many nodes run the product: {@code one} or {@code several}. */
+    public static final String APP_SERVERS = "app_servers";
 
     private static final String ANY_SQL = "sql";
 

@@ -73,6 +73,7 @@ final class PlanStepsView {
         return switch (value) {
             case "yes" -> "no";
             case "no" -> "yes";
+            case "several" -> "one";
             default -> "other";
         };
     }

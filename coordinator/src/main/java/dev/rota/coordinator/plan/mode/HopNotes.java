@@ -41,6 +41,9 @@ public record HopNotes(
         Stream.of(FactValues.SCHEMA, FactValues.APPLY_SQL)
                 .filter(key -> !in.assumptions(request).containsKey(key))
                 .forEach(forProse::remove);
+        if (in.cluster().nodeNames().size() == 1) {
+            assumed.putIfAbsent(FactValues.APP_SERVERS, "one");
+        }
         NotesReading reading = notes.read(hop, forProse);
         List<Version> missing =
                 in.recipe().notes().required() ? notes.missing(in.recipe(), in.releases(), hop) : List.of();

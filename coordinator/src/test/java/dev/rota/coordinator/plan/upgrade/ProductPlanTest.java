@@ -180,6 +180,9 @@ class ProductPlanTest {
         Situation cloud = Situation.of("nextcloud", "32.0.9", "33.0.1", "n1", "n2");
         assertThat(byHand(cloud)).contains("1 give every app server a unique serverid");
         assertThat(byHand(cloud.assume("app_servers", "one"))).isEmpty();
+        Situation single = Situation.of("nextcloud", "32.0.9", "33.0.1", "n1");
+        assertThat(byHand(single)).isEmpty();
+        assertThat(byHand(single.assume("app_servers", "several"))).contains("serverid");
         assertThat(cloud.assume("storage", "s3")
                         .assume("apps_server", "one")
                         .refused()
