@@ -95,7 +95,8 @@ public record ImageGuard(SortedMap<String, String> running, Map<String, List<Str
                     String release = in.recipe().name() + " " + version;
                     return Optional.of(new Refused(
                             RefusalCode.OTHER_IMAGE,
-                            "the catalogue's " + release + " is the image " + String.join(", ", images(artifact))
+                            "the catalogue's " + release + " is the image "
+                                    + String.join(", ", images(artifact)).replaceFirst("@.*", "")
                                     + ", but it would replace " + image + " on node " + node.getKey()
                                     + "; check the cluster and the version. To free that version for this service, run"
                                     + " 'rota releases remove " + release

@@ -497,7 +497,7 @@ public final class Coordinator implements AutoCloseable {
     /** Checks sources and runs release policies whenever this member leads. Call once. */
     public Releases startReleases(
             ReleaseSources sources, Catalogue catalogue, PlanCreation operations, Executor workers) {
-        ReleaseFinder finder = new ReleaseFinder(config, agentQueries, sources, workers);
+        ReleaseFinder finder = new ReleaseFinder(state, policies, config, agentQueries, sources, workers);
         ReleaseWatches watches = new ReleaseWatches(state, config, members, proposer, finder, policies, clock);
         ReleaseFetcher fetcher =
                 new ReleaseFetcher(state, config, finder, watches, observer, policies, catalogue, clock);

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
@@ -115,13 +116,19 @@ public final class Download {
     /** The response after redirects, whatever its status. The headers go only to the origin of the URL. */
     public static HttpURLConnection request(URI url, Map<String, String> headers, ProxySettings proxies)
             throws IOException {
+        return request("GET", url, at -> at.resolve("/").equals(url.resolve("/")) ? headers : Map.of(), proxies);
+    }
+
+    /** {@code headers} gives those for each URL on the way. */
+    static HttpURLConnection request(
+            String method, URI url, Function<URI, Map<String, String>> headers, ProxySettings proxies)
+            throws IOException {
         URI at = url;
         for (int i = 0; i <= MAX_REDIRECTS; i++) {
             ProxySettings.Route route = proxies.route(at);
             HttpURLConnection connection = connection(at, route);
-            if (at.resolve("/").equals(url.resolve("/"))) {
-                headers.forEach(connection::setRequestProperty);
-            }
+            connection.setRequestMethod(method);
+            headers.apply(at).forEach(connection::setRequestProperty);
             try {
                 int status = connection.getResponseCode();
                 String location = connection.getHeaderField("Location");

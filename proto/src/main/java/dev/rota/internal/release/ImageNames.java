@@ -33,14 +33,17 @@ public final class ImageNames {
 
     /** A reference without its tag and digest, and for Docker Hub in its shortest form. {@code images.sh} does the same. */
     public static String repository(String reference) {
-        return reference
+        return untagged(reference)
                 .replaceFirst("^http://", "")
-                .replaceFirst("@.*", "")
-                .replaceFirst(":[^:/]*$", "")
                 .replaceFirst("^((index\\.|registry-1\\.)?docker\\.io/)?(library/)?", "");
     }
 
-    /** The tagged images of an artifact. Empty for any other file, and for a compressed archive, which only the nodes read. */
+    /** A reference as it is written, without its tag and digest. */
+    public static String untagged(String reference) {
+        return reference.replaceFirst("@.*", "").replaceFirst(":[^:/]*$", "");
+    }
+
+    /** The tagged images of an artifact, with the digest if it names one. Empty for any other file, and for a compressed archive, which only the nodes read. */
     public static List<String> in(InputStream artifact) {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(artifact)) {
             TarArchiveEntry entry = tar.getNextEntry();
@@ -48,7 +51,7 @@ public final class ImageNames {
                 entry = tar.getNextEntry();
             }
             return switch (entry == null ? "" : entry.getName()) {
-                case Compose.IMAGE_ENTRY -> List.of(text(tar).strip().replaceFirst("@.*", ""));
+                case Compose.IMAGE_ENTRY -> List.of(text(tar).strip());
                 case "manifest.json" ->
                     Stream.ofNullable(new Gson().fromJson(text(tar), Saved[].class))
                             .flatMap(Stream::of)

@@ -106,6 +106,25 @@ class ImageRegistryTest {
         assertThat(pin()).endsWith(DIGEST);
     }
 
+    @Test
+    void aGatewayRedirectsToARegistryWithItsOwnTokens() throws IOException {
+        logIn();
+        String back = "http://localhost:" + server.getAddress().getPort();
+        server.createContext(PATH, exchange -> {
+            exchange.getResponseHeaders().set("Location", back + "/v2/back");
+            send(exchange, 307, "");
+        });
+        server.createContext("/v2/back", exchange -> {
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer realm=\"" + back + "/token\"");
+            boolean accepts = String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
+                    .contains("image.index");
+            send(exchange, !authorization(exchange).equals("Bearer null") ? 401 : accepts ? 200 : 404, MANIFEST);
+        });
+        server.createContext(
+                "/token", exchange -> send(exchange, 200, "{\"token\": \"" + authorization(exchange) + "\"}"));
+        assertThat(pin()).endsWith(DIGEST);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "404, {}, no such image or tag",

@@ -7,6 +7,7 @@ import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.internal.release.ImageNames;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -65,6 +66,7 @@ public record StepContext(
         if (isComposeService()) {
             environment.put("ROTA_SPARED_MOUNTS", values.asMap().getOrDefault(SPARED_MOUNTS, ""));
             environment.put("ROTA_IMAGE_NAMED", values.asMap().getOrDefault(ImageNames.NAMED, ""));
+            environment.put("ROTA_IMAGE_NAMING", ComposeProducts.isApplication(recipe.name()) ? "yes" : "");
             environment.put("ROTA_IMAGE_RETURNS", values.asMap().getOrDefault(ImageNames.RETURNS, ""));
         }
         return environment;

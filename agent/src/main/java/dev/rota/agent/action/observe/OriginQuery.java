@@ -35,6 +35,11 @@ public final class OriginQuery {
             new ProductQueries(context)
                     .pairs(IMAGE, deadline, "the service's image")
                     .forEach(image -> origin.setImage(image.getKey()));
+            try {
+                new RunningImage(context).describe(origin);
+            } catch (ActionFailure olderScript) {
+                // The scripts of released revisions have no details. The coordinator then goes by versions alone.
+            }
         } else if (name.isPresent()) {
             origin.setPackageName(name.get());
             PackageManager.owning(name.get(), deadline).releases(name.get()).descendingMap().entrySet().stream()

@@ -50,7 +50,10 @@ public final class ProductQueries {
         if (!found.find()) {
             throw none("the version", found);
         }
-        return group(found, "version");
+        String version = group(found, "version");
+        return version.equals(RunningImage.UNNAMED) && context.isComposeService()
+                ? new RunningImage(context).name()
+                : version;
     }
 
     /** The answer to {@code version.data}, or empty if the recipe has no such query. Fails unless the output has exactly one version. */

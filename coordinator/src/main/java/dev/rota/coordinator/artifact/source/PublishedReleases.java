@@ -1,6 +1,5 @@
 package dev.rota.coordinator.artifact.source;
 
-import dev.rota.contract.Compose;
 import dev.rota.contract.Publication;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
@@ -17,7 +16,6 @@ import dev.rota.notefile.NoteNames;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,30 +23,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.commons.io.function.IOSupplier;
 
 /** The sources that a coordinator reaches over HTTP or in a directory. */
 public final class PublishedReleases implements ReleaseSources {
-    /** Exceeds the size of an artifact that names an image. */
-    private static final int IMAGE_BYTES = 4096;
-
-    private final ArtifactStore store;
     private final Downloads downloads;
     private final GitHubReleases github;
-    private final ImageRegistry registries;
+    private final ImageReleases images;
 
     /** The environment has the proxies, and names Docker's configuration. */
     public PublishedReleases(
             ArtifactStore store, Path scratch, FormatCheck formats, Map<String, String> environment, Clock clock)
             throws IOException {
         ProxySettings proxies = new ProxySettings(environment);
-        this.store = store;
         this.downloads = new Downloads(store, scratch, formats, proxies);
         this.github = new GitHubReleases(proxies, clock);
-        this.registries = new ImageRegistry(environment);
+        this.images = new ImageReleases(store, downloads, new ImageRegistry(environment));
     }
 
     @Override
@@ -70,13 +62,13 @@ public final class PublishedReleases implements ReleaseSources {
     }
 
     @Override
-    public Listing list(ReleaseSettings settings, Recipe recipe, ReleaseOrigin origin, Set<String> architectures)
-            throws IOException {
+    public Listing list(ReleaseSettings settings, Recipe recipe, Installation installation) throws IOException {
+        ReleaseOrigin origin = installation.origin();
         if (origin.hasPackageName()) {
             return packages(recipe, origin);
         }
         if (origin.hasImage()) {
-            return images(settings, recipe, origin.getImage());
+            return images.list(settings, recipe, installation);
         }
         if (settings.mirror().isPresent()) {
             throw new IOException("the mirror has no " + recipe.name() + "/index.yaml, or it lists no releases");
@@ -94,7 +86,7 @@ public final class PublishedReleases implements ReleaseSources {
                             v,
                             e.prerelease() || !v.released(),
                             Optional.ofNullable(e.publishedAt()).map(Instant::parse),
-                            files(settings, recipe, v, () -> e.files(source, architectures)))));
+                            files(settings, recipe, v, () -> e.files(source, installation.architectures())))));
         }
         return new Listing("the GitHub repository " + source.github(), offers);
     }
@@ -131,56 +123,6 @@ public final class PublishedReleases implements ReleaseSources {
                     .ifPresent(v -> offers.add(new Offer(v, !v.released(), Optional.empty(), artifact)));
         });
         return new Listing("the nodes' package repositories", offers);
-    }
-
-    private Listing images(ReleaseSettings settings, Recipe recipe, String running) throws IOException {
-        String name = running.replaceFirst(":[^/]*$", "");
-        String tag = name.equals(running) ? "latest" : running.substring(name.length() + 1);
-        String scheme =
-                settings.plainRegistries().stream().anyMatch(host -> name.startsWith(host + "/")) ? "http://" : "";
-        return new Listing(
-                "the tags of " + name,
-                ImageTags.releases(tag, registries.tags(scheme + name + ":" + tag)).entrySet().stream()
-                        .map(e -> new Offer(
-                                e.getKey(),
-                                false,
-                                Optional.empty(),
-                                image(recipe, e.getKey(), scheme, name + ":" + e.getValue())))
-                        .toList());
-    }
-
-    private Artifact image(Recipe recipe, Version version, String scheme, String tagged) {
-        return new Artifact() {
-            @Override
-            public Stored store() throws IOException {
-                String pinned = registries.pin(scheme + tagged);
-                return new Stored(
-                        downloads.packed(
-                                recipe,
-                                ReleaseBundle.plain(recipe.name() + "-" + version) + Compose.IMAGE_SUFFIX,
-                                to -> ReleaseBundle.writeImage(pinned, to)),
-                        "image " + pinned + "; no signature was verified");
-            }
-
-            /** Services of the generic recipe share one catalogue, and so do the variants of an image. */
-            @Override
-            public boolean isMetBy(Release.ArtifactRef existing) throws IOException {
-                return names(existing, tagged + "@");
-            }
-
-            @Override
-            public boolean matches(Release.ArtifactRef existing) throws IOException {
-                return names(existing, registries.pin(scheme + tagged));
-            }
-
-            private boolean names(Release.ArtifactRef existing, String image) throws IOException {
-                ByteBuffer head = ByteBuffer.allocate(IMAGE_BYTES);
-                try (ArtifactStore.Content content = store.open(existing.sha256())) {
-                    content.read(head, 0);
-                }
-                return new String(head.array(), StandardCharsets.ISO_8859_1).contains("\0" + image);
-            }
-        };
     }
 
     @Override

@@ -19,18 +19,35 @@ public interface ReleaseSources {
     /** The product's releases on the mirror; empty without a mirror, or if it has only notes. */
     Optional<Listing> mirrored(ReleaseSettings settings, Recipe recipe) throws IOException;
 
-    /** The releases for nodes of this origin and these architectures. */
-    Listing list(ReleaseSettings settings, Recipe recipe, ReleaseOrigin origin, Set<String> architectures)
-            throws IOException;
+    /** The releases for such nodes. */
+    Listing list(ReleaseSettings settings, Recipe recipe, Installation installation) throws IOException;
 
     /** Stores the notes for these releases, and reports each one that the source lacks to {@code missing}. */
     List<NoteRef> notes(ReleaseSettings settings, Recipe recipe, List<Version> releases, Consumer<String> missing)
             throws IOException;
 
-    /** What a source offers, in any order. */
-    record Listing(String source, List<Offer> offers) {}
+    /** What a cluster has. {@code version} is the oldest on its nodes, and {@code catalogue} has the releases of its product. */
+    record Installation(
+            ReleaseOrigin origin, Set<String> architectures, Optional<Version> version, List<Release> catalogue) {}
 
-    record Offer(Version version, boolean prerelease, Optional<Instant> published, Artifact artifact) {}
+    /** What a source offers, in any order. {@code doubt} says why its latest release is unknown. */
+    record Listing(String source, List<Offer> offers, Optional<String> doubt) {
+        public Listing(String source, List<Offer> offers) {
+            this(source, offers, Optional.empty());
+        }
+    }
+
+    /** One that is {@code onRequest} can be named, or lie on a path, but is never the latest release or a policy's choice. */
+    record Offer(
+            Version version, boolean prerelease, Optional<Instant> published, Artifact artifact, boolean onRequest) {
+        public Offer(Version version, boolean prerelease, Optional<Instant> published, Artifact artifact) {
+            this(version, prerelease, published, artifact, false);
+        }
+
+        public boolean isCandidate() {
+            return !prerelease && !onRequest;
+        }
+    }
 
     /** The artifact of an offer, which has not been downloaded yet. */
     interface Artifact {

@@ -35,6 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Adds a release from a cluster's source to the catalogue, with everything that the upgrade needs. Thread-safe. */
@@ -126,13 +127,8 @@ public final class ReleaseFetcher {
         }
 
         CompletableFuture<Fetched> start(Optional<Version> wanted, ClusterObserver.Report seen) throws Refusal {
-            List<Version> newer = conditions.available(
-                    cluster,
-                    offers.values().stream()
-                            .filter(o -> !o.prerelease())
-                            .map(Offer::version)
-                            .toList(),
-                    from);
+            List<Version> newer = newer(Offer::isCandidate);
+            List<Version> passable = newer(o -> !o.prerelease());
             if (wanted.isEmpty() && doubt.isPresent()) {
                 throw ReleaseFinder.unavailable("the latest release is unknown: " + doubt.get() + "; name a version");
             }
@@ -154,13 +150,13 @@ public final class ReleaseFetcher {
             }
             List<Version> path = to.compareTo(from) <= 0
                     ? List.of(to)
-                    : conditions.path(cluster, newer, from, to).stream()
+                    : conditions.path(cluster, passable, from, to).stream()
                             .filter(offers::containsKey)
                             .toList();
             if (by.equals(ReleasePolicy.AUTHOR) && !newer.contains(to)) {
                 throw PolicyConditions.waits(to + " is no longer available");
             }
-            CompletableFuture<?> done = notes(newer, to);
+            CompletableFuture<?> done = notes(passable, to);
             if (offers.containsKey(from)
                     && !from.equals(to)
                     && state.get().release(recipe.name(), from).isEmpty()
@@ -178,6 +174,13 @@ public final class ReleaseFetcher {
                 done = done.thenCompose(ok -> add(release));
             }
             return done.thenApply(ok -> new Fetched(to, source, List.copyOf(details)));
+        }
+
+        private List<Version> newer(Predicate<Offer> wanted) {
+            return conditions.available(
+                    cluster,
+                    offers.values().stream().filter(wanted).map(Offer::version).toList(),
+                    from);
         }
 
         private CompletableFuture<?> notes(List<Version> newer, Version to) {

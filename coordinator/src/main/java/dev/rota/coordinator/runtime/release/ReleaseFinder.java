@@ -11,6 +11,8 @@ import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PolicyConditions;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
@@ -29,12 +31,22 @@ import java.util.stream.Collectors;
 
 /** Lists the releases that a cluster's source offers. Thread-safe. */
 public final class ReleaseFinder {
+    private final StateReader state;
+    private final PolicyConditions conditions;
     private final ClusterConfig config;
     private final AgentQueries agents;
     private final ReleaseSources sources;
     private final Executor workers;
 
-    public ReleaseFinder(ClusterConfig config, AgentQueries agents, ReleaseSources sources, Executor workers) {
+    public ReleaseFinder(
+            StateReader state,
+            PolicyConditions conditions,
+            ClusterConfig config,
+            AgentQueries agents,
+            ReleaseSources sources,
+            Executor workers) {
+        this.state = state;
+        this.conditions = conditions;
         this.config = config;
         this.agents = agents;
         this.sources = sources;
@@ -75,7 +87,7 @@ public final class ReleaseFinder {
         /** Why the listing may be incomplete. */
         Optional<String> doubt() {
             return silent.isEmpty()
-                    ? Optional.empty()
+                    ? listing.doubt()
                     : Optional.of(
                             "the source of " + NameLists.text(silent) + " is unknown, because no agent answered there");
         }
@@ -91,7 +103,14 @@ public final class ReleaseFinder {
     private CompletableFuture<Found> listByOrigin(Inventory.Cluster cluster) {
         return agents.origins(cluster.nodeNames(), Futures.unchecked(() -> recipe(cluster)))
                 .thenCompose(answers -> run(s -> new Found(
-                        s.list(config.releases(), recipe(cluster), common(answers), architectures(answers)),
+                        s.list(
+                                config.releases(),
+                                recipe(cluster),
+                                new ReleaseSources.Installation(
+                                        common(answers),
+                                        architectures(answers),
+                                        conditions.oldest(cluster),
+                                        state.get().releasesOf(cluster.recipe()))),
                         cluster.nodeNames().stream()
                                 .filter(node -> !answers.containsKey(node))
                                 .toList())));
@@ -106,7 +125,8 @@ public final class ReleaseFinder {
     /** Nodes that do not answer are left to the plan, which may exclude them. */
     static ReleaseOrigin common(SortedMap<String, ModuleList> answers) throws Refusal {
         if (answers.isEmpty()) {
-            throw unavailable("no agent of the cluster has said where its node gets releases");
+            throw unavailable(
+                    "no agent of the cluster has said where its node gets releases; 'rota status' shows whether one is connected");
         }
         ReleaseOrigin first = answers.values().iterator().next().getOrigin();
         Map<String, String> versions = new TreeMap<>(first.getPackageVersionsMap());
@@ -128,10 +148,13 @@ public final class ReleaseFinder {
             versions.replaceAll((release, version) ->
                     version.equals(list.getOrigin().getPackageVersionsOrThrow(release)) ? version : release);
         }
-        return first.toBuilder()
-                .clearPackageVersions()
-                .putAllPackageVersions(versions)
-                .build();
+        ReleaseOrigin.Builder common = first.toBuilder();
+        if (answers.values().stream()
+                .anyMatch(a -> a.getOrigin().getImageDigestsList().stream()
+                        .noneMatch(first.getImageDigestsList()::contains))) {
+            common.clearImageDigests().clearImagePulled();
+        }
+        return common.clearPackageVersions().putAllPackageVersions(versions).build();
     }
 
     private static String describe(ReleaseOrigin origin) {

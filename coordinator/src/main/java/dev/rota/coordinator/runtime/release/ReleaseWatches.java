@@ -160,7 +160,7 @@ public final class ReleaseWatches {
         // A partial answer withdraws no offer.
         SortedMap<Version, Instant> offers = new TreeMap<>(found.doubt().isPresent() ? before.offers() : Map.of());
         listing.offers().stream()
-                .filter(o -> !o.prerelease())
+                .filter(Offer::isCandidate)
                 .forEach(o -> offers.put(
                         o.version(),
                         o.published()
@@ -172,7 +172,7 @@ public final class ReleaseWatches {
             offers.remove(offers.firstKey());
         }
         if (offers.isEmpty()) {
-            return failed(cluster, "no release was found in " + listing.source());
+            return failed(cluster, listing.doubt().orElse("no release was found in " + listing.source()));
         }
         List<String> news = conditions.available(cluster, offers.keySet()).stream()
                 .filter(v -> !before.offers().containsKey(v))

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -112,6 +113,10 @@ class PublishedReleasesTest {
             for (String header : headers) {
                 exchange.getResponseHeaders().add(header.split(": ", 2)[0], header.split(": ", 2)[1]);
             }
+            if (exchange.getRequestMethod().equals("HEAD")) {
+                exchange.sendResponseHeaders(status, -1);
+                return;
+            }
             exchange.sendResponseHeaders(status, 0);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -149,8 +154,11 @@ class PublishedReleasesTest {
     }
 
     private Listing github(String... architectures) throws IOException {
-        return sources.list(
-                settings(""), recipe, ReleaseOrigin.newBuilder().setSource(0).build(), Set.of(architectures));
+        return sources.list(settings(""), recipe, on(ReleaseOrigin.newBuilder().setSource(0), architectures));
+    }
+
+    private static ReleaseSources.Installation on(ReleaseOrigin.Builder origin, String... architectures) {
+        return new ReleaseSources.Installation(origin.build(), Set.of(architectures), Optional.empty(), List.of());
     }
 
     @Test
@@ -282,10 +290,7 @@ class PublishedReleasesTest {
                 .extracting(NoteRef::path)
                 .containsExactly("1.1/guide.pdf.rota-skipped.txt", "1.1/upgrade.md");
         assertThatThrownBy(() -> sources.list(
-                        settings,
-                        recipe,
-                        ReleaseOrigin.newBuilder().setSource(0).build(),
-                        Set.of()))
+                        settings, recipe, on(ReleaseOrigin.newBuilder().setSource(0))))
                 .hasMessageContaining("lists no releases");
         assertThat(requests).isEmpty();
     }
@@ -378,13 +383,7 @@ class PublishedReleasesTest {
                 "/v2/shop/tags/list?last=x",
                 200,
                 "{'tags': ['1.2.0-fpm-alpine', '1.3.0-rc1', '20260101', 'latest', 'v1.2.0']}");
-        return sources.list(
-                        settings(""),
-                        recipe,
-                        ReleaseOrigin.newBuilder()
-                                .setImage(host + "/shop" + running)
-                                .build(),
-                        Set.of())
+        return sources.list(settings(""), recipe, on(ReleaseOrigin.newBuilder().setImage(host + "/shop" + running)))
                 .offers();
     }
 

@@ -160,7 +160,8 @@ final class ShopSource implements ReleaseSources {
     }
 
     @Override
-    public Listing list(ReleaseSettings settings, Recipe recipe, ReleaseOrigin origin, Set<String> architectures) {
+    public Listing list(ReleaseSettings settings, Recipe recipe, Installation installation) {
+        ReleaseOrigin origin = installation.origin();
         if (!fault.equals("packages")) {
             throw new Breach("the vendor is contacted despite a mirror", recipe.name());
         }

@@ -10,6 +10,9 @@ esac
 case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes | targets) locate ;; esac
 case $command in
   survey | census | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
+  details) image_details ;;
+  name) name_image "$@" ;;
+  insecure) insecure_registries ;;
   fence) fence "$service" ;;
   stop) stop_service "$@" ;;
   stopped) require_stopped ;;

@@ -1,0 +1,64 @@
+package dev.rota.e2e;
+
+import static dev.rota.e2e.ComposeSite.FIRST;
+import static dev.rota.e2e.Scene.DONE;
+import static dev.rota.e2e.Scene.REFUSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application without labels, whose Compose file names the channel {@code 1}. */
+@Tag("web")
+class ComposeChannelIT {
+    private static final String PUBLISH = """
+            publish() {
+              image app:$1 $1 "${2:-}"; docker pull --quiet $registry/app:$1
+              manifest=application/vnd.docker.distribution.manifest.v2+json
+              curl -fsS -H "Accept: $manifest" $registry/v2/app/manifests/$1 |
+                curl -fsS -X PUT -H "Content-Type: $manifest" --data-binary @- $registry/v2/app/manifests/1
+              docker image rm $registry/app:$1
+            } > /dev/null
+            """;
+    private static final String PROJECT = """
+            sed -i 's/^review:.*/review: required/' /etc/rota/coordinator.yaml
+            echo 'releases: {insecure_registries: ["n1:5000"]}' >> /etc/rota/coordinator.yaml
+            systemctl restart rota-coordinator
+            image app:1.23.15 1.23.15; image app:2.1.0 2.1.0; publish 1.23.16
+            echo 'services: {web: {image: "n1:5000/app:1", ports: ["8080:8080"], volumes: [./data:/data]}}' > compose.yaml
+            docker compose --progress quiet up -d
+            """;
+    private static final String UPGRADE = "upgrade app --yes --stable 0s --to latest";
+    private static final String STATE = "stays; curl -s 127.0.0.1:8080/version; cat compose.yaml";
+
+    @Test
+    void theChannelIsFollowedAndStaysInTheFile(@TempDir Path directory) throws IOException, InterruptedException {
+        try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "", FIRST)) {
+            site.sh(PUBLISH + PROJECT);
+            site.on(
+                    FIRST,
+                    site.joinCommand("app") + " --recipe compose.app --parameter compose=project/web"
+                            + " --parameter url=http://127.0.0.1:8080/version");
+            site.awaitOn(FIRST, "rota nodes | grep 1.23.16");
+            String before = site.sh(STATE);
+            assertThat(site.rota(UPGRADE, REFUSED)).contains("ALREADY_THERE", "1.23.16", "2.1.0");
+
+            site.sh(PUBLISH + "publish 1.23.17 'exit 1'");
+            System.out.println(site.sh("rota " + UPGRADE + " 2>&1 || true"));
+            assertThat(site.sh(STATE)).isEqualTo(before);
+
+            for (String rebuild : new String[] {"true", ": again"}) {
+                site.sh(PUBLISH + "publish 1.23.17 \"$0\"", rebuild);
+                System.out.println(site.rota(UPGRADE, DONE));
+                assertThat(site.sh(STATE)).isEqualTo(before.replace("1.23.16", "1.23.17"));
+            }
+            site.rota(UPGRADE, REFUSED);
+
+            site.rota(UPGRADE.replace("latest", "2.1.0"), DONE);
+            assertThat(site.sh(STATE)).contains("app:2.1.0");
+        }
+    }
+}
