@@ -1,5 +1,8 @@
 package dev.rota.agent.action.observe;
 
+import javax.net.ssl.SSLException;
+import java.io.IOException;
+import com.google.common.base.Throwables;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -76,15 +79,9 @@ final class RunningImage {
                 .orElse(version);
     }
 
-    private Optional<Version> published(ImageTag tag, Set<String> digests) throws ActionFailure, InterruptedException {
-        boolean plain = ask(context, "insecure").stream().anyMatch(host -> reference.startsWith(host.getValue() + "/"));
-        String channel = (plain ? "http://" : "") + ImageNames.untagged(reference) + ":" + tag.text();
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        environment.putIfAbsent("HOME", System.getProperty("user.home"));
-        FutureTask<Optional<Version>> search = new FutureTask<>(() -> {
-            ImageRegistry registry = new ImageRegistry(environment);
-            return registry.release(channel, registry.tags(channel), digests);
-        });
+    private Optional<Version> published(ImageTag tag, Set<String> digests) throws InterruptedException {
+        String channel = ImageNames.untagged(reference) + ":" + tag.text();
+        FutureTask<Optional<Version>> search = new FutureTask<>(() -> search(channel, digests));
         Thread thread = new Thread(search, "image-version");
         thread.setDaemon(true);
         thread.start();
@@ -96,6 +93,24 @@ final class RunningImage {
                     reference,
                     e.getCause() == null ? "it is too slow" : e.getCause().getMessage());
             return Optional.empty();
+        }
+    }
+
+    /** A private registry that has no TLS is asked without it, but then also without a login. */
+    private static Optional<Version> search(String channel, Set<String> digests) throws IOException {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.putIfAbsent("HOME", System.getProperty("user.home"));
+        try {
+            ImageRegistry registry = new ImageRegistry(environment);
+            return registry.release(channel, registry.tags(channel), digests);
+        } catch (IOException e) {
+            // The subclasses report bad certificates.
+            if (Throwables.getRootCause(e).getClass() != SSLException.class || !ImageRegistry.assumesTls(channel)) {
+                throw e;
+            }
+            environment.put("DOCKER_CONFIG", "/dev/null");
+            ImageRegistry registry = new ImageRegistry(environment);
+            return registry.release("http://" + channel, registry.tags("http://" + channel), digests);
         }
     }
 

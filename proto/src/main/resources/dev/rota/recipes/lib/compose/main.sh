@@ -12,7 +12,6 @@ case $command in
   survey | census | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
   details) image_details ;;
   name) name_image "$@" ;;
-  insecure) insecure_registries ;;
   fence) fence "$service" ;;
   stop) stop_service "$@" ;;
   stopped) require_stopped ;;

@@ -38,5 +38,3 @@ name_image() {
   rm "$state/versions/new.$$"
   sed 's/^/version=/' "$state/versions/${1#*:}"
 }
-
-insecure_registries() { docker info --format '{{range .RegistryConfig.IndexConfigs}}{{if not .Secure}}registry={{println .Name}}{{end}}{{end}}'; }
