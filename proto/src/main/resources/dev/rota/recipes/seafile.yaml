@@ -93,6 +93,7 @@ parameters:
   unit: {default: "", about: "The systemd unit of the server, such as seafile; empty: its scripts are called."}
   web_unit: {default: "", about: "The systemd unit of the web part, such as seahub."}
   url: {default: "http://127.0.0.1:8000", about: "The node's own web address; empty on a backend node."}
+  host: {default: "", about: "The host name to request at url, if ALLOWED_HOSTS does not have the one in url."}
   conf: {default: "${top}/conf", about: "Directory of the configuration; before 5.0 the directory ccnet."}
   libraries: {default: "${top}/seafile-data", about: "Directory of the libraries to back up; set it to the path of conf to omit them."}
   search_index: {default: "${conf}", about: "Set it to the path of pro-data to back up the Professional search index; otherwise rebuild the index after a restore."}
@@ -117,7 +118,7 @@ secrets:
   - {file: "${conf}/seafile.conf", each: '(?i)^[ \t]*passw(?:or)?d[ \t]*=[ \t]*(["'']?)(?<value>.+?)\1[ \t]*$'}
   - {file: "${conf}/.env", each: '^(?:export +)?\w*(?:PASSWORD|PRIVATE_KEY|SECRET_KEY)=(["'']?)(?<value>.+?)\1[ \t]*$'}
   - {file: "${conf}/seahub_settings.py", each: '(?:PASSWORD|SECRET_KEY)["'']? *[:=] *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
-discover: {run: [sh, "${script.units}", "${top}", "${web}", "${script.container}"], each: '^(?<name>\w+)=(?<value>.*)$'}
+discover: {run: [sh, "${script.units}", "${top}", "${web}", "${script.container}", "${conf}", "${url}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
   run: [sh, -c, 'case $1 in seafile-server) echo edition=community ;; seafile-pro-server) echo edition=pro ;; esac; shift;
           if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else echo runs_in=host; exec sh "$@"; fi', "${script.container}", "${package}",
@@ -131,6 +132,7 @@ compose: {images: '(^|/)seafile(-pro)?-mc$', skip: "${skip}", restore_shared: "$
 environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_RELEASES: "${releases}"
+  ROTA_HOST: "${host}"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
@@ -150,7 +152,7 @@ smoke:
     run: [sh, "${script.curl}", -fsS, --max-time, "9", -o, /dev/null, "${url}/accounts/login/"]
   - title: libraries of the test account
     when: {url: .+, test_token: .+}
-    http: {get: "${url}/api2/repos/", headers: {Authorization: "Token ${test_token}"}, expect: ['^\[']}
+    http: {get: "${url}/api2/repos/", headers: {Host: "${host}", Authorization: "Token ${test_token}"}, expect: ['^\[']}
 census:
   - title: databases
     run: [sh, "${script.census}", "${client}", "${dump_options}", "${databases}", "${top}"]
@@ -603,6 +605,7 @@ scripts:
   replace-lib: {file: lib/replace.sh}
   container: {file: seafile/container.sh}
   curl: |
+    [ -z "${ROTA_HOST:-}" ] || set -- -H "Host: $ROTA_HOST" "$@"
     if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then exec sh "$ROTA_COMPOSE" curl "$@"; fi
     exec curl "$@"
   configuration: {file: seafile/configuration.sh}

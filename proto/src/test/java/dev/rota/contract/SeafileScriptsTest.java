@@ -83,6 +83,23 @@ class SeafileScriptsTest {
                 .isEqualTo(active ? "active=" + settings : "");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ALLOWED_HOSTS = ['.example.com', 'other']    | ``                        | host=example.com
+            ALLOWED_HOSTS = [ # ours~  "a.example",~]    | http://127.0.0.1:8001     | host=a.example
+            `# ALLOWED_HOSTS = ['a.example']`            | ``                        | host=
+            ALLOWED_HOSTS = ['*']                        | ``                        | host=
+            ALLOWED_HOSTS = ['a.example', 'b.example']   | https://b.example         | ``
+            """)
+    void requestsNameAHostThatSeahubAllows(String setting, String url, String found)
+            throws IOException, InterruptedException {
+        file("conf/seahub_settings.py", "DEBUG = False\n" + setting.replace('~', '\n') + "\n");
+        Ended ended = seafile.script("units", top.toString(), "", "", "", url);
+        assertThat(ended.code()).isZero();
+        assertThat(ended.output().lines().filter(line -> line.startsWith("host=")))
+                .isEqualTo(found.lines().toList());
+    }
+
     @Test
     void migrationsRunInOrderAndAnswerTheirPrompts() throws IOException, InterruptedException {
         script("upgrade_8.0_9.0.sh", note("9.0"));

@@ -26,6 +26,8 @@ connection=$(printf '%s\n' "$variables" | sed -nE "s/[\\\\']/\\\\&/g; s/^PGDATAB
 database_service=$(compose named "$(field PGHOST "$variables")") && image=$(compose image) || exit 1
 case $store in *://*) store=/dev/null ;; esac
 address=$(setting ServiceSettings ListenAddress) && : "${address:=:8065}"
+# The server answers only below the path of its site's address.
+site=$(setting ServiceSettings SiteURL | sed -E 's,^[^/]*//[^/]*,,; s,/+$,,')
 case $image in *team*) enterprise=false ;; *) enterprise=true ;; esac
-printf '%s\n' "root=$work" "url=http://container:${address##*:}" "log=/dev/null" "enterprise=$enterprise" "database_name=$connection" \
+printf '%s\n' "root=$work" "url=http://container:${address##*:}$site" "log=/dev/null" "enterprise=$enterprise" "database_name=$connection" \
   "database_password=$work/secret" "database_service=$database_service"

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034 # settings.sh reads some of the variables
-# Seafile under Compose: sh container discover | survey | check CONF FROM TO | extract VERSION PACKAGE DIRECTORY
+# Seafile under Compose: sh container discover URL | survey | check CONF FROM TO | extract VERSION PACKAGE DIRECTORY
 # The directory /shared/seafile is the parameter top. Rota uses Seafile's own database login, and keeps it in a file of its own.
 set -u
 # shellcheck source=settings.sh
@@ -15,6 +15,7 @@ case $1 in
     top=$(compose path /shared/seafile) || exit 1
     conf=$top/conf from=$(variable SEAFILE_VERSION) databases=''
     [ -n "$from" ] || fail "the image does not set SEAFILE_VERSION"
+    discover_host "$2" "$(variable SEAFILE_SERVER_HOSTNAME)"
     export_database_variables
     find_databases
     if [ "${from%%.*}" -lt 13 ]; then
@@ -25,7 +26,8 @@ case $1 in
     secret=$ROTA_COMPOSE_STATE/database.cnf login=$(option_file "$@")
     [ "$login" = "$(cat "$secret" 2>/dev/null)" ] || { (umask 077 && printf '%s\n' "$login" >"$secret.new") && mv "$secret.new" "$secret"; } || exit 1
     database_service=$(compose named "$1") || exit 1
-    printf '%s\n' "top=$top" "package=$(variable SEAFILE_SERVER)" url=http://container "databases=$ccnet_db $seafile_db $seahub_db" \
+    site_root=$(variable SITE_ROOT)
+    printf '%s\n' "top=$top" "package=$(variable SEAFILE_SERVER)" "url=http://container${site_root%/}" "databases=$ccnet_db $seafile_db $seahub_db" \
       "dump_options=$secret" "database_service=$database_service" "work=$ROTA_COMPOSE_STATE"
     ;;
   survey)

@@ -130,7 +130,7 @@ request() (
   host=${url#*://}
   address=http://127.0.0.1:$1${host#"${host%%/*}"}$2
   shift 2
-  curl -fsS --noproxy '*' --max-time 60 -H "Host: ${host%%/*}" -H "X-Forwarded-Proto: ${url%%:*}" "$@" "$address"
+  curl -fsS --noproxy '*' --max-time 60 -H "Host: ${ROTA_HOST:-${host%%/*}}" -H "X-Forwarded-Proto: ${url%%:*}" "$@" "$address"
 )
 
 api() { request "$@" -H "Authorization: Token $(cat "$scratch/token")"; }

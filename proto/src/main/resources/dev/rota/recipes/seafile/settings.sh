@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154,SC2034 # shares variables with the caller
-# Reads Seafile's database settings. The caller defines fail, and sets conf, databases and from (the installed version).
+# Reads Seafile's settings. The caller defines fail, and sets conf, databases and from (the installed version).
 
 # ini_value FILE KEY: a value of the section [database], or nothing. KEY is in lower case.
 ini_value() {
@@ -21,6 +21,14 @@ seahub_database_value() {
       text = substr(text, index(text, key) + length(key))
       if (match(text, /^"[^"]+"[,}#]/)) print substr(text, 2, RLENGTH - 3)
     }' "$conf/seahub_settings.py"
+}
+
+# discover_host URL [NAME]: Seahub answers 400 to a name outside ALLOWED_HOSTS. A name in the operator's own URL is left as it is.
+discover_host() {
+  case ${1#*://} in '' | 127.0.0.1* | localhost* | container*) ;; *) return 0 ;; esac
+  allowed=$(sed 's/#.*//' "$conf/seahub_settings.py" 2>/dev/null | tr '\t\r\n' '   ' |
+    sed -nE "s/^(.* )?ALLOWED_HOSTS *= *[[(] *[\"']\.?([A-Za-z0-9][A-Za-z0-9.-]*)[\"'].*/\2/p")
+  echo "host=${allowed:-${2:-}}"
 }
 
 # option_file HOST PORT USER PASSWORD
