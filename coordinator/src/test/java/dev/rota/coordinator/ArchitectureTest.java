@@ -251,12 +251,14 @@ class ArchitectureTest {
 
     /**
      * The coordinator runs commands of its own configuration, to ask whether the next node may go, and for nothing else: none that came
-     * over the wire, none of a recipe.
+     * over the wire, none of a recipe. Only {@code init --local}, which serves nothing, also runs the agent's program.
      */
     @ArchTest
     static final ArchRule onlyChecksRunCommands = noClasses()
             .that()
             .resideOutsideOfPackage("..coordinator.check..")
+            .and()
+            .doNotHaveFullyQualifiedName("dev.rota.coordinator.app.LocalSetup")
             .should()
             .dependOnClassesThat(assignableTo(ProcessBuilder.class).or(assignableTo(Process.class)))
             .orShould()

@@ -33,7 +33,16 @@ public final class LocalHost {
 
     /** Enables a unit, and starts or restarts it. */
     public static void enableAndRestart(String unit) throws IOException, InterruptedException {
-        for (String verb : List.of("enable", "restart")) {
+        enable(unit, "restart");
+    }
+
+    /** Enables a unit, and starts or reloads it. */
+    public static void enableAndReload(String unit) throws IOException, InterruptedException {
+        enable(unit, "reload-or-restart");
+    }
+
+    private static void enable(String unit, String action) throws IOException, InterruptedException {
+        for (String verb : List.of("enable", action)) {
             Optional<String> failure = systemctl(verb, unit);
             if (failure.isPresent()) {
                 throw new IOException("'systemctl " + verb + " " + unit + "' failed: " + failure.get());

@@ -18,7 +18,7 @@ modules:
   noun: program
   list:
     run: [sh, "${script.host}", describe]
-    each: '^(?<name>package|coordinator) installed=(?<installed>\S+) (?<detail>.+)$'
+    each: '^(?<name>package|coordinator|process) installed=(?<installed>\S+) (?<detail>.+)$'
 phases:
   stage:
     within: 15m

@@ -42,10 +42,7 @@ final class AgentProcess {
     /** Loads the state of an earlier run without connecting. The recipes of {@code replaced} settings stay available. */
     AgentProcess(Settings settings, List<Settings> replaced) throws IOException {
         this.settings = settings;
-        this.channels = new TlsChannels(
-                settings.tls().ca().toFile(),
-                settings.tls().cert().toFile(),
-                settings.tls().key().toFile());
+        this.channels = Wiring.channels(Wiring.identity(settings));
         AgentIdentity identity = new AgentIdentity(
                 settings.node(),
                 RotaAgent.Version.text(),
@@ -117,6 +114,10 @@ final class AgentProcess {
                     "self-test passed in {} ms",
                     Duration.between(begun, Instant.now()).toMillis());
         }
+    }
+
+    boolean connected() {
+        return link.connected();
     }
 
     boolean busy() {

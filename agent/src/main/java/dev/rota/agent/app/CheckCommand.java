@@ -1,10 +1,15 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.contract.yaml.ConfigException;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,26 +42,44 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Settings settings = config.load();
+        if (!config.isDirectory()) {
+            check(config);
+            return ExitCode.OK.code();
+        }
+        List<ConfigException> invalid = new ArrayList<>();
+        for (Path file : NodeFile.in(config.file())) {
+            try {
+                check(new ConfigOption(file));
+            } catch (ConfigException e) {
+                invalid.add(e);
+            }
+        }
+        if (!invalid.isEmpty()) {
+            throw ConfigException.ofAll(invalid);
+        }
+        return ExitCode.OK.code();
+    }
+
+    private void check(ConfigOption one) throws IOException, InterruptedException {
+        Settings settings = one.load();
         settings.warnings().forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
         if (selfTest) {
-            tryHost(settings);
+            tryHost(one.file(), settings);
             spec.commandLine().getOut().println("self-test passed in " + settings.data());
         }
         spec.commandLine()
                 .getOut()
-                .println(config.file() + ": valid: node " + settings.node() + ", recipe "
+                .println(one.file() + ": valid: node " + settings.node() + ", recipe "
                         + settings.recipe().name() + " (" + settings.recipe().source() + ", "
                         + settings.recipe().digest().substring(0, 12) + ")");
-        return ExitCode.OK.code();
     }
 
-    private void tryHost(Settings settings) throws IOException, InterruptedException {
+    private void tryHost(Path file, Settings settings) throws IOException, InterruptedException {
         DurableFiles.directories(settings.data(), DataLock.MODE);
         Optional<String> problem = LogSilencer.run(() -> SelfTest.run(Wiring.offline(settings)));
         if (problem.isPresent()) {
-            throw new IOException(config.file() + " is valid, but this host fails the agent's self-test in "
-                    + settings.data() + ": " + KnownSecrets.redactor().text(problem.get()));
+            throw new IOException(file + " is valid, but this host fails the agent's self-test in " + settings.data()
+                    + ": " + KnownSecrets.redactor().text(problem.get()));
         }
     }
 }

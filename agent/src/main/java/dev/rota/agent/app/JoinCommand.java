@@ -1,13 +1,16 @@
 package dev.rota.agent.app;
 
 import dev.rota.agent.app.ProductDetector.Found;
+import dev.rota.agent.app.setup.ApplicationNames;
 import dev.rota.agent.config.HostChecks;
+import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.enrollment.Enrollment;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.enrollment.IdentityFiles;
@@ -45,6 +48,7 @@ import picocli.CommandLine.Spec;
             "Join this node to Rota with the line that 'rota tokens create' prints.",
             "Detects the product, makes a key, writes the configuration and starts rota-agent.service.",
             "For a further product on this host, give its --recipe: it gets an agent of its own, rota-agent@NAME.service.",
+            "For a Compose application without a built-in recipe, give --recipe compose.NAME --parameter compose=PROJECT/SERVICE.",
             "Otherwise, if the configuration exists, only the key and the certificate are replaced."
         })
 final class JoinCommand implements Callable<Integer> {
@@ -148,7 +152,9 @@ final class JoinCommand implements Callable<Integer> {
         // Checks the certificate and the configuration as the agent will.
         var unused = SettingsLoader.load(file, new HostChecks(Clock.systemUTC()));
         String unit = instance.isEmpty() ? "rota-agent.service" : "rota-agent@" + instance + ".service";
-        if (!noStart && first.equals(SYSTEM_CONFIG) && LocalHost.hasUnit(unit)) {
+        if (NodeFile.SYSTEM.resolve(NodeFile.GROUP).equals(file.getParent())) {
+            say("Put it into use with: systemctl reload " + NodeFile.GROUP_UNIT);
+        } else if (!noStart && first.equals(SYSTEM_CONFIG) && LocalHost.hasUnit(unit)) {
             LocalHost.enableAndRestart(unit);
             say("Enabled and started " + unit + ". 'rota nodes' shows when it is connected.");
         } else {
@@ -161,7 +167,9 @@ final class JoinCommand implements Callable<Integer> {
         if (!joined) {
             throw refused("--instance is for a further product, and " + first + " does not exist; join without it");
         }
-        if (!Recipe.isName(instance)) {
+        if (instance.equals(recipe) && ComposeProducts.isApplication(recipe)) {
+            instance = ComposeProducts.application(recipe);
+        } else if (!Recipe.isName(instance)) {
             throw refused("'" + instance + "' is not a valid name: lower-case letters, digits and -, at most 32");
         }
         return first.resolveSibling(stem(first) + "-" + instance + ".yaml");
@@ -204,8 +212,10 @@ final class JoinCommand implements Callable<Integer> {
         } finally {
             FileTrees.delete(scratch);
         }
+        requireUnmanaged(directory, draft.parameters().getOrDefault(Compose.PARAMETER, ""));
+        String beside = host.isPresent() ? host.get().node() : NodeFile.firstOfGroup(directory);
         IssuedCertificate issued =
-                enrollment.enroll(token, joining(node, name, draft.recipe(), host), IdentityFiles.in(draft.tls()));
+                enrollment.enroll(token, joining(node, name, draft.recipe(), beside), IdentityFiles.in(draft.tls()));
         IdentityFiles.replace(
                 file,
                 draft.joined(issued.getName(), issued.getCoordinatorsList()).yaml(),
@@ -214,9 +224,24 @@ final class JoinCommand implements Callable<Integer> {
                 + ".");
     }
 
+    /** Two nodes of one service would each stop and restore it without knowing of the other. */
+    private static void requireUnmanaged(Path directory, String service) throws IOException {
+        for (NodeFile other : service.isEmpty() ? List.<NodeFile>of() : NodeFile.onHost(directory)) {
+            if (other.service().equals(service)) {
+                throw refused("the service " + service + " is already node " + other.node() + "; see " + other.file());
+            }
+        }
+    }
+
     private void rejoin(Enrollment enrollment, Path file, Optional<Settings> host)
             throws IOException, InterruptedException {
         Settings settings = SettingsLoader.load(file, HostChecks.withoutTls());
+        String service = parameters.getOrDefault(Compose.PARAMETER, "");
+        String own = settings.parameters().getOrDefault(Compose.PARAMETER, "");
+        if (ComposeProducts.isGeneric(recipe) && !service.isEmpty() && !service.equals(own)) {
+            throw refused(file + " is for " + (own.isEmpty() ? settings.recipe().name() : own)
+                    + "; give each application a recipe name of its own, as in " + genericOptions(service));
+        }
         if (!(node.isEmpty() || node.equals(settings.node()))
                 || !(recipe.isEmpty() || recipe.equals(settings.recipe().name()))
                 || !parameters.isEmpty()
@@ -229,7 +254,11 @@ final class JoinCommand implements Callable<Integer> {
         }
         IssuedCertificate issued = enrollment.enroll(
                 token,
-                joining(settings.node(), settings.node(), settings.recipe().name(), host),
+                joining(
+                        settings.node(),
+                        settings.node(),
+                        settings.recipe().name(),
+                        host.map(Settings::node).orElse("")),
                 Wiring.identity(settings));
         say("Node " + issued.getName() + " of cluster " + issued.getCluster() + " has a new certificate. " + file
                 + " is unchanged.");
@@ -263,14 +292,22 @@ final class JoinCommand implements Callable<Integer> {
 
     private static String nothingFound(ProductDetector detector, ConfigDraft draft)
             throws IOException, InterruptedException {
-        List<String> services =
-                detector.containers(draft.withRecipe(Recipes.COMPOSE)).services();
+        List<String> services = detector.applications(draft).services();
         return "found no running product; start it, or give --recipe NAME and any --parameter NAME=VALUE"
                 + " that it needs ('rota recipes list'; 'rota' is for a host with only a coordinator)"
                 + (services.isEmpty()
                         ? ""
-                        : ". For a Compose service, give --recipe compose --parameter compose=SERVICE with one of "
-                                + String.join(", ", services));
+                        : ". For a Compose application, give "
+                                + services.stream()
+                                        .map(JoinCommand::genericOptions)
+                                        .collect(Collectors.joining(", or ")));
+    }
+
+    /** Names the product after the project, and after the service too unless that has a generic name. */
+    private static String genericOptions(String service) {
+        String name = ApplicationNames.valid(
+                service.replaceFirst("/(web|app|server|webserver)$", "").replaceFirst("^(.+)/\\1$", "$1"));
+        return "--recipe " + ComposeProducts.of(name) + " --parameter compose=" + service;
     }
 
     private static String choice(Found found) {
@@ -295,12 +332,12 @@ final class JoinCommand implements Callable<Integer> {
         return invalid(reason + ". The token is still valid");
     }
 
-    private static Optional<JoiningNode> joining(String name, String proposed, String recipe, Optional<Settings> host) {
+    private static Optional<JoiningNode> joining(String name, String proposed, String recipe, String beside) {
         return Optional.of(JoiningNode.newBuilder()
                 .setName(name)
                 .setHostName(proposed)
                 .setRecipe(recipe)
-                .setBeside(host.map(Settings::node).orElse(""))
+                .setBeside(beside)
                 .build());
     }
 

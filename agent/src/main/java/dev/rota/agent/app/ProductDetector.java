@@ -19,10 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the products that run on this host or under Docker Compose, by running each recipe's version query. */
 final class ProductDetector {
     private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    /** A listing inspects every container of the host. */
+    private static final Duration LIST_LIMIT = Duration.ofMinutes(2);
 
     private final Path scratch;
     private int attempts;
@@ -32,8 +36,13 @@ final class ProductDetector {
      *
      * @param version empty if the product does not respond
      * @param survey present for a Compose service
+     * @param problem why there is no version
      */
-    record Found(ConfigDraft draft, Optional<String> version, Optional<Survey> survey) {
+    record Found(ConfigDraft draft, Optional<String> version, Optional<Survey> survey, String problem) {
+        Found with(ConfigDraft other) {
+            return new Found(other, version, survey, problem);
+        }
+
         /** Empty for a product on the host. */
         String service() {
             return survey.isEmpty() ? "" : draft.parameters().getOrDefault(Compose.PARAMETER, "");
@@ -88,17 +97,22 @@ final class ProductDetector {
 
     /** Finds no containers if the draft sets the service parameter, even to an empty value. */
     Containers containers(ConfigDraft draft) throws IOException, InterruptedException {
-        Containers found = new Containers(new ArrayList<>(), new ArrayList<>());
         if (draft.parameters().containsKey(Compose.PARAMETER)
                 || recipes(draft).find(draft.recipe()).filter(Compose::supports).isEmpty()) {
-            return found;
+            return new Containers(List.of(), List.of());
         }
+        return list(draft, "find");
+    }
+
+    /** The main service of each Compose application. */
+    Containers applications(ConfigDraft draft) throws IOException, InterruptedException {
+        return list(withoutParameters(draft).withRecipe(Recipes.COMPOSE), "applications");
+    }
+
+    private Containers list(ConfigDraft draft, String verb) throws IOException, InterruptedException {
+        Containers found = new Containers(new ArrayList<>(), new ArrayList<>());
         try {
-            ContextFactory contexts = contexts(draft.withParameter(Compose.PARAMETER, "any/any"));
-            contexts.writeFiles();
-            StepContext context = contexts.observation();
-            new ProductQueries(context)
-                    .pairs(Compose.query("find"), Deadline.in(LIMIT, context.clock()), "the containers")
+            query(draft.withParameter(Compose.PARAMETER, "any/any"), Compose.query(verb))
                     .forEach(pair -> (pair.getKey().equals("service") ? found.services() : found.refusals())
                             .add(pair.getValue()));
         } catch (ActionFailure e) {
@@ -109,6 +123,38 @@ final class ProductDetector {
         return found;
     }
 
+    /** What a verb of the Compose script prints about the draft's service; nothing if it fails. */
+    List<String> lines(ConfigDraft draft, String verb) throws IOException, InterruptedException {
+        try {
+            return query(draft, new Recipe.Query(Compose.command(List.of(verb)), "^(?<name>)(?<value>.+)$", true))
+                    .stream()
+                    .map(Map.Entry::getValue)
+                    .toList();
+        } catch (ActionFailure e) {
+            return List.of();
+        }
+    }
+
+    /** The paths of the mounts that may belong to a database. */
+    Set<String> databasePaths(Found found) {
+        String own = found.service().substring(found.service().indexOf('/') + 1) + ":";
+        return found.survey().stream()
+                .flatMap(survey -> survey.mounts().stream())
+                .map(mount -> mount.getName())
+                .filter(name -> !name.startsWith(own))
+                .map(name -> name.substring(name.indexOf(':') + 1))
+                .collect(Collectors.toSet());
+    }
+
+    private List<Map.Entry<String, String>> query(ConfigDraft draft, Recipe.Query query)
+            throws IOException, InterruptedException, ActionFailure {
+        ContextFactory contexts = contexts(draft);
+        contexts.writeFiles();
+        StepContext context = contexts.observation();
+        return new ProductQueries(context, LIST_LIMIT)
+                .pairs(query, Deadline.in(LIST_LIMIT, context.clock()), "the containers");
+    }
+
     Found ask(ConfigDraft draft) throws IOException, InterruptedException {
         ContextFactory contexts = contexts(draft);
         return LogSilencer.run(() -> {
@@ -117,9 +163,9 @@ final class ProductDetector {
             Optional<Survey> survey = context.isComposeService() ? Optional.of(Survey.of(context)) : Optional.empty();
             try {
                 String version = new ProductQueries(context).version(Deadline.in(LIMIT, context.clock()));
-                return new Found(draft, Optional.of(version), survey);
+                return new Found(draft, Optional.of(version), survey, "");
             } catch (ActionFailure notRunning) {
-                return new Found(draft, Optional.empty(), survey);
+                return new Found(draft, Optional.empty(), survey, notRunning.message());
             }
         });
     }

@@ -62,6 +62,26 @@ final class ReloadableAgent {
         }
     }
 
+    /** Like {@link #reload}, but a working connection is not interrupted for a change of another node's file. */
+    void reloadIfChanged() throws IOException, InterruptedException {
+        if (load().filter(next -> !next.equals(settings) || !process.connected())
+                .isPresent()) {
+            reload();
+        }
+    }
+
+    /** Stops permanently, after waiting for the running steps. */
+    void stopWhenIdle() throws InterruptedException {
+        while (!stopIfIdle()) {
+            Thread.sleep(POLL.toMillis());
+        }
+    }
+
+    private synchronized boolean stopIfIdle() {
+        stopped = stopped || process.stopIfIdle();
+        return stopped;
+    }
+
     private Optional<Settings> load() {
         try {
             Settings next = loader.get();

@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
         description = "Run the steps of a rolling upgrade on this node.",
         subcommands = {
             JoinCommand.class,
+            JoinAllCommand.class,
             RunCommand.class,
             CheckCommand.class,
             ObserveCommand.class,

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
         name = "run",
         mixinStandardHelpOptions = true,
         description = "Connect to the coordinators and run their steps until stopped. SIGHUP reloads the"
-                + " configuration and the recipes.")
+                + " configuration and the recipes. With a directory, serve a node for each of its files NAME.yaml.")
 final class RunCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption config;
@@ -33,6 +33,9 @@ final class RunCommand implements Callable<Integer> {
 
     static int serve(ConfigOption config, boolean verbose) throws IOException, InterruptedException {
         ReloadSignal signal = ReloadSignal.install();
+        if (config.isDirectory()) {
+            return serveAll(config, signal, verbose);
+        }
         Settings settings = config.load();
         // The lock and the logs stay open until the process exits.
         DataLock lock = DataLock.take(settings.data());
@@ -45,13 +48,27 @@ final class RunCommand implements Callable<Integer> {
         }));
         try {
             agent.start();
-            Wiring.startRenewal(agent::settings);
+            var unused = Wiring.startRenewal(agent::settings);
             while (true) {
                 signal.await();
                 agent.reload();
             }
         } finally {
             lock.release();
+        }
+    }
+
+    private static int serveAll(ConfigOption config, ReloadSignal signal, boolean verbose) throws InterruptedException {
+        Logging logs = Logging.open(verbose);
+        signal.warning().ifPresent(LoggerFactory.getLogger(RunCommand.class)::warn);
+        AgentGroup group = new AgentGroup(config.file(), logs);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            group.stop();
+            logs.flush();
+        }));
+        while (true) {
+            group.reload();
+            signal.await();
         }
     }
 }

@@ -55,19 +55,22 @@ final class Wiring {
                 settings.tls().ca(), settings.tls().cert(), settings.tls().key());
     }
 
-    /** Renews the certificate in the background until the process ends. */
-    static void startRenewal(Supplier<Settings> settings) {
-        daemon(
-                        new CertificateRenewal(
-                                () -> identity(settings.get()),
-                                () -> settings.get().coordinators(),
-                                files -> new TlsChannels(
-                                        files.ca().toFile(),
-                                        files.certificate().toFile(),
-                                        files.key().toFile()),
-                                Clock.systemUTC()),
-                        "renewal")
-                .start();
+    static TlsChannels channels(IdentityFiles files) {
+        return new TlsChannels(
+                files.ca().toFile(), files.certificate().toFile(), files.key().toFile());
+    }
+
+    /** Renews the certificate in the background until the returned thread is interrupted. */
+    static Thread startRenewal(Supplier<Settings> settings) {
+        Thread thread = daemon(
+                new CertificateRenewal(
+                        () -> identity(settings.get()),
+                        () -> settings.get().coordinators(),
+                        Wiring::channels,
+                        Clock.systemUTC()),
+                "renewal");
+        thread.start();
+        return thread;
     }
 
     /** Contexts for an agent that is not connected. */

@@ -70,7 +70,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private @Nullable ObservationQueue observations;
     private Executor lists = Runnable::run;
     private @Nullable LinkSession session;
-    private boolean welcomed;
+    private volatile boolean welcomed;
     private MemberListFilter memberLists = new MemberListFilter(Welcome.getDefaultInstance());
     private boolean closed;
     private Clock clock = Clock.systemUTC();
@@ -97,6 +97,10 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         this.thread = thread;
         this.route = new CoordinatorSelector(coordinators, new Backoff(random));
         this.refusals = new RejectionLog(identity.node(), coordinators.size(), System::nanoTime);
+    }
+
+    public boolean connected() {
+        return welcomed;
     }
 
     /** Artifacts from the coordinator this link is connected to. */
@@ -130,6 +134,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     @Override
     public void ended(StepResult result) {
+        onThread(() -> Optional.ofNullable(observations).ifPresent(ObservationQueue::invalidate));
         sendIfWelcomed(AgentMessage.newBuilder().setResult(result).build());
     }
 

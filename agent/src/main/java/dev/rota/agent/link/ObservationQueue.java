@@ -11,14 +11,19 @@ import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.action.observe.ProductLog;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.ProductQueries;
+import dev.rota.agent.action.observe.ProjectFingerprint;
 import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
+import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
+import dev.rota.contract.Compose;
+import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
@@ -64,6 +69,8 @@ final class ObservationQueue {
     private final Consumer<Observation> send;
     private final Clock clock;
     private final Map<Observe, Lane> lanes = new HashMap<>();
+    private final IdleObservation idle = new IdleObservation(System::nanoTime);
+    private final ProjectFingerprint fingerprint = new ProjectFingerprint();
     private ContextFactory revision;
 
     ObservationQueue(
@@ -88,8 +95,16 @@ final class ObservationQueue {
         revision = contexts;
     }
 
+    /** Makes the next unsolicited observation a real one. */
+    void invalidate() {
+        idle.forget();
+    }
+
     /** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
     void request(Observe request) {
+        if (request.getRequestId() != 0) {
+            invalidate();
+        }
         Observe queries = request.toBuilder()
                 .clearRequestId()
                 .clearRecipeDigest()
@@ -123,7 +138,9 @@ final class ObservationQueue {
             ContextFactory contexts = revision;
             pool.execute(() -> {
                 try {
-                    Observation seen = observe(contexts, also);
+                    Observation seen = served.equals(List.of(0L)) && also.equals(Observe.getDefaultInstance())
+                            ? unsolicited(contexts)
+                            : observe(contexts, also);
                     linkThread.execute(() -> answer(served, seen));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -149,6 +166,26 @@ final class ObservationQueue {
             } else {
                 look();
             }
+        }
+    }
+
+    /** The generic Compose recipe observes only the state of containers, which the engine can report without its many commands. */
+    private Observation unsolicited(ContextFactory contexts) throws InterruptedException, ExecutionException {
+        IdleObservation.Observer real = () -> observe(contexts, Observe.getDefaultInstance());
+        if (!ComposeProducts.isGeneric(contexts.recipe().name()) || !Recipes.isBuiltIn(contexts.recipe())) {
+            return real.observe();
+        }
+        String project = contexts.parameters()
+                .values()
+                .getOrDefault(Compose.PARAMETER, "")
+                .split("/", -1)[0];
+        Observation seen = idle.get(() -> fingerprint.of(project), real);
+        try {
+            return seen.toBuilder()
+                    .setDiskFreeBytes(DiskSpace.free(contexts.places().data()))
+                    .build();
+        } catch (IOException e) {
+            return real.observe();
         }
     }
 

@@ -77,6 +77,17 @@ class RotaAgentTest {
     }
 
     @Test
+    void checksEveryFileOfADirectory() throws IOException {
+        assertThat(run("check", "--config", dir.toString())).isZero();
+        Files.writeString(dir.resolve("a.yaml"), "node: n2\n");
+        out.getBuffer().setLength(0);
+
+        assertThat(run("check", "--config", dir.toString())).isEqualTo(2);
+        assertThat(out.toString()).contains("agent.yaml: valid");
+        assertThat(err.toString()).contains("a.yaml:1:1: ");
+    }
+
+    @Test
     void triesTheHostWhenAskedTo() throws IOException {
         List<String> logged = new CopyOnWriteArrayList<>();
         Handler handler = new Handler() {

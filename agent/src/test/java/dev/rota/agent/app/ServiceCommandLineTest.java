@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code run --config /FILE} bypasses picocli, and must fail exactly like the spelling that does not. */
 class ServiceCommandLineTest {
     @ParameterizedTest
-    @ValueSource(strings = {"invalid.yaml", "missing.yaml", "."})
+    @ValueSource(strings = {"invalid.yaml", "missing.yaml"})
     void aBadConfigurationIsReportedAlike(String name, @TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("invalid.yaml"), "node: n1\n");
         String file = directory.resolve(name).toString();

@@ -43,6 +43,7 @@ import java.util.regex.Pattern;
  *
  * @param addresses of this host; operators are given the first
  * @param identity the admin's identity directory
+ * @param local whether it serves only this host's applications, most of which have no tested upgrades
  */
 record FirstSetup(
         Path config,
@@ -52,7 +53,8 @@ record FirstSetup(
         String listen,
         String admin,
         Path identity,
-        Optional<String> mirror) {
+        Optional<String> mirror,
+        boolean local) {
     static final Path SYSTEM_CONFIG = Path.of("/etc/rota/coordinator.yaml");
     static final Path SYSTEM_DATA = Path.of("/var/lib/rota");
     static final String UNIT = "rota-coordinator.service";
@@ -115,12 +117,17 @@ record FirstSetup(
                 name: %s
                 data: %s
                 listen: %s
-                # An upgrade needs a verdict if it is untested or its notes have passages to review; see 'rota help releases review'.
-                review: always
+                # An upgrade needs a verdict if %sits notes have passages to review; see 'rota help releases review'.
+                review: %s
                 # The web console ('rota console' signs you in), and Prometheus metrics:
                 # web: {listen: "0.0.0.0:8443"}
                 # metrics: {listen: "127.0.0.1:9743"}
-                """.formatted(quoted(name), quoted(data), quoted(listen))
+                """.formatted(
+                                        quoted(name),
+                                        quoted(data),
+                                        quoted(listen),
+                                        local ? "" : "it is untested or ",
+                                        local ? "required" : "always")
                         + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n")
                                 .orElse(""),
                 "rw-r-----");
@@ -203,7 +210,7 @@ record FirstSetup(
         }
     }
 
-    private boolean accepts() {
+    boolean accepts() {
         InetSocketAddress target = socket();
         try (Socket socket = new Socket()) {
             InetAddress host = InetAddress.getAllByName(target.getHostString())[0];

@@ -30,9 +30,22 @@ import picocli.CommandLine.Spec;
         description = {
             "Set up the first coordinator: a certificate authority, a configuration and an admin identity. Then start"
                     + " rota-coordinator.service. Nothing is overwritten.",
+            "With --local, also join this host's products and Compose applications. Run it again to add new ones.",
             "With --data and without --config, only the authority and this coordinator's certificate are created."
         })
 final class InitCommand implements Callable<Integer> {
+    private static final String LOOPBACK = "127.0.0.1";
+
+    @Option(
+            names = "--local",
+            description = "Set up a single server: listen on loopback only, and join everything that runs here.")
+    private boolean local;
+
+    @Option(
+            names = "--yes",
+            description = "With --local: do not ask about large or shared mounts; back up all of them.")
+    private boolean yes;
+
     @Option(
             names = "--data",
             paramLabel = "DIR",
@@ -61,7 +74,10 @@ final class InitCommand implements Callable<Integer> {
             description = "The configuration to write. Default: /etc/rota/coordinator.yaml.")
     private @Nullable Path config;
 
-    @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Where to serve. Default: 0.0.0.0:7443.")
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description = "Where to serve. Default: 0.0.0.0:7443, or with --local 127.0.0.1:7443.")
     private @Nullable String listen;
 
     @Option(names = "--admin", paramLabel = "NAME", description = "The first admin's name. Default: admin.")
@@ -92,6 +108,11 @@ final class InitCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path directory = absolute(Objects.requireNonNullElse(data, FirstSetup.SYSTEM_DATA));
         String coordinator = name == null ? LocalHost.shortName() : name;
+        if (local) {
+            return setUpLocal(directory, coordinator);
+        } else if (yes) {
+            throw new ParameterException(spec.commandLine(), "--yes needs --local");
+        }
         List<String> hosts = addresses == null ? FirstSetup.hostAddresses() : addresses;
         if (data != null && config == null) {
             if (name == null || addresses == null) {
@@ -105,20 +126,57 @@ final class InitCommand implements Callable<Integer> {
             var unused = createCertificates(directory, coordinator, hosts);
             describeManualSetup(directory, coordinator);
         } else {
-            setUp(new FirstSetup(
-                    absolute(Objects.requireNonNullElse(config, FirstSetup.SYSTEM_CONFIG)),
-                    directory,
-                    coordinator,
-                    hosts,
-                    Objects.requireNonNullElse(listen, "0.0.0.0:7443"),
-                    Objects.requireNonNullElse(admin, "admin"),
-                    absolute(identity == null ? FirstSetup.defaultIdentity() : identity),
-                    Optional.ofNullable(mirror).map(InitCommand::mirror)));
+            var unused =
+                    setUp(setup(directory, coordinator, hosts, Objects.requireNonNullElse(listen, "0.0.0.0:7443")));
+            spec.commandLine().getOut().println("Next, for each node: rota tokens create");
         }
         return ExitCode.OK.code();
     }
 
-    private void setUp(FirstSetup setup) throws IOException, InterruptedException {
+    private int setUpLocal(Path directory, String coordinator) throws IOException, InterruptedException {
+        if (addresses != null || (listen != null && !listen.startsWith(LOOPBACK + ":"))) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--local listens on " + LOOPBACK + " only; omit --address, and give --listen that host");
+        } else if (data != null && config == null) {
+            throw new ParameterException(spec.commandLine(), "with --local, --data needs --config");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        FirstSetup setup = setup(
+                directory,
+                coordinator,
+                List.of(LOOPBACK, "localhost"),
+                Objects.requireNonNullElse(listen, LOOPBACK + ":7443"));
+        boolean runs;
+        if (Files.exists(setup.config())) {
+            setup = LocalSetup.existing(setup.config(), setup.identity(), out);
+            runs = setup.accepts() || start(setup);
+        } else {
+            runs = setUp(setup);
+        }
+        if (!runs) {
+            out.println("Then run this command again, to join this host's applications.");
+            return ExitCode.OK.code();
+        }
+        out.flush();
+        return LocalSetup.joinAll(setup, yes, noStart);
+    }
+
+    private FirstSetup setup(Path directory, String coordinator, List<String> hosts, String socket) throws IOException {
+        return new FirstSetup(
+                absolute(Objects.requireNonNullElse(config, FirstSetup.SYSTEM_CONFIG)),
+                directory,
+                coordinator,
+                hosts,
+                socket,
+                Objects.requireNonNullElse(admin, "admin"),
+                absolute(identity == null ? FirstSetup.defaultIdentity() : identity),
+                Optional.ofNullable(mirror).map(InitCommand::mirror),
+                local);
+    }
+
+    /** Returns whether the coordinator was started. */
+    private boolean setUp(FirstSetup setup) throws IOException, InterruptedException {
         for (String host : setup.addresses()) {
             if (!host.matches("[A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
                 throw new IllegalArgumentException(
@@ -132,11 +190,18 @@ final class InitCommand implements Callable<Integer> {
         out.println("Created coordinator " + setup.name() + " at " + setup.address() + ". The configuration is "
                 + setup.config() + ".");
         out.println("The identity of operator " + setup.admin() + " (admin) is in " + setup.identity() + ".");
-        out.println(
-                !noStart && setup.start()
-                        ? "Enabled and started " + FirstSetup.UNIT + "."
-                        : "Start it with: rota-coordinator serve --config " + setup.config());
-        out.println("Next, for each node: rota tokens create");
+        return start(setup);
+    }
+
+    private boolean start(FirstSetup setup) throws IOException, InterruptedException {
+        boolean started = !noStart && setup.start();
+        spec.commandLine()
+                .getOut()
+                .println(
+                        started
+                                ? "Enabled and started " + FirstSetup.UNIT + "."
+                                : "Start it with: rota-coordinator serve --config " + setup.config());
+        return started;
     }
 
     private static Authority createCertificates(Path directory, String coordinator, List<String> hosts)

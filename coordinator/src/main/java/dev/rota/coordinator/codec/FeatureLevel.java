@@ -50,6 +50,9 @@ public final class FeatureLevel {
     /** The first level that stores reconfigurations. */
     public static final int RECONFIGURATION = 9;
 
+    /** The first level whose coordinators know the recipes {@code compose.NAME}. */
+    public static final int COMPOSE_PRODUCTS = 9;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = GUARDED_RESTORES;
 

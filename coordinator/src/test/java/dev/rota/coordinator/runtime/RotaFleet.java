@@ -76,6 +76,9 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
     /** The coordinator that each host says it runs. */
     final Map<String, String> hosted = new ConcurrentHashMap<>();
 
+    /** The agent processes that serve several nodes, by node. */
+    final Map<String, String> processes = new ConcurrentHashMap<>();
+
     /** The nodes whose install step was dispatched, in order. */
     final List<String> installs = new CopyOnWriteArrayList<>();
 
@@ -261,6 +264,9 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
                 .setName("package")
                 .setInstalled(versions.getOrDefault(node, ""))
                 .setDetail("deb amd64");
+        if (processes.containsKey(node)) {
+            list.addModulesBuilder().setName("process").setDetail(processes.getOrDefault(node, ""));
+        }
         if (hosted.containsKey(node)) {
             list.addModulesBuilder().setName("coordinator").setDetail(hosted.getOrDefault(node, ""));
         }

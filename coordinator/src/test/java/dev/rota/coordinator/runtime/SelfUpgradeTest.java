@@ -95,6 +95,14 @@ class SelfUpgradeTest {
     }
 
     @Test
+    void theNodesOfOneAgentProcessHaveOneTurn() throws Exception {
+        List.of("h3", "n1", "n2").forEach(node -> fleet.processes.put(node, "one"));
+        List.of("n1", "n2").forEach(node -> fleet.hosted.put(node, "c3"));
+
+        assertThat(plan(request()).getHostsList()).extracting(h -> h.getNode()).containsExactly("h2", "h3", "h1", "n3");
+    }
+
+    @Test
     void aCoordinatorThatLeadsSincePlanningGoesLastOfTheCoordinators() throws Exception {
         Plan plan = plan(request());
         fleet.elect("c2");

@@ -17,6 +17,11 @@ public final class ComposeProducts {
         return SHARED + "." + application;
     }
 
+    /** The name of a product's application; any other product's own name. */
+    public static String application(String product) {
+        return isApplication(product) ? product.substring(SHARED.length() + 1) : product;
+    }
+
     public static boolean isApplication(String product) {
         return APPLICATION.matcher(product).matches();
     }

@@ -35,10 +35,13 @@ configuration() {
   tr '\0' '\n' < "/proc/$(property "$1" MainPID)/cmdline" | sed -n '/^--config$/{n;p;}; s/^--config=//p'
 }
 
-# The unit of the agent that runs this script. A further product on the host has an instance of rota-agent@.
+# The unit of the agent that runs this script. A further product on the host has an instance of rota-agent@, and rota-agents serves several.
 agent_unit() {
-  sed -n 's|.*/\(rota-agent\(@[^/]*\)\{0,1\}\)\.service$|\1|p' /proc/self/cgroup | head -n 1 | grep .
+  sed -n 's|.*/\(rota-agent\(@[^/]*\|s\)\{0,1\}\)\.service$|\1|p' /proc/self/cgroup | head -n 1 | grep .
 }
+
+# The unit whose turn also upgrades the coordinator.
+coordinator_agent() { if runs_from_package rota-agent; then echo rota-agent; else echo rota-agents; fi; }
 
 describe() {
   installed=$(package) || fail "${installed#error: }"
@@ -48,7 +51,8 @@ describe() {
   [ "$(property "$unit" KillMode)" = process ] ||
     fail "without KillMode=process in $unit.service, restarting the agent could kill the product"
   echo "package installed=$installed"
-  if [ "$unit" = rota-agent ] && runs_from_package rota-coordinator; then
+  [ "$unit" != rota-agents ] || echo "process installed=${installed%% *} $(property "$unit" InvocationID)"
+  if [ "$unit" = "$(coordinator_agent)" ] && runs_from_package rota-coordinator; then
     file=$(configuration rota-coordinator)
     name=$(sed -n "s/^name:[[:space:]]*[\"']\{0,1\}\([A-Za-z0-9._-]*\).*/\1/p" "$file")
     [ -n "$name" ] || fail "cannot tell which coordinator runs here: $file has no line 'name: NAME'"
@@ -61,7 +65,8 @@ describe() {
 try() {
   user=$(property "$2" User)
   file=$(configuration "$2")
-  set -- "$1$home/bin/${2%@*}" "$home/bin/${2%@*}"
+  case $2 in rota-agent*) program=rota-agent ;; *) program=$2 ;; esac
+  set -- "$1$home/bin/$program" "$home/bin/$program"
   if output=$(runuser -u "${user:-root}" -- "$1" check --config "$file" 2>&1); then return 0; fi
   runuser -u "${user:-root}" -- "$1" --version || fail "the new ${1##*/} does not start on this host"
   if runuser -u "${user:-root}" -- "$2" check --config "$file" > /dev/null 2>&1; then

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,7 +36,15 @@ public final class RotaHosts {
         this.nodes =
                 inventory.clusters().stream().flatMap(c -> c.nodes().stream()).toList();
         this.view = view;
-        selected().forEach(node -> installations.put(node, RotaInstallation.of(answers.get(node))));
+        Set<String> processes = new TreeSet<>();
+        for (Inventory.Node node : nodes) {
+            RotaInstallation found = RotaInstallation.of(answers.get(node.name()));
+            // One turn upgrades all nodes of a process.
+            if (request.selection().includes(node.name())
+                    && (found.process().isEmpty() || processes.add(found.process()))) {
+                installations.put(node.name(), found);
+            }
+        }
     }
 
     List<Inventory.Node> nodes() {
@@ -42,7 +52,7 @@ public final class RotaHosts {
     }
 
     private Stream<String> selected() {
-        return nodes.stream().map(Inventory.Node::name).filter(request.selection()::includes);
+        return nodes.stream().map(Inventory.Node::name).filter(installations::containsKey);
     }
 
     /** The selected nodes on whose hosts an older version runs, in the order of the inventory. */

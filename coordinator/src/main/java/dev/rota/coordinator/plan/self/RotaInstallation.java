@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param platform the package's format and architecture, such as {@code deb amd64}
  * @param installed the package's version, which may differ from the one that runs
  * @param coordinator the name of the coordinator that runs from the package, or empty
+ * @param process identifies an agent process that serves several nodes, or empty
  * @param obstacle why the agent cannot upgrade the host, or empty
  */
-record RotaInstallation(String platform, Optional<Version> installed, String coordinator, String obstacle) {
+record RotaInstallation(
+        String platform, Optional<Version> installed, String coordinator, String process, String obstacle) {
     /** Parses an agent's answer. {@code answer} is null if the agent gave none. */
     static RotaInstallation of(@Nullable ObservedModules answer) {
         if (answer == null) {
@@ -29,12 +31,13 @@ record RotaInstallation(String platform, Optional<Version> installed, String coo
                         found.detail(),
                         Version.tryParse(found.installed()),
                         answer.module("coordinator").map(ObservedModule::detail).orElse(""),
+                        answer.module("process").map(ObservedModule::detail).orElse(""),
                         ""))
                 .orElseGet(() -> unusable(
                         answer.problems().isEmpty() ? "it has no package rota" : String.join("; ", answer.problems())));
     }
 
     private static RotaInstallation unusable(String obstacle) {
-        return new RotaInstallation("", Optional.empty(), "", obstacle);
+        return new RotaInstallation("", Optional.empty(), "", "", obstacle);
     }
 }

@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.inventory;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.NameLists;
@@ -212,6 +213,13 @@ public final class NodeChanges {
         }
         String used = existing.isEmpty() ? recipe : existing;
         requireRecipe(used);
+        if (ComposeProducts.isApplication(used) && featureLevel.getAsInt() < FeatureLevel.COMPOSE_PRODUCTS) {
+            throw Refusal.belowLevel(
+                    FeatureLevel.COMPOSE_PRODUCTS,
+                    featureLevel.getAsInt(),
+                    "the recipe " + used,
+                    "upgrade and start every coordinator ('rota coordinators list'), or use the recipe compose");
+        }
         requireRole(node, used);
         requireSameRecipe(cluster, used, recipe);
         boolean asConfigured = configured()
@@ -362,7 +370,8 @@ public final class NodeChanges {
                             + "; name one with 'rota tokens create --cluster CLUSTER', or first run"
                             + " 'rota nodes add CLUSTER NODE'");
         }
-        return matching.isEmpty() ? recipe : matching.get(0);
+        String application = ComposeProducts.application(recipe);
+        return matching.isEmpty() ? (recipeOf(application).isEmpty() ? application : recipe) : matching.get(0);
     }
 
     /** Includes the clusters that so far have only settings. */

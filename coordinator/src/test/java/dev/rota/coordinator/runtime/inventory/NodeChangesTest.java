@@ -308,6 +308,13 @@ class NodeChangesTest {
     }
 
     @Test
+    void aComposeApplicationNamesItsClusterUnlessAnotherProductHasThatName() {
+        assertThat(admit("w1", "compose.wiki", "").join()).isEqualTo("wiki");
+        assertThat(admit("e1", "etcd", "vault").join()).isEqualTo("vault");
+        assertThat(admit("v1", "compose.vault", "").join()).isEqualTo("compose.vault");
+    }
+
+    @Test
     void belowFeatureLevel7OnlyTheFileChangesTheInventory() throws Exception {
         shop.close();
         MemoryJournal journal = new MemoryJournal(MemoryJournal.empty(), 1);
@@ -332,6 +339,7 @@ class NodeChangesTest {
 
             assertRefused(add("chat", "n2", ""), "FEATURE_LEVEL", "configuration files");
             assertRefused(remove("n1"), "FEATURE_LEVEL", "level 7");
+            assertRefused(admit("n2", "compose.wiki", ""), "FEATURE_LEVEL", "level 9");
             assertThat(admit("n1", "etcd", "").join()).isEqualTo("chat");
             assertThat(reload(cluster("chat", "etcd", "n1", "n2"))).isEmpty();
             assertThat(nodes("chat")).containsExactly("n1", "n2");

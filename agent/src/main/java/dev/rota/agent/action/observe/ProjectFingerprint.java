@@ -1,0 +1,114 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.contract.Digest;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.URLEncoder;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Tells whether a Compose project has changed, with one request to Docker's socket and without starting a process. */
+public final class ProjectFingerprint {
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final int MAX_BYTES = 1024 * 1024;
+
+    /** Other fields, such as the mounts, come in a random order. A quote inside a JSON string is escaped, and cannot match. */
+    private static final Pattern FIELD =
+            Pattern.compile("[{,]\"(Id|Image|ImageID|State|Status|com\\.docker\\.compose\\.project\\."
+                    + "(?:config_files|environment_file|working_dir))\":\"([^\"]*)\"");
+
+    /** What a container that has not started or ended within the last minute says of its age. */
+    private static final Pattern AGE = Pattern.compile("(About an?|\\d+) (minute|hour|day|week|month|year)s?");
+
+    private final Path socket;
+    private final Path clientConfig;
+
+    /** For the engine that the recipes' commands reach. They get the agent's home directory, and no {@code DOCKER_HOST}. */
+    public ProjectFingerprint() {
+        this(
+                Path.of("/var/run/docker.sock"),
+                Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".docker/config.json"));
+    }
+
+    ProjectFingerprint(Path socket, Path clientConfig) {
+        this.socket = socket;
+        this.clientConfig = clientConfig;
+    }
+
+    /**
+     * A digest of the project's containers with their images, state and health, and of the times at which its files were modified.
+     * Empty in any doubt, as when a container has just been started.
+     */
+    public Optional<String> of(String project) {
+        try {
+            if (Files.exists(clientConfig) && Files.readString(clientConfig).contains("currentContext")) {
+                return Optional.empty();
+            }
+            String filter = "{\"label\":[\"com.docker.compose.project=" + project + "\"]}";
+            return digest(get("/containers/json?all=1&filters=" + URLEncoder.encode(filter, StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> digest(String response) {
+        if (!response.startsWith(" 200 ", "HTTP/1.0".length())
+                || !response.contains("\"State\":\"running\"")
+                || !response.stripTrailing().endsWith("]")) {
+            return Optional.empty();
+        }
+        StringBuilder text = new StringBuilder();
+        for (Matcher field = FIELD.matcher(response); field.find(); ) {
+            String name = field.group(1);
+            String value = field.group(2);
+            if (name.equals("Status") && value.contains("second")) {
+                return Optional.empty();
+            }
+            text.append(name.equals("Status") ? AGE.matcher(value).replaceAll("") : value);
+            if (name.startsWith("com.")) {
+                for (String file : value.split(",", -1)) {
+                    text.append(' ').append(new File(file, name.endsWith("_dir") ? ".env" : "").lastModified());
+                }
+            }
+            text.append('\n');
+        }
+        return Optional.of(Digest.sha256(text.toString()));
+    }
+
+    /** With HTTP/1.0, the response is not chunked and ends with the connection. */
+    private String get(String path) throws IOException {
+        long end = System.nanoTime() + LIMIT.toNanos();
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+                Selector selector = Selector.open()) {
+            channel.configureBlocking(false);
+            if (!channel.connect(UnixDomainSocketAddress.of(socket))) {
+                throw new IOException("the engine is busy");
+            }
+            channel.write(StandardCharsets.US_ASCII.encode("GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n"));
+            channel.register(selector, SelectionKey.OP_READ);
+            ByteArrayOutputStream response = new ByteArrayOutputStream();
+            ByteBuffer buffer = ByteBuffer.allocate(8192);
+            while (channel.read(buffer.clear()) >= 0) {
+                response.write(buffer.array(), 0, buffer.position());
+                long leftMs = Duration.ofNanos(end - System.nanoTime()).toMillis();
+                if (leftMs <= 0 || response.size() > MAX_BYTES) {
+                    throw new IOException("the engine's response does not end");
+                }
+                selector.select(key -> {}, leftMs);
+            }
+            return response.toString(StandardCharsets.UTF_8);
+        }
+    }
+}
