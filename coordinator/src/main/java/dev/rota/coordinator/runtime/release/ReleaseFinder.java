@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.release;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -132,6 +133,14 @@ public final class ReleaseFinder {
         Map<String, String> versions = new TreeMap<>(first.getPackageVersionsMap());
         for (Map.Entry<String, ModuleList> answer : answers.entrySet()) {
             ModuleList list = answer.getValue();
+            if (list.getCode().equals(StepCode.NOT_PROVEN.name())) {
+                // The release may well exist.
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.NODE_SILENT,
+                        "node " + answer.getKey() + " cannot tell where it gets releases: "
+                                + String.join("; ", list.getProblemsList()));
+            }
             if (!list.hasOrigin()) {
                 throw unavailable("node " + answer.getKey() + ": "
                         + list.getProblemsList().stream()

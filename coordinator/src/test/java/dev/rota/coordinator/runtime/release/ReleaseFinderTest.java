@@ -30,6 +30,17 @@ class ReleaseFinderTest {
     }
 
     @Test
+    void aFailedDiscoveryIsNoMissingRelease() {
+        ModuleList failed = ModuleList.newBuilder()
+                .setCode("NOT_PROVEN")
+                .addProblems("timed out")
+                .build();
+        assertThatThrownBy(() -> with(failed))
+                .isInstanceOfSatisfying(
+                        Refusal.class, no -> assertThat(no.code()).isEqualTo("NODE_SILENT"));
+    }
+
+    @Test
     void aNodeThatLagsOrFailsDoesNotHideARelease() {
         assertThatThrownBy(() -> with(packages(Map.of("1.0", "1.0-1"))))
                 .hasMessageContaining("n2 has package shop up to 1.0");
