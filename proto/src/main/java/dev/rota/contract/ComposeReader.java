@@ -16,20 +16,24 @@ final class ComposeReader {
     private static final List<String> SECTION_KEYS = List.of("images", "with", "skip");
     private static final List<String> VERSIONS = List.of(Values.RELEASE_VERSION, Values.RELEASE_PREVIOUS);
 
-    /** Its variable is set only if the recipe has this key, so that messages offer the choice only where it exists. */
-    private static final String RESTORE_SHARED = "restore_shared";
+    /** Their variables are set only if the recipe has the key, so that messages offer a choice only where it exists. */
+    private static final List<String> OPTIONAL_KEYS = List.of("restore_shared", "migrate");
 
     private static final String SCRIPT = Recipes.resource("lib/replace.sh")
             + Stream.of(
                             "project",
+                            "roles",
                             "volumes",
                             "restore",
                             "images",
                             "version",
+                            "companions",
                             "files",
                             "commands",
                             "service",
+                            "start",
                             "survey",
+                            "applications",
                             "census",
                             "main")
                     .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))
@@ -51,8 +55,7 @@ final class ComposeReader {
     /** The recipe's own variables, and those that the script reads. */
     Map<String, String> environment(YamlNode section, Map<String, String> own) {
         YamlMap map = section.map();
-        map.allowOnly(
-                RequestReader.concat(SECTION_KEYS, List.of(RESTORE_SHARED)).toArray(String[]::new));
+        map.allowOnly(RequestReader.concat(SECTION_KEYS, OPTIONAL_KEYS).toArray(String[]::new));
         Map<String, String> all = new LinkedHashMap<>(own);
         all.put("ROTA_COMPOSE", templates.value(section, Values.script(Compose.SCRIPT)));
         all.put("ROTA_COMPOSE_SERVICE", templates.value(section, Compose.PARAMETER));
@@ -62,7 +65,10 @@ final class ComposeReader {
                     "ROTA_COMPOSE_" + key.toUpperCase(Locale.ROOT),
                     map.get(key).map(templates::text).orElse(""));
         }
-        map.get(RESTORE_SHARED).ifPresent(node -> all.put("ROTA_COMPOSE_RESTORE_SHARED", templates.text(node)));
+        for (String key : OPTIONAL_KEYS) {
+            map.get(key)
+                    .ifPresent(node -> all.put("ROTA_COMPOSE_" + key.toUpperCase(Locale.ROOT), templates.text(node)));
+        }
         return all;
     }
 

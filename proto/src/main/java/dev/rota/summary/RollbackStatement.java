@@ -62,12 +62,19 @@ public final class RollbackStatement {
         }
         String limit = finalizes || !plan.getFinalization().isEmpty() ? ", until finalize begins" : "";
         String statement = first(plan, "with-restore").isPresent()
-                ? "possible only from the backup, which loses the data written since" + limit
+                ? ofRestore(plan) + limit
                 : "possible without a restore" + limit + "; "
                         + RollbackClaim.of(evidence(plan).orElse("unproven"), plan.getFrom());
         return plan.getFromInCatalogue()
                 ? statement
                 : statement + "; it needs " + plan.getFrom() + " on the nodes' disks or added to the catalogue";
+    }
+
+    private static String ofRestore(Plan plan) {
+        return plan.getUnrestoredCount() == 0
+                ? "possible only from the backup, which loses the data written since"
+                : "only in part: it does not restore " + String.join(", ", plan.getUnrestoredList())
+                        + "; the rest loses the data written since the backup";
     }
 
     private static Optional<String> evidence(Plan plan) {

@@ -1,4 +1,4 @@
-# Any service of a Docker Compose project on one host. Its data is its volumes and those of the services that it depends on.
+# Any service of a Docker Compose project on one host. Its data is its volumes, and those of its dependencies and of the project's databases.
 format: 1
 recipe: compose
 about: Any service under Docker Compose; stopped, backed up and replaced by a new image.
@@ -9,12 +9,13 @@ path: {rule: direct}
 procedure: full-stop
 parameters:
   compose: {about: "The service, as PROJECT/SERVICE."}
-  with: {default: auto, about: "Other services that hold its data, separated by spaces; they are stopped and backed up with it. auto: those in its depends_on. Or none."}
+  with: {default: auto, about: "Other services that hold its data, separated by spaces; they are stopped and backed up with it. auto: the project's databases and those in its depends_on. Or none."}
   skip: {default: "", about: "Paths in the containers that are not backed up or restored, separated by spaces."}
   restore_shared: {default: "", about: "Paths in the containers whose mounts are restored although other containers can write to them."}
+  migrate: {default: "", about: "A command that migrates the data; it runs in a container of each new release, before that starts."}
   url: {default: "", about: "An address that answers with a status of 200 to 299 when the service works."}
   installed_version: {default: "", about: "The version of the first image, if neither its tag nor its label is one."}
-compose: {with: "${with}", skip: "${skip}", restore_shared: "${restore_shared}"}
+compose: {with: "${with}", skip: "${skip}", restore_shared: "${restore_shared}", migrate: "${migrate}"}
 health:
   - {compose: running}
 smoke:
@@ -23,7 +24,7 @@ smoke:
     http: {get: "${url}"}
 census: {title: project, run: [sh, "${script.rota-compose}", census]}
 survey:
-  run: [sh, -c, '[ -n "$0" ] || echo "warning=the parameter url is not set, so only the state and the health check of the container are verified"', "${url}"]
+  run: [sh, -c, '[ -n "$0" ] || sh "$ROTA_COMPOSE" watched || echo "warning=the service has no health check, open port or parameter url, so Rota sees only whether its container runs"', "${url}"]
   each: '^(?<name>\w+)=(?<value>.*)$'
 installed: "${state.dir}"
 phases:

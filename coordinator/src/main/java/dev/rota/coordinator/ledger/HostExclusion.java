@@ -3,6 +3,7 @@ package dev.rota.coordinator.ledger;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -22,10 +23,18 @@ public final class HostExclusion {
                 inventory,
                 plan.cluster(),
                 plan.members().stream().map(Plan.Member::node).toList(),
-                r -> onlyStarts(plan)
-                        && r.plan().patch().isEmpty()
-                        && r.status().waitsSince().isPresent()
-                        && r.facts().outOfService().isEmpty());
+                r -> r.status().waitsSince().isPresent()
+                        && (otherProject(plan, r.plan())
+                                || (onlyStarts(plan)
+                                        && r.plan().patch().isEmpty()
+                                        && r.facts().outOfService().isEmpty())));
+    }
+
+    /** Compose projects are independent, so one that waits for an operator does not block the others. */
+    private static boolean otherProject(Plan plan, Plan waiting) {
+        return ComposeProject.only(plan).isPresent()
+                && ComposeProject.only(waiting).isPresent()
+                && !ComposeProject.only(plan).equals(ComposeProject.only(waiting));
     }
 
     /** A restart of stopped nodes takes nothing out of service, so it may run while a neighbour waits between turns. */
@@ -38,9 +47,15 @@ public final class HostExclusion {
                         .allMatch(node -> PlanBasis.takenForStopped(plan, node));
     }
 
-    /** The same for these nodes of a cluster. */
+    /** Describes a rollout that blocks every plan for these nodes of a cluster. */
     public static Optional<String> conflict(CoordinatorState s, Inventory inventory, String own, List<String> nodes) {
-        return conflict(s, inventory, own, nodes, r -> false);
+        return conflict(
+                s,
+                inventory,
+                own,
+                nodes,
+                r -> r.status().waitsSince().isPresent()
+                        && ComposeProject.only(r.plan()).isPresent());
     }
 
     private static Optional<String> conflict(

@@ -193,7 +193,7 @@ public final class ClusterSurvey {
     private List<String> keys() {
         return surveys.values().stream()
                 .flatMap(s -> s.facts().keySet().stream())
-                .filter(key -> !key.equals(CANNOT_INSTALL))
+                .filter(key -> !key.equals(CANNOT_INSTALL) && !ComposeProject.FACTS.contains(key))
                 .distinct()
                 .sorted()
                 .toList();

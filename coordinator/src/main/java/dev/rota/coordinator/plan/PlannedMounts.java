@@ -19,9 +19,12 @@ import java.util.stream.Stream;
 public final class PlannedMounts {
     private final Plan plan;
     private final SortedMap<String, List<Mount>> mounts = new TreeMap<>();
+    private final SortedMap<String, String> projects = new TreeMap<>();
 
     public PlannedMounts(Plan plan, Map<String, NodeObservation> view) {
         this.plan = plan;
+        view.forEach((node, seen) ->
+                seen.survey().ifPresent(s -> projects.putAll(ComposeProject.basis(node, s.facts()))));
         view.forEach((node, seen) -> seen.survey()
                 .flatMap(Survey::backups)
                 .filter(found -> !found.mounts().isEmpty() && mayRestore(node))
@@ -33,9 +36,21 @@ public final class PlannedMounts {
         return Optional.ofNullable(plan.basis().get(key("spares", node)));
     }
 
+    /** The databases, paths and mounts that a rollback of the plan would not restore. */
+    public static List<String> unrestored(Plan plan) {
+        return plan.members().stream()
+                .map(Plan.Member::node)
+                .flatMap(node -> Stream.concat(
+                        ComposeProject.unsaved(plan, node).stream(),
+                        spared(plan, node).stream().flatMap(names -> Stream.of(names.split("\\|", -1)))))
+                .filter(item -> !item.isEmpty())
+                .distinct()
+                .toList();
+    }
+
     /** The entries that the plan's basis would get from these observations. */
     public SortedMap<String, String> basis() {
-        SortedMap<String, String> basis = new TreeMap<>();
+        SortedMap<String, String> basis = new TreeMap<>(projects);
         mounts.forEach((node, all) -> all.stream()
                 .collect(Collectors.partitioningBy(
                         m -> replaces(node, m), Collectors.mapping(Mount::name, Collectors.joining("|"))))

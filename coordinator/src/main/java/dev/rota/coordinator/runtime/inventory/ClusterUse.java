@@ -4,6 +4,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -66,6 +67,7 @@ final class ClusterUse {
         Map<String, List<String>> becomes = after.neighbours();
         return state.inOrder().stream()
                 .filter(r -> !r.status().ended() && !r.plan().operation().spansAllClusters())
+                .filter(r -> ComposeProject.only(r.plan()).isEmpty())
                 .filter(r -> r.plan().members().stream()
                                 .anyMatch(m -> !Objects.equals(was.get(m.node()), becomes.get(m.node())))
                         || r.plan().safeguards().neighbours().stream()

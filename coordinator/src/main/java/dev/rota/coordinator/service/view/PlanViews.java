@@ -19,6 +19,7 @@ import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.RestoreForecast;
 import dev.rota.coordinator.notes.Citation;
+import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Gate;
@@ -129,6 +130,7 @@ public final class PlanViews {
         b.putAllDetected(p.evidence().detected())
                 .addAllWarnings(p.evidence().warnings())
                 .setRollbackObstacle(p.rollbackObstacle())
+                .addAllUnrestored(PlannedMounts.unrestored(p))
                 .setFromInCatalogue(p.hops().get(0).rollbackPath().artifact().isPresent());
         p.evidence()
                 .sql()

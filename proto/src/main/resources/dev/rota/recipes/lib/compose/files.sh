@@ -32,19 +32,19 @@ spellings() {
   printf '%s\n' "$1" "$short" "docker.io/$short" "docker.io/library/$short"
 }
 
+# same_image NAME REFERENCE: a name without a tag means latest.
+same_image() { among "$1" "$(spellings "$2") $(spellings "${2%:latest}")"; }
+
 # draft_service SERVICE REFERENCE: through a variable of its image if there is one, or else by replacing the literal name.
 draft_service() {
   old=$(setting "$(configuration)" "$1" image) forms=''
-  ! among "$old" "$(spellings "$2")" || return 0
-  variables=$(printf '%s\n' "$files" | tr , '\n' | xargs -d '\n' grep -hE '^[^#]*(image["'\'']?:|&[^ ]+ )' | grep -oE '\$\{?[A-Za-z_][A-Za-z0-9_]*' | tr -d "\${" | sort -u)
-  for variable in $variables; do
+  ! same_image "$old" "$2" || return 0
+  for variable in $(image_variables); do
     form=$(export "$variable=rota-value" && setting "$(configuration 2>/dev/null)" "$1" image)
     case $form in *rota-value*) forms="$forms $(printf %s "$form" | sed "s/rota-value/\$$variable/")" ;; *) continue ;; esac
     for name in $(spellings "$2"); do
       value=${name#"${form%%rota-value*}"} && value=${value%"${form#*rota-value}"}
       if [ "${form%%rota-value*}$value${form#*rota-value}" = "$name" ]; then
-        ! configuration | grep -vE "^($(printf %s "$services" | tr '\n' '|')) " | grep -E "^[^ ]+      $variable:" >"$state/edited" ||
-          fail "the service $(cut -d ' ' -f 1 "$state/edited" | head -n 1) reads $variable through env_file, so your next 'docker compose up' would recreate it; give it an env_file of its own"
         set_variable "$variable" "$value"
         return
       fi
@@ -69,35 +69,64 @@ $(printf '%s\n' "$files" | tr , '\n')
 END
 }
 
-# Drafts the edits for $reference, and sets $name to it as the files then spell it.
+# draft_image SERVICE REFERENCE DIGEST: an operator who pins digests keeps doing so.
+draft_image() {
+  wanted=$2
+  case $(setting "$before" "$1" image):$3:$2 in *@*:*@*:*@*) ;; *@*:*@*) wanted=$2@${3#*@} ;; esac
+  draft_service "$1" "$wanted"
+  expected=$expected$1' '$wanted$newline
+}
+
+# draft_files VERSION: drafts the edits for $reference and for that release's other images. Sets $after to the resulting configuration,
+# and $affected to the services that keep their image but whose containers Compose would replace.
 draft_files() {
   before=$(configuration)
-  [ -n "${ROTA_IMAGE_RETURNS:-}" ] || permitted "$reference" "$(setting "$before" "$service" image)" >/dev/null
-  services=$(sharing "$before") draft=yes
-  # An operator who pins digests keeps doing so.
-  case $(setting "$before" "$service" image):$digest:$reference in *@*:*@*:*@*) ;; *@*:*@*) reference=$reference@${digest#*@} ;; esac
+  own=$(setting "$before" "$service" image)
+  [ -n "${ROTA_IMAGE_RETURNS:-}" ] || permitted "$reference" "$own" >/dev/null
+  services=$(moving "$before") others=$(other_images "$before") draft=yes expected=''
   trap discard_drafts EXIT
   discard_drafts
-  for each in $services; do draft_service "$each" "$reference"; done
+  for each in $(sharing "$before"); do draft_image "$each" "$reference" "$digest"; done
+  for each in $others; do
+    read -r _ _ staged pinned <<END
+$(companion_records "$1" | only "$each")
+END
+    other=$(setting "$before" "$each" image)
+    if [ -n "$staged" ]; then
+      draft_image "$each" "$staged" "$pinned"
+    elif [ "$other" = "$(setting "$(configuration)" "$each" image)" ] && [ "$(tag "$own")" != "$(tag "$reference")" ]; then
+      draft_image "$each" "$(repository "$other"):$(tag "$reference")" -
+    fi
+  done
   after=$(configuration)
-  for each in $services; do
-    among "$(setting "$after" "$each" image)" "$(spellings "$reference")" ||
+  printf %s "$expected" | while read -r each wanted; do
+    same_image "$(setting "$after" "$each" image)" "$wanted" ||
       fail "cannot find where $files name the image of the service $each; write it there, or as a variable of .env"
   done
-  name=$(setting "$after" "$service" image)
-  others="^($(printf %s "$services" | tr '\n' '|')) "
-  changed=$({ printf '%s\n' "$before" | grep -vE "$others" | sort -u && printf '%s\n' "$after" | grep -vE "$others" | sort -u; } | sort | uniq -u | cut -d ' ' -f 1 | head -n 1)
-  [ -z "$changed" ] || fail "the variable that names the image of $service also changes the service $changed; give each its own variable"
+  changed=$({ printf '%s\n' "$before" | sort -u && printf '%s\n' "$after" | sort -u; } | sort | uniq -u)
+  other=$(printf '%s\n' "$changed" | grep -E '^[^ ]+    image:' | except "$services" | cut -d ' ' -f 1 | head -n 1)
+  [ -z "$other" ] || fail "the edit that names the new image of $service also changes the image of $other; give each its own variable"
+  affected=$({ printf '%s\n' "$changed" | cut -d ' ' -f 1 && subjects "$(facts "$after")" joins "$services"; } | except "$services")
   # shellcheck disable=SC2034 # read by project.sh
   draft=''
+}
+
+# tag_image SERVICE ID: makes the name in the files lead to the image.
+tag_image() {
+  name=$(setting "$after" "$1" image)
+  [ -z "${name##*@*}" ] || docker tag "$2" "$name"
 }
 
 # install VERSION: the name in the files leads to the release's image, whatever the registry has under that tag now.
 install_release() {
   obtain "$1"
+  obtain_companions "$1"
   require_stopped
-  draft_files
-  [ -z "${name##*@*}" ] || docker tag "$image" "$name"
+  draft_files "$1"
+  { cat "$state/affected" 2>/dev/null || true; echo "$affected"; } | sort -u | store "$state/affected"
+  if [ -z "${ROTA_IMAGE_RETURNS:-}" ]; then echo "$1" | store "$state/unmigrated"; else rm -f "$state/unmigrated"; fi
+  companion_records "$1" | only "$services" | while read -r each id _; do tag_image "$each" "$id"; done
+  tag_image "$service" "$image"
   each_file | while IFS= read -r file; do
     [ -f "$file.rota-new" ] || continue
     target=$(readlink -f "$file")

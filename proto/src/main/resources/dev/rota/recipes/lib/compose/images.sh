@@ -25,12 +25,19 @@ keep() {
   fi
 }
 
+# kept_names KEY: under which the images of a release are kept.
+kept_names() { echo "$1" && companion_records "$1" | while read -r each _; do key "$1_$each" && echo; done; }
+
 # record VERSION ID REFERENCE DIGEST ARTIFACT
 record() {
   printf '%s\n' "$3" | grep -qxE '[A-Za-z0-9][A-Za-z0-9._:/@-]*' || fail "'$3' is not the name of an image"
   keep "$1" "$2"
+  [ "$(recorded "$2")" = "$1" ] || rm -f "$state/companions/$(key "$1")"
   echo "$*" | store "$state/releases/$(key "$1")"
 }
+
+# repository_digest ID REFERENCE: by which the image can be pulled again, or -.
+repository_digest() { docker image inspect --format '{{join .RepoDigests "\n"}}' "$1" | while read -r each; do of_repository "$2" "$each" || true; done | grep -m 1 . || echo -; }
 
 # adopt VERSION: records the image of the service's container, unless it is known.
 adopt() {
@@ -40,15 +47,15 @@ adopt() {
   if [ -n "$known" ]; then
     keep "$known" "${found% *}"
   else
-    digest=$(docker image inspect --format '{{join .RepoDigests "\n"}}' "${found% *}" | grep -m 1 -F "$(repository "${found#* }")@") || digest=-
-    record "$1" "${found% *}" "${found#* }" "$digest" -
+    record "$1" "${found% *}" "${found#* }" "$(repository_digest "${found% *}" "${found#* }")" -
   fi
+  adopt_companions "${known:-$1}"
 }
 
 # `prune --all` leaves an image that is in use only one of its tags, which must be the operator's.
 untag_running() {
   known=$(recorded "$(inspect '{{.Image}}' "$(container "$service" --all)")")
-  [ -z "$known" ] || docker image rm "localhost/$prefix:$(key "$known")" >/dev/null 2>&1 || true
+  [ -z "$known" ] || kept_names "$(key "$known")" | sed "s,^,localhost/$prefix:," | xargs docker image rm >/dev/null 2>&1 || true
 }
 
 pull() {
@@ -91,6 +98,12 @@ load() {
 # stage VERSION PREVIOUS FILE SHA256: the file is an image archive, or a tar whose one entry holds NAME:TAG@DIGEST.
 stage() {
   adopt "$2"
+  stage_image "$@"
+  stage_companions "$1"
+  obtain_companions "$1"
+}
+
+stage_image() {
   if [ -z "$3" ]; then
     obtain "$1"
     return
@@ -153,8 +166,11 @@ clean() {
       adopted=$name
     elif [ "$count" -gt 3 ] && ! among "$name" "$(key "$1") $(key "$2")"; then
       rm "$state/releases/$name"
-      docker rm --volumes "$prefix-$name" >/dev/null 2>&1 || true
-      docker image rm "localhost/$prefix:$name" >/dev/null 2>&1 || true
+      for each in $(kept_names "$name"); do
+        docker rm --volumes "$prefix-$each" >/dev/null 2>&1 || true
+        docker image rm "localhost/$prefix:$each" >/dev/null 2>&1 || true
+      done
+      rm -f "$state/companions/$name"
     fi
   done
 }

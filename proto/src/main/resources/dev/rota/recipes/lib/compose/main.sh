@@ -3,11 +3,15 @@
 command=$1
 shift
 [ "$command" != find ] || { find_services && exit; }
+if [ "$command" = applications ]; then
+  applications
+  exit
+fi
 case $ROTA_COMPOSE_SERVICE in
   ?*/?*) mkdir -p "$state" ;;
   *) fail "the parameter compose must be PROJECT/SERVICE, not '$ROTA_COMPOSE_SERVICE'" ;;
 esac
-case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes | targets) locate ;; esac
+case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes | targets | moving) locate ;; esac
 case $command in
   survey | census | check | stage | releases | version | clean | unfence) "$command" "$@" ;;
   details) image_details ;;
@@ -19,11 +23,13 @@ case $command in
   targets) restore_targets "$@" ;;
   restore) restore_volumes "$1" ;;
   start) start_service "$@" ;;
-  alive)
-    id=$(containers "$service")
-    [ -n "$id" ] || require_running "$service"
+  alive) require_alive ;;
+  moving)
+    all=$(configuration)
+    for each in $(moving "$all" | except "$service" | only "$(existing)"); do echo "moving=$each $(setting "$all" "$each" image)"; done
     ;;
   logs) id=$(container "$service" --all) && docker logs --tail 20 "$id" 2>&1 ;;
+  watched) [ -n "$(served_ports "$service")$(inspect '{{with index .State "Health"}}checked{{end}}' "$(container "$service" --all)")" ] || [ -z "$(containers "$service")" ] ;;
   running) require_service_running ;;
   volumes)
     all=$(configuration)

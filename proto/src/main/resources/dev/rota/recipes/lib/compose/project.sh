@@ -32,6 +32,9 @@ listed() {
     fail "the container engine does not answer"
 }
 
+# The services that have a container.
+existing() (all=$(listed --all) && printf '%s\n' "$all" | cut -d ' ' -f 2)
+
 # containers SERVICES [OPTION]...: their ids.
 containers() (
   wanted=$1
@@ -87,29 +90,12 @@ configuration() (
 # setting CONFIGURATION SERVICE KEY
 setting() { printf '%s\n' "$1" | sed -n "s/^$2    $3: *[\"']\\{0,1\\}\\([^\"']*\\).*/\\1/p"; }
 
-# sharing CONFIGURATION: the services that have the service's image, and change with it.
+# sharing CONFIGURATION: the services that have the service's image.
 sharing() {
   printf '%s\n' "$1" | awk -v image="$(setting "$1" "$service" image)" '/^[^ ]+    image:/ { gsub(/["\047]/, ""); if ($3 == image) print $1 }'
 }
 
-# The services in ROTA_COMPOSE_WITH; for "auto", those that the service depends on.
-data_services() {
-  case ${ROTA_COMPOSE_WITH:-} in
-    none) ;;
-    auto) printf '%s\n' "$1" | awk -v name="$service" '/^[^ ]+    [^ ]/ { inside = $1 == name && $2 == "depends_on:" }
-      inside && /^[^ ]+      [^ ]/ { gsub(/[":\047]/, "", $2); print $2 }' ;;
-    *) printf '%s\n' "${ROTA_COMPOSE_WITH:-}" | tr -s ' ' '\n' | sed '/^$/d' ;;
-  esac
-}
-
-# needed_services CONFIGURATION: the data services that must run with the service. Jobs and optional dependencies need not.
-needed_services() (
-  optional=$(printf '%s\n' "$1" | awk -v name="$service" '/^[^ ]+      [^ ]/ { other = $2; gsub(/[":\047]/, "", other) }
-    $1 == name && /^[^ ]+        (condition: service_completed_successfully|required: false)$/ { print other }')
-  for each in $(data_services "$1"); do among "$each" "$optional" || echo "$each"; done
-)
-
-# recreated SERVICE...: the services whose containers `docker compose up` would replace, with the ones that these depend on.
+# recreated [--no-deps] SERVICE...: the services whose containers `docker compose up` would replace, with the ones that these depend on.
 recreated() (
   text=$(compose --dry-run up --no-start --no-build --pull never "$@" 2>&1) || exit
   docker ps --all --filter "label=$label.project=$project" --format "{{.Names}} {{.Label \"$label.service\"}}" | while read -r name owner; do
@@ -127,5 +113,6 @@ service_named() {
 # The address at which the host reaches the running container.
 address() {
   id=$(container "$service") && found=$(inspect '{{range .NetworkSettings.Networks}}{{with .IPAddress}}{{.}} {{end}}{{end}}127.0.0.1' "$id") || exit
-  echo "${found%% *}"
+  # For a network without an address, newer engines print "invalid IP".
+  printf '%s\n' "$found" | tr ' ' '\n' | grep -m 1 '^[0-9]'
 }

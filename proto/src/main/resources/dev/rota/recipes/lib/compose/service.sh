@@ -1,6 +1,12 @@
 # shellcheck shell=sh disable=SC2154,SC2086 # project.sh comes first, and ids are words
-# Stops and starts a service and its companions. No container is removed, and only those with the service's image are recreated.
-# $state/stopped lists the services that Rota has stopped, and $state/fenced holds the restart policies that it has cleared.
+# Stops and starts a service and its companions. No container is removed, and only those whose image or settings change are recreated.
+#   ROTA_COMPOSE_MIGRATE   a command that migrates the data for a new release
+#   $state/stopped         the services that Rota has stopped
+#   $state/jobs            the services that run once for each release
+#   $state/ports           SERVICE PORT for what they served before the stop
+#   $state/affected        the services whose settings an install has changed
+#   $state/unmigrated      exists until a newly installed release has migrated
+#   $state/fenced          the restart policies that Rota has cleared
 
 # fence SERVICES: keeps the engine from starting them again, also after a reboot.
 fence() {
@@ -23,21 +29,43 @@ unfence() {
     [ -z "$ids" ] || docker update --restart "$(cat "$file")" $ids >/dev/null
     rm "$file"
   done
+  rm -f "$state/unverified"
   untag_running
 }
+
+# Whether a start has not passed its health gate yet.
+is_unverified() { [ -f "$state/unverified" ] || [ -n "$(ls "$state/fenced" 2>/dev/null)" ]; }
+
+remember_stopped() { { cat "$state/stopped" 2>/dev/null || true; printf '%s\n' "$1" | tr ' ' '\n'; } | except '' | store "$state/stopped"; }
+
+# find_jobs CONFIGURATION: the moving services that have ended well and that nothing restarts, or whose end another awaits.
+find_jobs() (
+  [ -n "${ROTA_COMPOSE_WITH:-}" ] || exit 0
+  known=$(facts "$1")
+  # shellcheck disable=SC2046 # ids are words
+  {
+    printf '%s\n' "$known" | awk '$1 == "depends" && $4 == "completed" { print $3 }'
+    inspect "{{index .Config.Labels \"$label.service\"}} {{.State.Status}} {{.State.ExitCode}} {{.HostConfig.RestartPolicy.Name}}" $(listed --all | cut -d ' ' -f 1) |
+      sed -nE 's/ exited 0 (no|on-failure|)$//p' | except "$(subjects "$known" has profile)"
+  } | only "$(moving "$1")" | except "$service"
+)
 
 # stop_service [SECONDS]: how long the service may take to end; by default, its stop_grace_period.
 stop_service() {
   all=$(configuration)
-  services=$(companions "$all" | sort -u) data=$(data_services "$all")
-  active=$(listed | cut -d ' ' -f 2)
-  { cat "$state/stopped" 2>/dev/null || true; for each in $services; do ! among "$each" "$active" || echo "$each"; done; echo "$service"; } |
-    sort -u | store "$state/stopped"
-  fence "$(cat "$state/stopped") $(sharing "$all")"
+  services=$(companions "$all") && data=$(data_services "$all") || exit
+  if [ ! -f "$state/stopped" ] && ! is_unverified; then
+    find_jobs "$all" | store "$state/jobs"
+    for each in ${ROTA_COMPOSE_WITH:+$(moving "$all")}; do served_ports "$each" | sed "s/^/$each /"; done | store "$state/ports"
+  fi
+  # A release that has failed may have ended some of those that were started with it.
+  [ ! -f "$state/unverified" ] || remember_stopped "$(cat "$state/started")"
+  remember_stopped "$(listed | cut -d ' ' -f 2 | only "$services") $service"
+  fence "$(cat "$state/stopped") $(moving "$all")"
   await_task or-end
   ids=$(containers "$service")
   [ -z "$ids" ] || [ $# = 0 ] || docker stop -t "$1" $ids >/dev/null
-  ids=$(containers "$(printf '%s\n' "$services" | grep -vxF "${data:-/}")")
+  ids=$(containers "$(printf '%s\n' "$services" | except "$data")")
   [ -z "$ids" ] || docker stop $ids >/dev/null
   ids=$(containers "$data")
   [ -z "$ids" ] || docker stop $ids >/dev/null
@@ -57,53 +85,49 @@ require_stopped() {
 # require_running SERVICES: and healthy, if they have a health check.
 require_running() {
   for each in $1; do
-    id=$(container "$each" --all)
-    found=$(inspect '{{.State.Status}}{{with index .State "Health"}} {{.Status}}{{end}}' "$id")
-    case $found in
-      running | 'running healthy') ;;
-      running*) fail "the service $each is ${found#running }" ;;
-      *) docker logs --tail 20 "$id" >&2 2>&1 && fail "the service $each is ${found%% *}, with exit code $(inspect '{{.State.ExitCode}}' "$id")" ;;
-    esac
+    ids=$(containers "$each" --all)
+    [ -n "$ids" ] || no_container "$each"
+    for id in $ids; do
+      found=$(inspect '{{.State.Status}}{{with index .State "Health"}} {{.Status}}{{end}}' "$id")
+      case $found in
+        running | 'running healthy') ;;
+        running*) fail "the service $each is ${found#running }" ;;
+        *) docker logs --tail 20 "$id" >&2 2>&1 && fail "the service $each is ${found%% *}, with exit code $(inspect '{{.State.ExitCode}}' "$id")" ;;
+      esac
+    done
   done
 }
 
-# start_service [VERSION]: the containers stay fenced, so that a release that crashes is not started again and again.
-start_service() {
-  all=$(configuration)
-  wanted=$({ cat "$state/stopped" 2>/dev/null || true; echo "$service"; needed_services "$all"; } | sort -u) renewed=$service
-  for each in $(sharing "$all"); do [ -z "$(containers "$each" --all)" ] || renewed="$renewed $each"; done
-  if [ -f "$state/releases/$(key "${1:-}")" ]; then
-    obtain "$1"
-    [ "$(image_id "$(setting "$all" "$service" image)")" = "$image" ] || fail "the Compose files no longer lead to the image of release $1; something has changed them, or moved $reference"
-  fi
-  await_task
-  # --no-deps changes the recorded hash of the configuration, so the operator's next `up` would recreate the container.
-  alone=--no-deps
-  if changing=$(recreated $renewed) && ! printf '%s\n' "$changing" | grep . | grep -qvxF "$(echo "$renewed" | tr ' ' '\n')"; then alone=''; fi
-  compose --progress quiet up --no-start $alone --no-build --pull never $renewed
-  fence "$renewed"
-  for each in $(data_services "$all"); do
-    if among "$each" "$wanted"; then
-      docker start "$(container "$each" --all)" >/dev/null
-      until problem=$(require_running "$each" 2>&1); do
-        case $problem in *' is starting') sleep 1 ;; *) printf '%s\n' "$problem" >&2 && exit 1 ;; esac
-      done
-    fi
-  done
-  for each in $service $(printf '%s\n' "$wanted" | grep -vxF "$service"); do
-    id=$(container "$each" --all)
-    docker start "$id" >/dev/null
-  done
-  printf '%s\n' "$wanted" | store "$state/started"
-  rm -f "$state/stopped"
-}
-
-# The service and those that it needs, and until the fence is gone, the companions that were started with it.
+# The service and those that it needs, and until the health gate has passed, the companions that were started with it.
 require_service_running() {
   if [ -n "${ROTA_COMPOSE_WITH:-}" ]; then
     locate
     all=$(configuration)
-    require_running "$(needed_services "$all")"
+    needed=$(needed_services "$all")
+    require_running "$needed"
   fi
-  if [ -n "$(ls "$state/fenced" 2>/dev/null)" ]; then require_running "$service $(cat "$state/started" 2>/dev/null || true)"; else require_running "$service"; fi
+  require_running "$service $(! is_unverified || cat "$state/started" 2>/dev/null || true)"
+  [ ! -f "$state/unverified" ] || [ ! -f "$state/ports" ] || only_started <"$state/ports" | while read -r each port; do
+    ! among "$port" "$(exposed_ports "$each")" || among "$port" "$(served_ports "$each")" || fail "the service $each does not listen on port $port, as it did before"
+  done
+}
+
+only_started() { awk 'NR == FNR { started[$1]; next } $1 in started' "$state/started" -; }
+
+# shellcheck disable=SC2016 # a template
+exposed_ports() { ids=$(containers "$1") && [ -n "$ids" ] && inspect '{{range $port, $_ := index .Config "ExposedPorts"}}{{println $port}}{{end}}' $ids | sed -n 's,/tcp$,,p'; }
+
+# served_ports SERVICE: the exposed ports that it listens on. A supervisor keeps a container running whose application has crashed.
+served_ports() (
+  id=$(containers "$1" | head -n 1)
+  [ -z "$id" ] || listening_ports "$(inspect '{{.State.Pid}}' "$id")" | only "$(exposed_ports "$1")"
+)
+
+# listening_ports PID: in its network namespace, on any address. The state 0A is LISTEN.
+listening_ports() { cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6" 2>/dev/null | sed -nE 's/^ *[0-9]+: 0+:([0-9A-F]+) [0:]+ 0A .*/0x\1/p' | xargs -r printf '%d\n'; }
+
+# The service's container runs, and until the health gate has passed, those that were started with it.
+require_alive() {
+  active=$(listed | cut -d ' ' -f 2)
+  require_running "$({ echo "$service" && { [ ! -f "$state/unverified" ] || cat "$state/started"; }; } | except "$active")"
 }

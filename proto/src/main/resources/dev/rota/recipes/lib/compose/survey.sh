@@ -18,7 +18,7 @@ find_services() {
     return 0
   fi
   docker ps --quiet | xargs -r docker container inspect --format "{{.Config.Image}}|{{.Name}}|{{.Image}}|{{range \$key := split \"project service oneoff\" \" \"}}{{index \$.Config.Labels (print \"$label.\" \$key)}}|{{end}}{{index .Config.Labels \"com.docker.swarm.service.name\"}}|{{json .Config.Entrypoint}}{{json .Config.Cmd}}" |
-    while IFS='|' read -r named name image owner each oneoff swarm start; do
+    while IFS='|' read -r named name used owner each oneoff swarm start; do
       case ${ROTA_COMPOSE_IMAGES:-}:$named in
         *nextcloud*:*nextcloud*/aio-nextcloud* | *nextcloud*:*nextcloud*/all-in-one*)
           echo "0|aio|unsupported=Nextcloud All-in-One manages its own containers; update it in its own interface" && continue ;;
@@ -30,62 +30,91 @@ find_services() {
       elif [ -z "$each" ]; then
         echo "0|$name|unsupported=the container ${name#/} was not started by Docker Compose"
       else
-        own=$(docker image inspect --format '{{json .Config.Entrypoint}}{{json .Config.Cmd}}' "$image")
+        own=$(docker image inspect --format '{{json .Config.Entrypoint}}{{json .Config.Cmd}}' "$used")
         echo "$([ "$start" = "$own" ] && echo 1 || echo 2)|$owner $named|service=$owner/$each"
       fi
     done | sort | awk -F '|' '!seen[$2]++ { print $3 }'
+}
+
+require_files() {
+  printf '%s\n' "$files" | tr , '\n' | while IFS= read -r file; do [ -f "$file" ] || fail "the service was created from $file, which does not exist on this host"; done
 }
 
 # require_supported: sets $all to the configuration.
 require_supported() {
   require_docker
   locate
-  each_file | sed '$d' | while IFS= read -r file; do [ -f "$file" ] || fail "the service was created from $file, which does not exist on this host"; done
+  require_files
   all=$(configuration)
-  if [ -z "$(setting "$all" "$service" image)" ] || printf '%s\n' "$all" | grep -q "^$service    build:"; then
-    fail "the service $service builds its image; push that image to a registry, and name it in the Compose file"
-  fi
   for each in $(data_services "$all"); do
     printf '%s\n' "$all" | grep -q "^$each " || fail "the project $project has no service $each"
   done
   [ "$(containers "$service" | wc -l)" -le 1 ] || fail "the service $service has several replicas, which is not supported"
-  for each in $(sharing "$all"); do
-    case $(setting "$all" "$each" pull_policy) in
-      '' | missing | never | if_not_present) ;;
-      *) fail "the service $each has a pull_policy with which 'docker compose up' changes its image; remove it" ;;
-    esac
-    ! printf '%s\n' "$all" | grep -qE "^[^ ]+    network_mode: service:$each\$" || fail "another service uses the network of $each, and would lose it with that container"
-  done
+  group=$(moving "$all")
+  for each in $group; do require_replaceable "$each"; done
   own=$(setting "$all" "$service" image)
-  for each in $(companions "$all"); do
+  for each in $(companions "$all" | except "$group $(subjects "$(facts "$all")" kind 'database cache proxy')"); do
     other=$(setting "$all" "$each" image)
-    [ "$other" = "$own" ] || [ "$(repository "$other")" != "$(repository "$own")" ] ||
+    [ "$(repository "$other")" != "$(repository "$own")" ] ||
       fail "the service $each shares data with $service but has the image $other, and would stay on it; give both the same image"
   done
+  if [ -n "${ROTA_COMPOSE_MIGRATE:-}" ]; then
+    words=$(migration_words 2>&1) || fail "the parameter migrate has an unmatched quote"
+    ! printf '%s\n' "$words" | grep -qxE '&&|[|]+|.?;|[0-9]?>+' || fail "the parameter migrate is not run by a shell; write it as: sh -c '...'"
+  fi
+  [ -z "${ROTA_COMPOSE_WITH:-}" ] || require_reachable_volumes
   # Rota's own edits await a start after an install.
-  [ -f "$state/stopped" ] || require_applied
+  [ -f "$state/stopped" ] || require_applied "$group"
 }
 
+# require_replaceable SERVICE: the operator's `up` must keep the image that Rota has installed.
+require_replaceable() {
+  named=$(setting "$all" "$1" image)
+  if [ -z "$named" ] || { printf '%s\n' "$all" | grep -q "^$1    build:" && used=$(used_image "$1") && [ "$(repository_digest "$used" "$named")" = - ]; }; then
+    fail "the service $1 builds its image; push that image to a registry, and name it in the Compose file"
+  fi
+  case $(setting "$all" "$1" pull_policy):$named in
+    :* | missing:* | never:* | if_not_present:* | always:*@* | always:*:*[0-9].*[0-9].[0-9]*) ;;
+    *) fail "the service $1 has a pull_policy with which 'docker compose up' changes its image; remove it" ;;
+  esac
+}
+
+# require_applied SERVICES
 require_applied() {
-  for each in $(sharing "$all"); do
+  for each in $1; do
     for id in $(containers "$each"); do
       # The hash differs for some harmless reasons, such as an env_file.
       [ "$each $(inspect "{{index .Config.Labels \"$label.config-hash\"}}" "$id")" = "$(compose --profile '*' config --hash "$each" 2>/dev/null)" ] ||
         { changing=$(recreated "$each") && ! among "$each" "$changing"; } ||
+        { changing=$(recreated --no-deps "$each") && ! among "$each" "$changing"; } ||
         fail "the Compose files of $project have unapplied edits, or the service $each was started with variables of a shell; apply or undo them, because an upgrade would apply them too"
     done
   done
 }
 
 # For a product whose data is all of its mounts.
-require_named_volumes() {
-  saved_mounts "$(data_mounts "$all")" | while IFS='|' read -r owner path _ kind; do require_lasting "$owner" "$path" "$kind"; done
+require_reachable_volumes() {
+  mounted=$(data_mounts "$all")
+  saved_mounts "$mounted" | while IFS='|' read -r owner path _ kind; do [ "$kind" = anonymous ] || require_lasting "$owner" "$path" "$kind"; done
+}
+
+# One line for each companion that does not work, and for which an upgrade would therefore wait in vain.
+broken_companions() {
+  ids=$(containers "$(companions "$all" | except "$service")")
+  # shellcheck disable=SC2086 # ids are words
+  [ -z "$ids" ] || inspect "{{index .Config.Labels \"$label.service\"}} {{.State.Status}} {{.RestartCount}} {{.State.StartedAt}} {{with index .State \"Health\"}}{{.Status}}{{end}}" $ids |
+    while read -r each status restarts since health; do
+      if [ "$status" = running ] && [ "$restarts" -ge 3 ] && [ $(($(date +%s) - $(date -d "$since" +%s))) -lt 30 ]; then status=restarting; fi
+      if [ "$status $health" = 'running unhealthy' ]; then status=unhealthy; fi
+      [ "$status" = running ] || echo "the service $each is $status, and an upgrade would wait for it; repair it, or stop it with 'docker compose stop $each'"
+    done
 }
 
 warnings() {
   docker ps --format '{{.Names}} {{.Image}}' | sed -nE 's,^([^ ]+) .*(watchtower|ouroboros|whats-up-docker|getwud/|dockcheck|tugtainer).*,warning=the container \1 is another updater: exclude this service from it\, or it may replace the image without a backup,p'
   [ -f "$state/stopped" ] || [ -z "$(ls "$state/fenced" 2>/dev/null)" ] ||
     echo "warning=an unfinished rollout has cleared the restart policy of $project/$service, so it would not start after a reboot; 'rota restart' restores it"
+  broken_companions | sed 's/^/warning=/'
   [ -n "${ROTA_COMPOSE_WITH:-}$1" ] || return 0
   mounted=$(data_mounts "$all")
   saved=$(saved_mounts "$mounted")
@@ -93,10 +122,29 @@ warnings() {
   [ -z "$1" ] || survey_mounts "$all" "$mounted" "$saved"
   [ -n "${ROTA_COMPOSE_WITH:-}" ] || return 0
   [ -n "$saved" ] || echo "warning=the service has no volume, so nothing is backed up"
-  # shellcheck disable=SC2046 # ids are words
-  mounts $(listed --all | cut -d ' ' -f 1) | while IFS='|' read -r owner path source writable kind; do
-    if [ "$writable" = true ] && [ "$kind" != bind ] && ! printf '%s\n' "$saved" | grep -qF "|$source|"; then echo "warning=$owner:$path is not backed up"; fi
+  known=$(facts "$all")
+  printf '%s\n' "$saved" | tr '|' ' ' | grep ' anonymous$' | while read -r owner path source _; do
+    ! among "$owner" "$(subjects "$known" kind database)" || [ -z "$(ls -A "$source")" ] ||
+      echo "warning=$path of the database $owner is an anonymous volume, which 'docker compose down' loses; move its data to a named volume"
   done
+  unsaved=$(unsaved_databases)
+  printf '%s\n' "$unsaved" | sed -n 's/..*/warning=& is not backed up, and the old release may not run on what the new one leaves there; back it up yourself/p'
+  { printf '%s\n' "$unsaved" && printf '%s\n' "${ROTA_COMPOSE_SKIP:-}" | tr ' ' '\n'; } | sed '/^$/d' | paste -sd '|' | sed -n 's/^./rota_unsaved=&/p'
+}
+
+# The service's databases that the backup lacks.
+unsaved_databases() {
+  databases=$(subjects "$known" kind database | only "$(existing)")
+  among "$service" "$(subjects "$known" kind 'database cache')" || for each in $databases; do
+    # shellcheck disable=SC2046 # ids are words
+    mounts $(containers "$each" --all) | while IFS='|' read -r _ path source writable _; do
+      if [ "$writable" != true ] || [ ! -d "$source" ] || [ -z "$(ls -A "$source")" ]; then continue; fi
+      case $path/ in /docker-entrypoint-initdb.d/ | /etc/* | /run/* | /var/run/* | *backup*) continue ;; esac
+      source=$(readlink -m "$source")
+      if has_path "$(skipped_paths "$mounted")" "$source" || ! printf '%s\n' "$mounted" | grep -qF "|$source|"; then echo "the database $each" && break; fi
+    done
+  done
+  objects "$known" external "$group" | except "${databases:+localhost}" | sed 's/^/the database at /'
 }
 
 # skip_warnings MOUNTS
@@ -115,24 +163,44 @@ survey() {
     set -e
     exec 2>&1
     require_supported
-    [ -z "${ROTA_COMPOSE_WITH:-}" ] || require_named_volumes
+    echo "rota_project=$project"
     warnings "${1:-}"
   )
   code=$?
   set -e
   [ "$code" = 0 ] || printf '%s\n' "$problem" | grep -q '^error: ' || fail "$problem"
-  printf '%s\n' "$problem" | sed -n '/^warning=/p; /^rota_mount=/p; s/^error: /unsupported_installation=/p'
+  printf '%s\n' "$problem" | sed -n '/^warning=/p; /^rota_[a-z]*=/p; s/^error: /unsupported_installation=/p'
 }
 
 # check VERSION PREVIOUS: all that an install needs, without changing a file.
 check() {
   require_supported
-  [ -z "${ROTA_COMPOSE_WITH:-}" ] || require_named_volumes
   link_volumes "$all"
   [ "$(key "$1")" != "$(key "$2")" ] || return 0
   obtain "$1"
   [ -n "${ROTA_COMPOSE_IMAGES:-}" ] || require_own_release "$1"
-  draft_files
+  obtain_companions "$1"
+  draft_files "$1"
+  require_same_images "$all" "$affected"
+  # A rollback must work whatever the newer release has broken.
+  [ -z "${ROTA_IMAGE_RETURNS:-}" ] || return 0
+  [ -f "$state/stopped" ] || require_applied "$affected"
+  require_same_majors "$1" "$all"
+  [ -z "${ROTA_COMPOSE_WITH:-}" ] || require_kept_volumes "$1"
+  problem=$(broken_companions | head -n 1)
+  [ -z "$problem" ] || fail "$problem"
+}
+
+# require_kept_volumes VERSION: a new container inherits an anonymous volume only if its image or the files still have that path.
+require_kept_volumes() {
+  { sharing "$all" | sed "s/\$/ $image/" && companion_records "$1"; } | while read -r each id _; do
+    # shellcheck disable=SC2016 # a template
+    declared=$(docker image inspect --format '{{range $path, $_ := index .Config "Volumes"}}{{println $path}}{{end}}' "$id" && printf '%s\n' "$all" | sed -n "s/^$each  *target: //p")
+    grep "^$each|.*|anonymous\$" "$state/volumes/mounts.txt" | while IFS='|' read -r _ path source _; do
+      has_path "$(printf '%s\n' "$declared" | sed 's,/$,,')" "$path" || [ -z "$(ls -A "$source")" ] ||
+        fail "the new image of $each has no volume at $path, and would lose the data there; move it to a named volume, or add $path to skip"
+    done
+  done
 }
 
 # require_own_release VERSION: the generic recipe cannot ask a service for its version.

@@ -32,12 +32,34 @@ require_lasting() {
   esac
 }
 
+# mount_of MOUNTS PATH: the innermost.
+mount_of() { printf '%s\n' "$1" | awk -F '|' -v path="${2%/}/" 'index(path, $2 "/") == 1 && length($2) >= longest { found = $0; longest = length($2) } END { print found }'; }
+
+# real_path ID PATH: follows the links in a container, which need not run.
+real_path() (
+  real=''
+  IFS=/
+  set -f
+  for part in ${2#/}; do
+    target=$(docker cp "$1:$real/$part" - 2>/dev/null | head -c 2048 | tar -tv 2>/dev/null | sed -n '1s/^l.* -> //p')
+    case $target in /*) real=${target%/} ;; *) real=$(realpath -ms "$real/${target:-$part}") ;; esac
+  done
+  printf '%s\n' "$real"
+)
+
+# real_mounts ID MOUNTS: an anonymous volume comes first, because a mount at the same place hides it.
+real_mounts() {
+  printf '%s\n' "$2" | sort -s -t '|' -k 5,5 | while IFS='|' read -r owner path rest; do printf '%s\n' "$owner|$(real_path "$1" "$path")|$rest"; done
+}
+
 # host_paths PATH...: where paths of the service's container are on the host.
 host_paths() {
   id=$(container "$service" --all)
   all=$(mounts "$id")
   for wanted; do
-    mount=$(printf '%s\n' "$all" | awk -F '|' -v path="${wanted%/}/" 'index(path, $2 "/") == 1 { found = $0 } END { print found }')
+    mount=$(mount_of "$all" "$wanted")
+    # An image may offer a directory under two names.
+    case $mount in '' | *'|anonymous') wanted=$(real_path "$id" "$wanted") all=$(real_mounts "$id" "$all") mount=$(mount_of "$all" "$wanted") ;; esac
     [ -n "$mount" ] || fail "$wanted of the service $service is in no volume, so a new container would lose it; move its data to a named volume"
     IFS='|' read -r _ path source _ kind <<END
 $mount
@@ -49,7 +71,7 @@ END
 
 # data_mounts CONFIGURATION: the mounts of the services that are backed up, with their real sources.
 data_mounts() (
-  ids=$(containers "$(sharing "$1") $(data_services "$1")" --all)
+  ids=$(saved_services "$1") && ids=$(containers "$ids" --all) || exit
   [ -n "$ids" ] || no_container "$service"
   # shellcheck disable=SC2086 # ids are words
   all=$(mounts $ids) || exit
@@ -84,17 +106,6 @@ saved_mounts() (
     END { for (i = 1; i <= NR; i++) {
       for (j = 1; j <= NR; j++) if (j != i && covers(source[j], source[i]) && (j < i || source[i] != source[j])) break
       if (j > NR) print line[i] } }'
-)
-
-# companions CONFIGURATION: the services that stop with the service. Those that share one of its directories could write to it.
-companions() (
-  { sharing "$1" && data_services "$1"; } | sed '/^$/d'
-  ids=$(listed --all | cut -d ' ' -f 1)
-  [ -n "$ids" ] || exit 0
-  # shellcheck disable=SC2086 # ids are words
-  mounts $ids | while IFS='|' read -r owner _ source writable _; do [ ! -d "$source" ] || echo "$owner|$source|$writable"; done |
-    awk -F '|' -v name="$service" '$1 == name && $3 == "true" { own[$2] } { owner[NR] = $1; source[NR] = $2 }
-      END { for (i = 1; i <= NR; i++) if (source[i] in own) print owner[i] }'
 )
 
 # entry_name SERVICE PATH: a mount's name in a backup.
