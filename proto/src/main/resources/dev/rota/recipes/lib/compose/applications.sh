@@ -20,6 +20,7 @@ applications() {
 }
 
 main_services() {
+  take_snapshot
   active=$(listed | cut -d ' ' -f 2)
   service=$(printf '%s\n' "$active" | head -n 1)
   locate

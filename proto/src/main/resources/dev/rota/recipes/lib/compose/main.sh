@@ -11,6 +11,7 @@ case $ROTA_COMPOSE_SERVICE in
   ?*/?*) mkdir -p "$state" ;;
   *) fail "the parameter compose must be PROJECT/SERVICE, not '$ROTA_COMPOSE_SERVICE'" ;;
 esac
+case $command in stage | install | running | alive | watched | stop | start | volumes | targets | moving) take_snapshot ;; esac
 case $command in stage | install | restore | fence | stop | start | one-off | staged | volumes | targets | moving) locate ;; esac
 case $command in
   survey | census | check | stage | releases | version | clean | unfence) "$command" "$@" ;;

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # replace.sh comes first
 # The Compose project around one service. The files of this directory are joined into one script, with main.sh last.
 #   ROTA_COMPOSE_SERVICE   PROJECT/SERVICE
 #   ROTA_COMPOSE_STATE     a directory for records
@@ -22,35 +22,49 @@ fail() {
 store() { mkdir -p "${1%/*}" && cat >"$state/new.$$" && sync "$state/new.$$" && mv -f "$state/new.$$" "$1"; }
 
 # among WORD LIST
-among() { printf '%s\n' "$2" | tr ' ' '\n' | grep -qxF -- "$1"; }
+among() { case " $2 " in *[" $newline"]"$1"[" $newline"]*) ;; *) return 1 ;; esac }
 
 inspect() { docker container inspect --format "$@"; }
 
-# listed [OPTION]...: the project's containers, newest first, as ID SERVICE.
-listed() {
-  docker ps --filter "label=$label.project=$project" --filter "label=$label.oneoff=False" --format "{{.ID}} {{.Label \"$label.service\"}}" "$@" ||
+list_containers() {
+  docker ps --all --filter "label=$label.project=$project" --filter "label=$label.oneoff=False" --format "{{.ID}} {{.Label \"$label.service\"}} {{.State}}" ||
     fail "the container engine does not answer"
 }
+
+# Each call of docker costs tens of milliseconds, so a command lists the containers once, and again after it has changed them.
+take_snapshot() { snapshot=$(list_containers); }
+
+# listed [--all]: the project's running containers, or all, newest first, as ID SERVICE.
+listed() (
+  [ -n "${snapshot:-}" ] || take_snapshot || exit
+  while read -r id owner status; do
+    case ${1:-}:$status in --all:?* | :running | :paused | :restarting) echo "$id $owner" ;; esac
+  done <<END
+$snapshot
+END
+)
 
 # The services that have a container.
 existing() (all=$(listed --all) && printf '%s\n' "$all" | cut -d ' ' -f 2)
 
-# containers SERVICES [OPTION]...: their ids.
+# containers SERVICES [--all]: their ids.
 containers() (
-  wanted=$1
-  shift
-  all=$(listed "$@") || exit
-  printf '%s\n' "$all" | awk -v wanted="$wanted" 'BEGIN { split(wanted, names); for (i in names) is[names[i]] } $2 in is { print $1 }'
+  all=$(listed "${2:-}") || exit
+  while read -r id owner; do
+    if [ -n "$id" ] && among "$owner" "$1"; then echo "$id"; fi
+  done <<END
+$all
+END
 )
 
 no_container() { fail "the Compose service $project/$1 has no container; 'docker compose create' makes one without starting it"; }
 
-# container SERVICE [OPTION]...: the id of its newest container.
+# container SERVICE [--all]: the id of its newest container.
 container() (
   ids=$(containers "$@") || exit
   [ -n "$ids" ] || [ $# != 1 ] || fail "the Compose service $project/$1 is not running"
   [ -n "$ids" ] || no_container "$1"
-  printf '%s\n' "$ids" | head -n 1
+  echo "${ids%%"$newline"*}"
 )
 
 # Sets $directory, $files (separated by commas) and $env_file. They are recorded, because `docker compose down` removes the labels.

@@ -96,13 +96,13 @@ image_variables() {
 
 # moving CONFIGURATION: the services whose images change with the service's. The answer is kept while the files stay the same.
 moving() (
-  variables=$(image_variables)
-  stamp=$(printf '%s\n' "$service $variables" "$1" | sha256sum)
+  # shellcheck disable=SC2086 # split at commas
+  stamp=$({ echo "$service" && printf '%s\n' "$1" && IFS=, && set -f && cat $files; } | sha256sum)
   if kept=$(cat "$state/moving" 2>/dev/null) && [ "${kept%%"$newline"*}" = "$stamp" ]; then
     printf '%s\n' "${kept#*"$newline"}"
     exit
   fi
-  found=$(echo "$service" && sharing "$1" && same_variable "$variables" && same_owner "$1") || exit
+  found=$(echo "$service" && sharing "$1" && same_variable && same_owner "$1") || exit
   found=$(printf '%s\n' "$found" | sort -u)
   # A full disk must not keep the service from starting.
   printf '%s\n' "$stamp" "$found" | store "$state/moving" 2>/dev/null || true
@@ -110,7 +110,7 @@ moving() (
 )
 
 same_variable() (
-  for variable in $1; do
+  for variable in $(image_variables); do
     probed=$(export "$variable=rota-value" && facts "$(configuration 2>/dev/null)" | awk '$1 == "image" && $3 ~ /:[^\/]*rota-value[^\/]*$/ { print $2 }')
     if among "$service" "$probed"; then printf '%s\n' "$probed"; fi
   done

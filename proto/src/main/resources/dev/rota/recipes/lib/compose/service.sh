@@ -63,6 +63,7 @@ stop_service() {
   remember_stopped "$(listed | cut -d ' ' -f 2 | only "$services") $service"
   fence "$(cat "$state/stopped") $(moving "$all")"
   await_task or-end
+  take_snapshot
   ids=$(containers "$service")
   [ -z "$ids" ] || [ $# = 0 ] || docker stop -t "$1" $ids >/dev/null
   ids=$(containers "$(printf '%s\n' "$services" | except "$data")")

@@ -41,6 +41,7 @@ recreate() {
   alone=--no-deps
   if changing=$(recreated $1) && [ -z "$(printf '%s\n' "$changing" | except "$1")" ]; then alone=''; fi
   compose --progress quiet up --no-start $alone --no-build --pull never $1
+  take_snapshot
   fence "$1"
 }
 

@@ -40,9 +40,10 @@ require_files() {
   printf '%s\n' "$files" | tr , '\n' | while IFS= read -r file; do [ -f "$file" ] || fail "the service was created from $file, which does not exist on this host"; done
 }
 
-# require_supported: sets $all to the configuration.
+# require_supported: sets $all to the configuration, $group to the moving services, and $together to the companions.
 require_supported() {
   require_docker
+  take_snapshot
   locate
   require_files
   all=$(configuration)
@@ -53,7 +54,8 @@ require_supported() {
   group=$(moving "$all")
   for each in $group; do require_replaceable "$each"; done
   own=$(setting "$all" "$service" image)
-  for each in $(companions "$all" | except "$group $(subjects "$(facts "$all")" kind 'database cache proxy')"); do
+  together=$(companions "$all")
+  for each in $(printf '%s\n' "$together" | except "$group $(subjects "$(facts "$all")" kind 'database cache proxy')"); do
     other=$(setting "$all" "$each" image)
     [ "$(repository "$other")" != "$(repository "$own")" ] ||
       fail "the service $each shares data with $service but has the image $other, and would stay on it; give both the same image"
@@ -81,14 +83,15 @@ require_replaceable() {
 
 # require_applied SERVICES
 require_applied() {
-  for each in $1; do
-    for id in $(containers "$each"); do
-      # The hash differs for some harmless reasons, such as an env_file.
-      [ "$each $(inspect "{{index .Config.Labels \"$label.config-hash\"}}" "$id")" = "$(compose --profile '*' config --hash "$each" 2>/dev/null)" ] ||
-        { changing=$(recreated "$each") && ! among "$each" "$changing"; } ||
-        { changing=$(recreated --no-deps "$each") && ! among "$each" "$changing"; } ||
-        fail "the Compose files of $project have unapplied edits, or the service $each was started with variables of a shell; apply or undo them, because an upgrade would apply them too"
-    done
+  running=$(listed | cut -d ' ' -f 2 | only "$1")
+  [ -n "$running" ] || return 0
+  # shellcheck disable=SC2086 # names are words
+  changing=$(recreated $running) || changing=$running
+  for each in $(printf '%s\n' "$changing" | only "$running"); do
+    # Its tag may have moved, or it was created with --no-deps.
+    [ "$each $(inspect "{{index .Config.Labels \"$label.config-hash\"}}" "$(container "$each")")" = "$(compose --profile '*' config --hash "$each" 2>/dev/null)" ] ||
+      { alone=$(recreated --no-deps "$each") && ! among "$each" "$alone"; } ||
+      fail "the Compose files of $project have unapplied edits, or the service $each was started with variables of a shell; apply or undo them, because an upgrade would apply them too"
   done
 }
 
@@ -100,7 +103,7 @@ require_reachable_volumes() {
 
 # One line for each companion that does not work, and for which an upgrade would therefore wait in vain.
 broken_companions() {
-  ids=$(containers "$(companions "$all" | except "$service")")
+  ids=$(containers "$(printf '%s\n' "$together" | except "$service")")
   # shellcheck disable=SC2086 # ids are words
   [ -z "$ids" ] || inspect "{{index .Config.Labels \"$label.service\"}} {{.State.Status}} {{.RestartCount}} {{.State.StartedAt}} {{with index .State \"Health\"}}{{.Status}}{{end}}" $ids |
     while read -r each status restarts since health; do
@@ -116,7 +119,7 @@ warnings() {
     echo "warning=an unfinished rollout has cleared the restart policy of $project/$service, so it would not start after a reboot; 'rota restart' restores it"
   broken_companions | sed 's/^/warning=/'
   [ -n "${ROTA_COMPOSE_WITH:-}$1" ] || return 0
-  mounted=$(data_mounts "$all")
+  [ -n "${ROTA_COMPOSE_WITH:-}" ] || mounted=$(data_mounts "$all")
   saved=$(saved_mounts "$mounted")
   skip_warnings "$mounted"
   [ -z "$1" ] || survey_mounts "$all" "$mounted" "$saved"

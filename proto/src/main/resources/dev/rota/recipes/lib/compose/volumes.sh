@@ -6,11 +6,13 @@
 mounts() (
   all=$(inspect "{{range .Mounts}}{{index \$.Config.Labels \"$label.service\"}}|{{.Destination}}|{{.Source}}|{{.RW}}|{{.Type}}|{{index . \"Name\"}}
 {{end}}" "$@") || exit
+  drivers=$(printf '%s\n' "$all" | sed -n 's/.*|volume|//p' | sort -u |
+    xargs -r docker volume inspect --format '{{.Name}}|{{.Driver}} {{len .Options}} {{index .Options "type"}} {{index .Options "device"}}') || exit
   printf '%s\n' "$all" | LC_ALL=C sort -t '|' -k 1,1 -k 2,2 | while IFS='|' read -r owner path source writable kind name; do
     case $kind in
       bind) ;;
       volume)
-        driver=$(docker volume inspect --format '{{.Driver}} {{len .Options}} {{index .Options "type"}} {{index .Options "device"}}' "$name") || exit
+        driver=$newline$drivers && driver=${driver#*"$newline$name|"} && driver=${driver%%"$newline"*}
         case $driver in
           'local 0 '*) if printf %s "$name" | grep -qxE '[0-9a-f]{64}'; then kind=anonymous; fi ;;
           'local '*' none /'*) source=/${driver#* none /} ;;
