@@ -34,6 +34,7 @@ final class ComposeReader {
                             "start",
                             "survey",
                             "applications",
+                            "databases",
                             "census",
                             "main")
                     .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))

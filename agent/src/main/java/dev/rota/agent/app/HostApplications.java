@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the products and Compose applications of this host that no node manages yet, and chooses a name and a recipe for each. */
@@ -44,7 +45,9 @@ final class HostApplications {
             }
         }
         Containers applications = detector.applications(blank);
-        refusals.addAll(applications.refusals());
+        applications.refusals().stream()
+                .filter(reason -> joined.stream().noneMatch(node -> reason.startsWith(node.project() + ": ")))
+                .forEach(refusals::add);
         List<String> services = applications.services();
         for (String service : services) {
             if (!isJoined(service)) {
@@ -62,7 +65,12 @@ final class HostApplications {
         return found;
     }
 
-    /** Why running containers belong to no application that {@link #find} has returned. */
+    /** The paths at which an application's databases have their data. If that is unknown, it is the prefix of every path. */
+    List<String> databasePaths(Found application) throws IOException, InterruptedException {
+        return detector.lines(application.draft(), "databases").orElse(List.of(""));
+    }
+
+    /** Why projects have no application in the result of {@link #find}. */
     Set<String> refusals() {
         return refusals;
     }
@@ -104,7 +112,7 @@ final class HostApplications {
         return false;
     }
 
-    private List<String> image(String service) throws IOException, InterruptedException {
+    private Optional<List<String>> image(String service) throws IOException, InterruptedException {
         return detector.lines(blank.withRecipe(Recipes.COMPOSE).withParameter(Compose.PARAMETER, service), "image");
     }
 

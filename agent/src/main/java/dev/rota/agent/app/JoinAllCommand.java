@@ -100,6 +100,7 @@ final class JoinAllCommand implements Callable<Integer> {
                 out().println("Already joined: "
                         + joined.stream().map(NodeFile::node).collect(Collectors.joining(", ")) + ".");
             }
+            out().println("Looking for applications...");
             MountQuestion question = new MountQuestion();
             List<ConfigDraft> drafts = discover(joined, names, question);
             if (!yes && hasTerminal()) {
@@ -164,7 +165,9 @@ final class JoinAllCommand implements Callable<Integer> {
                 } else {
                     List<Mount> mounts = found.survey().map(Survey::mounts).orElse(List.of());
                     show(found, mounts);
-                    question.add(found.draft().node(), mounts, detector.databasePaths(found));
+                    if (mounts.stream().anyMatch(MountQuestion::isLargeOrShared)) {
+                        question.add(found.draft().node(), mounts, host.databasePaths(found));
+                    }
                     drafts.add(found.draft());
                 }
             }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Finds the products that run on this host or under Docker Compose, by running each recipe's version query. */
 final class ProductDetector {
@@ -123,27 +122,15 @@ final class ProductDetector {
         return found;
     }
 
-    /** What a verb of the Compose script prints about the draft's service; nothing if it fails. */
-    List<String> lines(ConfigDraft draft, String verb) throws IOException, InterruptedException {
+    /** What a verb of the Compose script prints about the draft's service; empty if it fails. */
+    Optional<List<String>> lines(ConfigDraft draft, String verb) throws IOException, InterruptedException {
+        Recipe.Query query = new Recipe.Query(Compose.command(List.of(verb)), "^(?<name>)(?<value>.+)$", true);
         try {
-            return query(draft, new Recipe.Query(Compose.command(List.of(verb)), "^(?<name>)(?<value>.+)$", true))
-                    .stream()
-                    .map(Map.Entry::getValue)
-                    .toList();
+            return Optional.of(
+                    query(draft, query).stream().map(Map.Entry::getValue).toList());
         } catch (ActionFailure e) {
-            return List.of();
+            return Optional.empty();
         }
-    }
-
-    /** The paths of the mounts that may belong to a database. */
-    Set<String> databasePaths(Found found) {
-        String own = found.service().substring(found.service().indexOf('/') + 1) + ":";
-        return found.survey().stream()
-                .flatMap(survey -> survey.mounts().stream())
-                .map(mount -> mount.getName())
-                .filter(name -> !name.startsWith(own))
-                .map(name -> name.substring(name.indexOf(':') + 1))
-                .collect(Collectors.toSet());
     }
 
     private List<Map.Entry<String, String>> query(ConfigDraft draft, Recipe.Query query)

@@ -20,7 +20,6 @@ import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
-import dev.rota.contract.Compose;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.contract.internal.ComposeProducts;
@@ -175,11 +174,7 @@ final class ObservationQueue {
         if (!ComposeProducts.isGeneric(contexts.recipe().name()) || !Recipes.isBuiltIn(contexts.recipe())) {
             return real.observe();
         }
-        String project = contexts.parameters()
-                .values()
-                .getOrDefault(Compose.PARAMETER, "")
-                .split("/", -1)[0];
-        Observation seen = idle.get(() -> fingerprint.of(project), real);
+        Observation seen = idle.get(() -> fingerprint.of(contexts.observation()), real);
         try {
             return seen.toBuilder()
                     .setDiskFreeBytes(DiskSpace.free(contexts.places().data()))

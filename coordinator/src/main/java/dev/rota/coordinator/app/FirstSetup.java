@@ -131,6 +131,13 @@ record FirstSetup(
                         + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n")
                                 .orElse(""),
                 "rw-r-----");
+        Path environment = config.resolveSibling("coordinator.env");
+        if (local && config.equals(SYSTEM_CONFIG) && !Files.exists(environment)) {
+            IdentityFiles.replace(
+                    environment,
+                    "# Saves memory. Remove this line if the coordinator is to serve hundreds of nodes.\nROTA_SMALL=yes\n",
+                    "rw-r--r--");
+        }
         if (Ownership.isRoot()) {
             Files.getFileAttributeView(config, PosixFileAttributeView.class)
                     .setGroup(Files.readAttributes(data, PosixFileAttributes.class)

@@ -1,6 +1,9 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.Compose;
 import dev.rota.contract.Digest;
+import dev.rota.contract.Values;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,7 +55,15 @@ public final class ProjectFingerprint {
      * A digest of the project's containers with their images, state and health, and of the times at which its files were modified.
      * Empty in any doubt, as when a container has just been started.
      */
-    public Optional<String> of(String project) {
+    public Optional<String> of(StepContext context) {
+        Map<String, String> values = context.values().asMap();
+        // Until a new container has passed its gate, its health also depends on its ports.
+        return Files.exists(Path.of(values.getOrDefault(Values.STATE_DIR, ""), "compose/unverified"))
+                ? Optional.empty()
+                : of(values.getOrDefault(Compose.PARAMETER, "").split("/", -1)[0]);
+    }
+
+    Optional<String> of(String project) {
         try {
             if (Files.exists(clientConfig) && Files.readString(clientConfig).contains("currentContext")) {
                 return Optional.empty();

@@ -1,7 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import javax.net.ssl.SSLException;
-import java.io.IOException;
 import com.google.common.base.Throwables;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
@@ -13,6 +11,7 @@ import dev.rota.internal.release.ImageNames;
 import dev.rota.internal.release.ImageRegistry;
 import dev.rota.internal.release.ImageTag;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,19 +5,19 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The one question about the large and the shared mounts of all new applications. Without an answer, nothing is skipped. */
 public final class MountQuestion {
-    public static final String SKIP = "skip";
-    public static final String RESTORE_SHARED = "restore_shared";
+    private static final String SKIP = "skip";
+    private static final String RESTORE_SHARED = "restore_shared";
 
     private static final double LARGE_GB = 5;
     private static final Pattern SIZE = Pattern.compile("(\\d+(?:[.,]\\d+)?) ([A-Z]?)B");
@@ -32,7 +32,7 @@ public final class MountQuestion {
      *
      * @param databasePaths where the application's databases have mounts; {@code skip} applies to a path in all containers
      */
-    public void add(String application, List<Mount> mounts, Set<String> databasePaths) {
+    public void add(String application, List<Mount> mounts, Collection<String> databasePaths) {
         for (Mount mount : mounts) {
             String path = path(mount);
             boolean skippable = databasePaths.stream().noneMatch(other -> (path + "/").startsWith(other + "/"));
@@ -41,6 +41,10 @@ public final class MountQuestion {
                 items.add(new Item(application, mount, skippable));
             }
         }
+    }
+
+    public static boolean isLargeOrShared(Mount mount) {
+        return mount.getShared() || isLarge(mount);
     }
 
     /** A mount's name and size, and whether it is shared. */

@@ -36,6 +36,7 @@ case $command in
     all=$(configuration)
     link_volumes "$all"
     ;;
+  databases) database_paths ;;
   path) host_paths "$@" ;;
   id) container "${1:-$service}" ;;
   copy) docker cp --archive --follow-link --quiet "$(container "$service" --all):$1" "$2" ;;
