@@ -4,6 +4,7 @@
 #   $state/stopped         the services that Rota has stopped
 #   $state/jobs            the services that run once for each release
 #   $state/ports           SERVICE PORT for what they served before the stop
+#   $state/addresses       those that the stopped services had
 #   $state/affected        the services whose settings an install has changed
 #   $state/unmigrated      exists until a newly installed release has migrated
 #   $state/fenced          the restart policies that Rota has cleared
@@ -58,12 +59,16 @@ stop_service() {
     find_jobs "$all" | store "$state/jobs"
     for each in ${ROTA_COMPOSE_WITH:+$(moving "$all")}; do served_ports "$each" | sed "s/^/$each /"; done | store "$state/ports"
   fi
+  [ -f "$state/stopped" ] || addresses "$services" | store "$state/addresses"
   # A release that has failed may have ended some of those that were started with it.
   [ ! -f "$state/unverified" ] || remember_stopped "$(cat "$state/started")"
   remember_stopped "$(listed | cut -d ' ' -f 2 | only "$services") $service"
   fence "$(cat "$state/stopped") $(moving "$all")"
   await_task or-end
   take_snapshot
+  # An editor such as SeaDoc saves its open documents to the service when it ends.
+  ids=$(containers "$(subjects "$(facts "$all")" uses "$service" | only "$services" | except "$data")")
+  [ -z "$ids" ] || docker stop $ids >/dev/null
   ids=$(containers "$service")
   [ -z "$ids" ] || [ $# = 0 ] || docker stop -t "$1" $ids >/dev/null
   ids=$(containers "$(printf '%s\n' "$services" | except "$data")")
@@ -71,6 +76,12 @@ stop_service() {
   ids=$(containers "$data")
   [ -z "$ids" ] || docker stop $ids >/dev/null
 }
+
+# addresses SERVICES: of those that run.
+addresses() (
+  ids=$(containers "$1")
+  [ -z "$ids" ] || inspect "{{index .Config.Labels \"$label.service\"}}{{range .NetworkSettings.Networks}} {{.IPAddress}}{{end}}" $ids | sort
+)
 
 # Fails unless nothing of the service runs or will start by itself.
 require_stopped() {

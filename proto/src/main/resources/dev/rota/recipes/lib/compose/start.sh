@@ -22,9 +22,18 @@ start_service() {
   for name in $(subjects "$known" kind 'database cache' | only "$data" | only "$wanted"); do await_listening "$name"; done
   if [ -f "$state/unmigrated" ] && [ -n "${ROTA_COMPOSE_MIGRATE:-}" ]; then migrate; fi
   for name in $(in_order "$jobs $service $(printf '%s\n' "$wanted" | except "$data $service")"); do start_after_dependencies "$name"; done
+  restart_stale_proxies
   printf '%s\n' "$wanted" | store "$state/started"
   : | store "$state/unverified"
   rm -f "$state/stopped" "$state/affected" "$state/unmigrated"
+}
+
+# A proxy that has kept running still sends requests to the old addresses. It could not start without its upstream.
+restart_stale_proxies() {
+  ids=$(containers "$(subjects "$known" kind proxy | except "$wanted")")
+  if [ -n "$ids" ] && [ -n "$(containers "$service")" ] && [ "$(addresses "$wanted")" != "$(cat "$state/addresses" 2>/dev/null)" ]; then
+    docker restart $ids >/dev/null
+  fi
 }
 
 # require_same_images CONFIGURATION SERVICES: a new container must not upgrade one of these, such as a database, by the way.
