@@ -6,7 +6,7 @@ config=$1 probe=$2 web=$3 container_php=$4 state=$5 php=${6:-php} root=$7 url=$8
 
 fail() { echo "error: $*"; exit 1; }
 setting() { printf '%s\n' "$settings" | sed -n "s/^$1=//p"; }
-answers() { ROTA_HOST=$host "$php" -d allow_url_fopen=1 "$probe" "$url" 3 status.php </dev/null | grep -qE '"installed": ?true'; }
+answers() { ROTA_HOST=$host "$php" -d allow_url_fopen=1 "$probe" "$url" 10 status.php </dev/null | grep -qE '"installed": ?true'; }
 
 compose() { sh "$ROTA_COMPOSE" "$@"; }
 

@@ -15,6 +15,9 @@ if [ ! -s "$record/database" ]; then
 else
   rewind || exit 1
 fi
-sh "$ROTA_COMPOSE" one-off --with-entrypoint --env NEXTCLOUD_UPDATE=1 -- true && exit 0
+# The entrypoint heeds APACHE_RUN_USER and APACHE_RUN_GROUP only before an Apache command.
+serves_with=$(sh "$ROTA_COMPOSE" program) || exit 1
+case $serves_with in apache2*) set -- apache2 -v ;; *) set -- true ;; esac
+sh "$ROTA_COMPOSE" one-off --with-entrypoint --env NEXTCLOUD_UPDATE=1 -- "$@" && exit 0
 rewind
 exit 1

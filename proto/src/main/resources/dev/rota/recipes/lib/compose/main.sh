@@ -46,11 +46,12 @@ case $command in
     found=$(address)
     exec curl --noproxy container --connect-to "container::$found:" "$@"
     ;;
-  pid | image | environment)
+  pid | image | program | environment)
     id=$(container "$service" --all)
     case $command in
       pid) inspect '{{if .State.Pid}}{{.State.Pid}}{{end}}' "$id" ;;
       image) inspect '{{.Config.Image}}' "$id" ;;
+      program) inspect '{{with .Config.Cmd}}{{index . 0}}{{end}}' "$id" ;;
       environment) inspect '{{join .Config.Env "\n"}}' "$id" ;;
     esac
     ;;
