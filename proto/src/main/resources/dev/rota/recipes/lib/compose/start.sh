@@ -30,6 +30,7 @@ start_service() {
 
 # A proxy that has kept running still sends requests to the old addresses. It could not start without its upstream.
 restart_stale_proxies() {
+  take_snapshot
   ids=$(containers "$(subjects "$known" kind proxy | except "$wanted")")
   if [ -n "$ids" ] && [ -n "$(containers "$service")" ] && [ "$(addresses "$wanted")" != "$(cat "$state/addresses" 2>/dev/null)" ]; then
     docker restart $ids >/dev/null
