@@ -43,7 +43,7 @@ public abstract class RecordingOperator extends OperatorGrpc.OperatorImplBase {
         failure = Optional.of(refusal(status, rotaCode));
     }
 
-    static RuntimeException refusal(Status status, String rotaCode) {
+    public static RuntimeException refusal(Status status, String rotaCode) {
         Metadata trailers = new Metadata();
         if (!rotaCode.isEmpty()) {
             trailers.put(Metadata.Key.of("rota-code", Metadata.ASCII_STRING_MARSHALLER), rotaCode);

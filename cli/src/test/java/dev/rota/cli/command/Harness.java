@@ -8,6 +8,7 @@ import dev.rota.cli.command.base.Session;
 import dev.rota.cli.command.console.Input;
 import dev.rota.cli.command.console.Interrupts;
 import dev.rota.cli.command.console.Terminal;
+import io.grpc.BindableService;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
@@ -33,8 +34,17 @@ public final class Harness implements AutoCloseable {
     public Input input = new Input(new BufferedReader(new StringReader("")), false);
     public Interrupts interrupts = Supplier::get;
 
-    private final InProcess coordinators = new InProcess().serve(ADDRESS, operator);
+    private final InProcess coordinators = new InProcess();
     private final AtomicInteger ids = new AtomicInteger();
+
+    public Harness() {
+        coordinators.serve(ADDRESS, operator);
+    }
+
+    /** The coordinator also has this service. */
+    public Harness(BindableService more) {
+        coordinators.serve(ADDRESS, operator, more);
+    }
 
     /** What came of a command line. */
     public record Result(int exitCode, String out, String err) {

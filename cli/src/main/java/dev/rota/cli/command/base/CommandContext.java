@@ -77,8 +77,13 @@ public final class CommandContext {
 
     /** Follows a rollout to its end, in its window's time zone. */
     public ExitCode follow(OperatorClient client, Rollout rollout) {
+        return follow(client, rollout, true);
+    }
+
+    /** Unless {@code patient}, returns {@code OUTSIDE_WINDOW} when the rollout has to wait for the calendar. */
+    public ExitCode follow(OperatorClient client, Rollout rollout, boolean patient) {
         Console shown = json() ? console : console.in(clocks(client, rollout.getBinding()));
-        return new RolloutWatch(shown, session.interrupts(), session.pacer(), json()).follow(client, rollout);
+        return new RolloutWatch(shown, session.interrupts(), session.pacer(), json(), patient).follow(client, rollout);
     }
 
     /** The time zone of the bound window, otherwise the local one. */

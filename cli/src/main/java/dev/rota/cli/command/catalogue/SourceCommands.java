@@ -2,18 +2,26 @@ package dev.rota.cli.command.catalogue;
 
 import dev.rota.cli.client.CallFailures;
 import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.client.Pacer;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.SourcesView;
+import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.CheckReleasesRequest;
 import dev.rota.wire.operator.v1.FetchReleaseRequest;
 import dev.rota.wire.operator.v1.FetchedRelease;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.ReleaseChecks;
 import dev.rota.wire.operator.v1.ReleaseSourcesGrpc;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -23,6 +31,8 @@ public final class SourceCommands {
     public static final String LATEST = "latest";
 
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
+    private static final Duration AGENT_LIMIT = Duration.ofSeconds(30);
+    private static final Duration AGENT_POLL = Duration.ofMillis(500);
     private static final Duration FETCH_LIMIT = Duration.ofHours(2);
 
     private SourceCommands() {}
@@ -46,10 +56,7 @@ public final class SourceCommands {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            ReleaseChecks checks = client.call(
-                    ReleaseSourcesGrpc.getCheckReleasesMethod(),
-                    CheckReleasesRequest.newBuilder().setCluster(cluster).build(),
-                    CHECK_LIMIT);
+            ReleaseChecks checks = check(context(), client, cluster);
             context().show(checks, SourcesView::checks);
             return checks.getClustersList().stream()
                             .allMatch(c -> c.getProblem().isEmpty())
@@ -75,7 +82,7 @@ public final class SourceCommands {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            return context().show(fetch(client, cluster, version), SourcesView::fetched);
+            return context().show(fetch(context(), client, cluster, version), SourcesView::fetched);
         }
     }
 
@@ -88,7 +95,7 @@ public final class SourceCommands {
         }
         try {
             context.console().note("fetching " + product + " " + version);
-            FetchedRelease fetched = fetch(client, cluster, version);
+            FetchedRelease fetched = fetch(context, client, cluster, version);
             if (!context.json()) {
                 context.show(fetched, SourcesView::fetched);
             }
@@ -104,7 +111,49 @@ public final class SourceCommands {
         }
     }
 
-    private static FetchedRelease fetch(OperatorClient client, String cluster, String version) {
+    /** Checks one cluster, or all if the name is empty. */
+    static ReleaseChecks check(CommandContext context, OperatorClient client, String cluster) {
+        awaitAgents(context, client, cluster);
+        return client.call(
+                ReleaseSourcesGrpc.getCheckReleasesMethod(),
+                CheckReleasesRequest.newBuilder().setCluster(cluster).build(),
+                CHECK_LIMIT);
+    }
+
+    /** Just after a join, or a start of the coordinator, no agent of a cluster has reported yet what it runs. */
+    private static void awaitAgents(CommandContext context, OperatorClient client, String cluster) {
+        Pacer pacer = context.session().pacer();
+        Duration end = pacer.uptime().plus(AGENT_LIMIT);
+        List<String> silent = silent(client, cluster);
+        if (!silent.isEmpty()) {
+            context.console().note("waiting for the first report of " + TextWidth.printable(String.join(", ", silent)));
+        }
+        try {
+            while (!silent.isEmpty() && pacer.uptime().compareTo(end) < 0) {
+                pacer.sleep(AGENT_POLL);
+                silent = silent(client, cluster);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static List<String> silent(OperatorClient client, String cluster) {
+        List<Node> nodes = client.call(
+                        OperatorGrpc.getListNodesMethod(),
+                        ListNodesRequest.newBuilder().setCluster(cluster).build())
+                .getNodesList();
+        Set<String> clusters = new TreeSet<>();
+        nodes.forEach(node -> clusters.add(node.getCluster()));
+        nodes.stream()
+                .filter(node -> !(node.getMember() + node.getVersion()).isEmpty()
+                        || (node.hasLastSeen() && !node.getConnected()))
+                .forEach(node -> clusters.remove(node.getCluster()));
+        return List.copyOf(clusters);
+    }
+
+    private static FetchedRelease fetch(CommandContext context, OperatorClient client, String cluster, String version) {
+        awaitAgents(context, client, cluster);
         return client.call(
                 ReleaseSourcesGrpc.getFetchReleaseMethod(),
                 FetchReleaseRequest.newBuilder()

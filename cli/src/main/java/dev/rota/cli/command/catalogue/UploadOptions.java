@@ -76,6 +76,10 @@ public final class UploadOptions {
         toSend = NotesFolder.of(Version.upstream(version), notes);
     }
 
+    public boolean hasNotes() {
+        return !notes.isEmpty();
+    }
+
     /** The value of {@code --sha256} if it contains a checksum, otherwise the file that it names. */
     private String checksums() {
         try {

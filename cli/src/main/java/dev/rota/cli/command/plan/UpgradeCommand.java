@@ -7,6 +7,7 @@ import dev.rota.cli.command.catalogue.ArtifactOptions;
 import dev.rota.cli.command.catalogue.ReviewPrompt;
 import dev.rota.cli.command.catalogue.RunningVersion;
 import dev.rota.cli.command.catalogue.SourceCommands;
+import dev.rota.cli.command.catalogue.UpgradeSeries;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.option.OptionValidator;
@@ -28,6 +29,7 @@ import dev.rota.wire.operator.v1.Requirement;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
 import dev.rota.wire.operator.v1.Status;
+import dev.rota.wire.operator.v1.UpgradeResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +45,10 @@ import picocli.CommandLine.Parameters;
         name = "upgrade",
         header = "Add a release, show the plan, confirm and upgrade.",
         customSynopsis = {
-            "rota upgrade [OPTIONS] CLUSTER --to VERSION [--yes]",
+            "rota upgrade [OPTIONS] CLUSTER [--to VERSION] [--yes]",
             "           [--file [ARCH=]FILE... | --package NAME=VERSION... |",
             "            --image NAME:TAG | --url URL --sha256 HEX]",
+            "   or: rota upgrade [OPTIONS] --all [--yes]",
         },
         description = {
             "Add the release to the catalogue, show the plan, ask for confirmation, apply the plan and follow the"
@@ -57,18 +60,25 @@ import picocli.CommandLine.Parameters;
                     + " not stop the rollout."
         },
         footer = {
-            "  rota upgrade chat --to latest",
+            "  rota upgrade chat",
+            "  rota upgrade --all",
             "  rota upgrade chat --to 24.02 --file ejabberd-24.02.tar.gz",
             "  rota upgrade chat --to 24.12 --package ejabberd=24.12 --notes upgrade.md",
             "  rota upgrade chat --to 24.02 --canary 1 --pause-after canary",
             "  rota upgrade chat --to 24.02 --in-window sunday --yes --output json"
         })
 public final class UpgradeCommand extends RemoteCommand {
-    @Parameters(paramLabel = "CLUSTER", description = "The cluster to upgrade.")
+    @Parameters(arity = "0..1", defaultValue = "", paramLabel = "CLUSTER", description = "The cluster to upgrade.")
     String cluster = "";
 
-    @Option(names = "--to", required = true, paramLabel = "VERSION", description = "The target version, or latest.")
-    String to = "";
+    @Option(names = "--to", paramLabel = "VERSION", description = "The target version. Default: latest.")
+    String to = SourceCommands.LATEST;
+
+    @Option(
+            names = "--all",
+            description = "Upgrade each cluster that has a newer release, in turn, and end with a summary. A failure,"
+                    + " a refusal or a wait for a window does not stop the others.")
+    boolean all;
 
     @Option(
             names = "--yes",
@@ -94,8 +104,27 @@ public final class UpgradeCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
+    /** What is known about the current cluster's upgrade, for the summary of {@code --all}. */
+    private UpgradeResult.Builder progress = UpgradeResult.newBuilder();
+
     @Override
     public void validate() throws IOException {
+        if (all != cluster.isEmpty()) {
+            throw CommandFailure.of(ExitCode.USAGE, "name one cluster, or give --all");
+        }
+        if (all
+                && (!to.equals(SourceCommands.LATEST)
+                        || source != null
+                        || upload.hasNotes()
+                        || upgrade.selection.given()
+                        || upgrade.again != null
+                        || upgrade.overrideNotes != null
+                        || upgrade.allowDowngrade)) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    "--all cannot be combined with an option about one release or its nodes",
+                    "upgrade that cluster by its name");
+        }
         upgrade.validate(new OptionValidator("upgrade"));
         if (!yes && context().json()) {
             throw CommandFailure.of(ExitCode.USAGE, "--output json needs --yes");
@@ -104,7 +133,10 @@ public final class UpgradeCommand extends RemoteCommand {
             throw CommandFailure.of(
                     ExitCode.USAGE,
                     "cannot ask for confirmation: standard input is not a terminal",
-                    "add --yes to apply without asking, or only plan: rota plan " + cluster + " --to " + to);
+                    "add --yes to apply without asking, or only "
+                            + (all || to.equals(SourceCommands.LATEST)
+                                    ? "check: rota releases check"
+                                    : "plan: rota plan " + cluster + " --to " + to));
         }
         if (source != null && to.equals(SourceCommands.LATEST)) {
             throw CommandFailure.of(ExitCode.USAGE, "with --file, --package, --image or --url, --to needs the version");
@@ -115,6 +147,15 @@ public final class UpgradeCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         ifNeeded.begin(context());
+        if (all) {
+            return new UpgradeSeries(context(), client, result -> {
+                        progress = result;
+                        cluster = result.getCluster();
+                        to = SourceCommands.LATEST;
+                        return upgrade(client);
+                    })
+                    .run();
+        }
         try {
             return upgrade(client);
         } catch (CommandFailure refusal) {
@@ -150,10 +191,13 @@ public final class UpgradeCommand extends RemoteCommand {
         if (source == null) {
             Optional<ReleaseList> before = catalogue(client, product);
             to = SourceCommands.ensure(context(), client, cluster, product, to);
-            context().console().changed(!before.equals(catalogue(client, product)));
+            if (!before.equals(catalogue(client, product))) {
+                context().console().changed(true);
+            }
             // The notes are stored under the version.
             upload.check(null, to);
         }
+        progress.setTo(to);
         upload.ensure(context(), client, source, product, to);
         return rehearse.plan(context(), client, request())
                 .flatMap(plan -> yes ? Optional.of(plan) : new ReviewPrompt(context(), client).review(plan, request()))
@@ -202,6 +246,7 @@ public final class UpgradeCommand extends RemoteCommand {
     }
 
     private ExitCode apply(OperatorClient client, Plan plan) {
+        progress.setPlan(plan.getId());
         if (!context().json()) {
             context().show(client, plan, explain::preview);
         }
@@ -216,7 +261,8 @@ public final class UpgradeCommand extends RemoteCommand {
 
     /** Follows the rollout, and asks about each manual step when it is due. {@code --yes} confirms none. */
     private ExitCode follow(OperatorClient client, Rollout started) {
-        ExitCode result = context().follow(client, started);
+        progress.setRollout(started.getId());
+        ExitCode result = context().follow(client, started, !all);
         while (result == ExitCode.HELD && !yes) {
             Rollout rollout = client.call(
                     OperatorGrpc.getGetRolloutMethod(),
@@ -246,7 +292,7 @@ public final class UpgradeCommand extends RemoteCommand {
                                 .addSteps(step)
                                 .build());
             }
-            result = context().follow(client, rollout);
+            result = context().follow(client, rollout, !all);
         }
         return result;
     }

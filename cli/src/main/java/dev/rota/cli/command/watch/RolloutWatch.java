@@ -28,9 +28,17 @@ public final class RolloutWatch extends Watch<Rollout> {
     /** Calendar wait codes that only an operator can resolve. */
     private static final Set<String> NEED_A_PERSON = Set.of("NO_WINDOW", "STALE_PLAN");
 
+    private final boolean patient;
+
     /** With {@code json}, prints each state as a JSON document. */
     public RolloutWatch(Console console, Interrupts interrupts, Pacer pacer, boolean json) {
+        this(console, interrupts, pacer, json, true);
+    }
+
+    /** Unless it is {@code patient}, the watch ends when the rollout has to wait for the calendar. */
+    public RolloutWatch(Console console, Interrupts interrupts, Pacer pacer, boolean json, boolean patient) {
         super(console, interrupts, pacer, json);
+        this.patient = patient;
     }
 
     @Override
@@ -45,7 +53,9 @@ public final class RolloutWatch extends Watch<Rollout> {
         boolean asksForPerson = paused || needsOperator(rollout.getBarred());
         return asksForPerson
                 ? Optional.of(ExitCode.HELD)
-                : ExitCode.ofRollout(rollout.getState(), rollout.hasEndedAt());
+                : ExitCode.ofRollout(rollout.getState(), rollout.hasEndedAt())
+                        .or(() ->
+                                Optional.of(ExitCode.OUTSIDE_WINDOW).filter(waits -> !patient && rollout.hasBarred()));
     }
 
     /** A stream does not wait for the adviser, so its holds have unchecked answers. */

@@ -82,7 +82,9 @@ public final class StatusView {
         status.getClustersList().stream()
                 .filter(Cluster::hasRemedy)
                 .forEach(cluster -> RecoveryView.next(cluster.getName(), cluster.getRemedy(), text));
-        status.getReleasesList().forEach(releases -> SourcesView.add(releases, text.line("")));
+        if (status.getReleasesCount() > 0) {
+            SourcesView.add(status.getReleasesList(), true, text.line(""));
+        }
         RunView.unfinished(status.getRunsList(), text);
         return CoordinatorsView.problems(text, status.getCoordinatorsList()).toString();
     }

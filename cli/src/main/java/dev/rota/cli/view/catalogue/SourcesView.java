@@ -1,44 +1,107 @@
 package dev.rota.cli.view.catalogue;
 
+import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.layout.Cell;
+import dev.rota.cli.view.layout.Column;
 import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
-import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.FetchedRelease;
 import dev.rota.wire.operator.v1.ReleaseChecks;
+import dev.rota.wire.operator.v1.UpgradeResult;
+import dev.rota.wire.operator.v1.UpgradeResults;
+import java.util.List;
 
 /** Renders what release sources offer, and what was fetched from them. */
 public final class SourcesView {
+    /** How many releases a row names, alone and among others. */
     private static final int MAX_NAMED = 8;
+
+    private static final int MAX_NAMED_AMONG = 2;
 
     private SourcesView() {}
 
     public static String checks(ReleaseChecks checks, Page page) {
         Text text = new Text(page);
-        checks.getClustersList().forEach(cluster -> add(cluster, text));
+        add(checks.getClustersList(), false, text);
         return (checks.getClustersCount() == 0 ? text.line("No cluster runs a product.") : text).toString();
     }
 
-    public static void add(ClusterReleases r, Text text) {
-        text.line(text.page().paint(Tone.STRONG, "releases for " + TextWidth.printable(r.getCluster())))
-                .field("running", r.getRunning());
-        int omitted = Math.max(0, r.getAvailableCount() - MAX_NAMED);
-        String newer = String.join(", ", r.getAvailableList().subList(omitted, r.getAvailableCount()))
-                + (omitted == 0 ? "" : ", and " + omitted + " older");
-        if (r.getProblem().isEmpty()) {
-            text.field("available", newer.isEmpty() ? "nothing newer" : newer);
-        } else {
-            text.field("available", "unknown: " + r.getProblem(), Tone.BAD).field("last seen", newer);
+    /** Adds a line for each cluster, and then their problems and policies. With {@code aged}, a column says when they were checked. */
+    public static void add(List<ClusterReleases> clusters, boolean aged, Text text) {
+        if (clusters.isEmpty()) {
+            return;
         }
-        text.field("source", r.getSource())
-                .field("checked", r.hasCheckedAt() ? TimeFormat.withAge(r.getCheckedAt(), text.page()) : "");
-        String policy = TimeFormat.readable(r.getPolicy(), text.page());
-        text.field(
-                "policy",
-                r.getPolicyCode().isEmpty() ? policy : policy + " [" + r.getPolicyCode() + "]",
-                r.getPolicyCode().isEmpty() ? Tone.PLAIN : Tone.WARN);
+        Table table = Table.of(
+                Column.left("CLUSTER"),
+                Column.left("RUNNING"),
+                Column.folded("AVAILABLE", 16),
+                aged ? Column.left("CHECKED") : Column.folded("SOURCE", 20));
+        for (ClusterReleases r : clusters) {
+            String newer = newer(r, clusters.size() == 1 ? MAX_NAMED : MAX_NAMED_AMONG);
+            String checked = r.hasCheckedAt() ? TimeFormat.withAge(r.getCheckedAt(), text.page()) : "";
+            table.row(
+                    Cell.of(r.getCluster()),
+                    Cell.of(r.getRunning()),
+                    r.getProblem().isEmpty()
+                            ? Cell.of(
+                                    newer.isEmpty() ? "nothing newer" : newer, newer.isEmpty() ? Tone.PLAIN : Tone.WARN)
+                            : Cell.of(newer.isEmpty() ? "unknown" : "unknown; last seen " + newer, Tone.BAD),
+                    Cell.of(aged ? checked : r.getSource()));
+        }
+        text.table(0, table);
+        for (ClusterReleases r : clusters) {
+            if (!r.getProblem().isEmpty()) {
+                text.paragraph(0, "The releases for " + r.getCluster() + " are unknown: " + r.getProblem());
+            }
+            if (!r.getPolicy().isEmpty()) {
+                text.paragraph(
+                        0,
+                        "Policy of " + r.getCluster() + ": " + TimeFormat.readable(r.getPolicy(), text.page())
+                                + (r.getPolicyCode().isEmpty() ? "" : " [" + r.getPolicyCode() + "]"));
+            }
+        }
+    }
+
+    private static String newer(ClusterReleases r, int most) {
+        int omitted = Math.max(0, r.getAvailableCount() - most);
+        return String.join(", ", r.getAvailableList().subList(omitted, r.getAvailableCount()))
+                + (omitted == 0 ? "" : ", and " + omitted + " older");
+    }
+
+    /** The summary of {@code rota upgrade --all}; empty if it has tried nothing, because the table of the check then says it all. */
+    public static String results(UpgradeResults results, Page page) {
+        if (results.getUpgradesList().stream().allMatch(r -> r.getTo().isEmpty())) {
+            return "";
+        }
+        Table table = Table.of(
+                Column.left("CLUSTER"),
+                Column.left("FROM"),
+                Column.left("TO"),
+                Column.left("RESULT"),
+                Column.folded("DETAIL", 20));
+        for (UpgradeResult r : results.getUpgradesList()) {
+            table.row(
+                    Cell.of(r.getCluster()),
+                    Cell.of(r.getFrom()),
+                    Cell.of(r.getTo()),
+                    Cell.of(r.getResult(), r.getExitCode() == 0 ? Tone.GOOD : Tone.BAD),
+                    Cell.of(detail(r)));
+        }
+        return new Text(page).line("").table(0, table).toString();
+    }
+
+    private static String detail(UpgradeResult r) {
+        if (!r.getRollout().isEmpty()) {
+            return "rota rollouts show " + IdFormat.shown(r.getRollout());
+        }
+        if (!r.getCode().isEmpty() || r.getPlan().isEmpty()) {
+            return r.getCode().isEmpty() ? r.getMessage() : r.getCode();
+        }
+        return "rota plan show " + IdFormat.shown(r.getPlan());
     }
 
     public static String fetched(FetchedRelease fetched, Page page) {

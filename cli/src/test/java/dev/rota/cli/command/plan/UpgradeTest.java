@@ -13,6 +13,7 @@ import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.NoteFile;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.ReleaseHeader;
@@ -140,7 +141,10 @@ class UpgradeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "upgrade chat | --to",
+                "upgrade | name one cluster",
+                "upgrade chat --all | name one cluster",
+                "upgrade --all --to 2 | --all cannot",
+                "upgrade --all --again why | --all cannot",
                 "upgrade chat --to= | --to must not be empty",
                 "upgrade chat --to 2 --output json | --output json needs --yes",
                 "upgrade chat --to 2 --retries 99 | --retries must be",
@@ -236,7 +240,7 @@ class UpgradeTest {
 
         assertThat(result.exitCode()).isEqualTo(4);
         assertThat(result.err()).contains("[NO_RELEASE]", "give --file, --package, --image or --url");
-        assertThat(sent()).containsExactly(GetStatusRequest.class);
+        assertThat(sent()).containsExactly(GetStatusRequest.class, ListNodesRequest.class);
     }
 
     @Test
