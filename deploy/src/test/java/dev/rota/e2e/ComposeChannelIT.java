@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static dev.rota.e2e.ComposeSite.FIRST;
 import static dev.rota.e2e.Scene.DONE;
+import static dev.rota.e2e.Scene.ENDED_BADLY;
 import static dev.rota.e2e.Scene.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +32,7 @@ class ComposeChannelIT {
             echo 'services: {web: {image: "n1:5000/app:1", ports: ["8080:8080"], volumes: [./data:/data]}}' > compose.yaml
             docker compose --progress quiet up -d
             """;
-    private static final String UPGRADE = "upgrade app --yes --stable 0s --to latest";
+    private static final String UPGRADE = "upgrade app --yes --stable 0s";
     private static final String STATE = "stays; curl -s 127.0.0.1:8080/version; cat compose.yaml";
 
     @Test
@@ -42,23 +43,28 @@ class ComposeChannelIT {
                     FIRST,
                     site.joinCommand("app") + " --recipe compose.app --parameter compose=project/web"
                             + " --parameter url=http://127.0.0.1:8080/version");
-            site.awaitOn(FIRST, "rota nodes | grep 1.23.16");
             String before = site.sh(STATE);
             assertThat(site.rota(UPGRADE, REFUSED)).contains("ALREADY_THERE", "1.23.16", "2.1.0");
 
             site.sh(PUBLISH + "publish 1.23.17 'exit 1'");
-            System.out.println(site.sh("rota " + UPGRADE + " 2>&1 || true"));
+            assertThat(site.rota(UPGRADE, ENDED_BADLY)).doesNotContain("review", "channel 1");
             assertThat(site.sh(STATE)).isEqualTo(before);
 
+            assertThat(site.rota("upgrade --all --yes", REFUSED)).contains("ROLLED_BACK_BEFORE");
+
             for (String rebuild : new String[] {"true", ": again"}) {
-                site.sh(PUBLISH + "publish 1.23.17 \"$0\"", rebuild);
-                System.out.println(site.rota(UPGRADE, DONE));
+                site.sh(PUBLISH + "publish 1.23.17 \"$1\"", rebuild);
+                System.out.println(site.sh("rota upgrade --all --yes --stable 0s 2>&1; rota status"));
                 assertThat(site.sh(STATE)).isEqualTo(before.replace("1.23.16", "1.23.17"));
             }
             site.rota(UPGRADE, REFUSED);
 
-            site.rota(UPGRADE.replace("latest", "2.1.0"), DONE);
+            assertThat(site.rota(UPGRADE + " --to 2.1.0", DONE))
+                    .containsPattern("app:1 .\\w{12}. -> n1:5000/app:2.1.0")
+                    .contains("channel 1");
             assertThat(site.sh(STATE)).contains("app:2.1.0");
+            System.out.println(site.apply("app --rollback-of app --accept-loss", DONE));
+            assertThat(site.sh(STATE)).isEqualTo(before.replace("1.23.16", "1.23.17"));
         }
     }
 }

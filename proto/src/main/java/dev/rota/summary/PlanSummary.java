@@ -68,6 +68,16 @@ public final class PlanSummary {
         return reverted.isEmpty() ? path : reverted + ": " + path;
     }
 
+    /** One line for each distinct change of an image, with short digests. */
+    public static List<String> images(Plan plan) {
+        return plan.getImagesList().stream()
+                .map(c -> (c.getService().isEmpty() ? "" : c.getService() + ": ") + c.getFrom() + " -> "
+                        + (c.getTo().isEmpty() ? "the kept image of " + plan.getTo() : c.getTo()))
+                .map(line -> line.replaceAll("@sha256:(\\p{XDigit}{12})\\p{XDigit}*", " ($1)"))
+                .distinct()
+                .toList();
+    }
+
     /** The expected duration. */
     public static String duration(Plan plan) {
         if (plan.getEstimateMs() == 0) {

@@ -6,6 +6,8 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.plan.upgrade.UpgradePlanner;
+import dev.rota.coordinator.service.view.PlanViews;
+import dev.rota.summary.PlanSummary;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,29 @@ class ImageGuardTest {
         assertThat(own.hops().get(0).rollbackPath().artifact()).isPresent();
         assertThat(other.hops().get(0).rollbackPath().artifact()).isEmpty();
         assertThat(other.basis()).isEqualTo(own.basis());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"29, 29, 0", "stable, 30.0.4, 1", "29.0.1, 30.0.4, 0"})
+    void aPlanNamesBothImagesAndWarnsIfItLeavesAChannel(String before, String after, int warnings) {
+        String old = "nextcloud:" + before + "@sha256:" + "a".repeat(64);
+        String next = "nextcloud:" + after + "@sha256:" + "b".repeat(64);
+        Plan plain = ((PlanResult.Planned) plan("", "nextcloud", "nextcloud", "nextcloud")).plan();
+        var running = new PlannedImages.Running(old, new TreeMap<>(Map.of("ml", "team/ml:" + before + "-cuda")));
+        PlanResult result = new PlannedImages(
+                        new TreeMap<>(Map.of("n1", running)),
+                        Map.of(cloud.release(VERSIONS.get(2)).artifact().sha256(), List.of(next)))
+                .recording((in, request) -> new PlanResult.Planned(plain))
+                .plan(cloud.inputs(), cloud.request());
+        Plan plan = ((PlanResult.Planned) result).plan();
+
+        assertThat(PlanSummary.images(PlanViews.plan(plan, true)))
+                .containsExactly(
+                        "nextcloud:" + before + " (aaaaaaaaaaaa) -> nextcloud:" + after + " (bbbbbbbbbbbb)",
+                        "ml: team/ml:" + before + "-cuda -> team/ml:" + after + "-cuda");
+        assertThat(PlanViews.plan(plan, true).getBasisMap()).isEqualTo(plain.basis());
+        assertThat(plan.evidence().warnings())
+                .hasSize(plain.evidence().warnings().size() + warnings);
     }
 
     private PlanResult plan(String named, String... repositories) {

@@ -25,6 +25,11 @@ public final class OriginQuery {
     private static final Recipe.Query IMAGE = new Recipe.Query(
             Compose.command(List.of("image")), "^(?<name>[^@\\s]{1," + MAX_TEXT + "})(?<value>@\\S+|)$", true);
 
+    private static final Recipe.Query MOVING = new Recipe.Query(
+            Compose.command(List.of("moving")),
+            "^moving=(?<name>[\\w.-]{1," + MAX_TEXT + "}) (?<value>[^|\\s]{1," + MAX_TEXT + "})$",
+            true);
+
     private OriginQuery() {}
 
     public static ReleaseOrigin ask(StepContext context) throws ActionFailure, IOException, InterruptedException {
@@ -37,8 +42,11 @@ public final class OriginQuery {
                     .forEach(image -> origin.setImage(image.getKey()));
             try {
                 new RunningImage(context).describe(origin);
+                new ProductQueries(context)
+                        .pairs(MOVING, deadline, "the services that move with it")
+                        .forEach(service -> origin.putMovingImages(service.getKey(), service.getValue()));
             } catch (ActionFailure olderScript) {
-                // The scripts of released revisions have no details. The coordinator then goes by versions alone.
+                // The scripts of released revisions lack these commands. The coordinator then goes by versions alone.
             }
         } else if (name.isPresent()) {
             origin.setPackageName(name.get());

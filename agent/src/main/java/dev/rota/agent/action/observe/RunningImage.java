@@ -1,6 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import com.google.common.base.Throwables;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -104,8 +103,12 @@ final class RunningImage {
             ImageRegistry registry = new ImageRegistry(environment);
             return registry.release(channel, registry.tags(channel), digests);
         } catch (IOException e) {
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
             // The subclasses report bad certificates.
-            if (Throwables.getRootCause(e).getClass() != SSLException.class || !ImageRegistry.assumesTls(channel)) {
+            if (cause.getClass() != SSLException.class || !ImageRegistry.assumesTls(channel)) {
                 throw e;
             }
             environment.put("DOCKER_CONFIG", "/dev/null");

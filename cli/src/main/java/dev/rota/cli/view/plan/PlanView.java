@@ -56,8 +56,9 @@ public final class PlanView {
                         Tone.STRONG,
                         plan.getDryRun() ? "plan (dry run, not kept)" : "plan " + IdFormat.shown(plan.getId())))
                 .field("cluster", cluster(plan.getCluster(), plan.getProduct()))
-                .field("change", PlanSummary.change(plan))
-                .field("migrations", String.join(" ", plan.getMigrationsList()))
+                .field("change", PlanSummary.change(plan));
+        PlanSummary.images(plan).forEach(change -> text.field("image", change));
+        text.field("migrations", String.join(" ", plan.getMigrationsList()))
                 .field("nodes", TurnsView.order(plan, complete))
                 .field("left out", SafeguardsView.leftOut(plan.getScope(), complete))
                 .field("pauses", TurnsView.pauses(plan));

@@ -11,6 +11,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.internal.release.Download;
+import dev.rota.internal.release.ImageTag;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,7 +30,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,6 +71,7 @@ final class GitHubReleases {
             boolean draft,
             boolean prerelease,
             @Nullable String publishedAt,
+            @Nullable String body,
             List<Asset> assets) {
         Optional<Version> version() {
             return Version.tryParse(tagName)
@@ -117,12 +122,46 @@ final class GitHubReleases {
         }
     }
 
-    synchronized List<Entry> list(ReleaseSettings settings, String repository) throws IOException {
+    List<Entry> list(ReleaseSettings settings, String repository) throws IOException {
+        return list(settings, repository, e -> false);
+    }
+
+    /** The texts of the releases after {@code from}, up to {@code to}. A tag may have more numbers than the image's version. */
+    SortedMap<Version, String> texts(ReleaseSettings settings, String repository, Version from, Version to)
+            throws IOException {
+        Function<Entry, Optional<Version>> version = e -> {
+            ImageTag tag = ImageTag.of(e.tagName()
+                    .replaceFirst(
+                            "(?i)^(version|release)[/-]|^" + Pattern.quote(repository.replaceFirst(".*/", ""))
+                                    + "[@/-]",
+                            ""));
+            return tag.numbers()
+                    .filter(v -> !e.draft()
+                            && !e.prerelease()
+                            && !tag.prerelease()
+                            && tag.prefix().isEmpty())
+                    .map(v -> v.parts().size() > 3 && to.parts().size() == 3 ? v.series(3) : v);
+        };
+        SortedMap<Version, String> texts = new TreeMap<>();
+        for (Entry e : list(settings, repository, e -> version.apply(e).equals(Optional.of(from)))) {
+            String text = Objects.requireNonNullElse(e.body(), "");
+            version.apply(e)
+                    .filter(v -> v.compareTo(from) > 0 && v.compareTo(to) <= 0 && !text.isBlank())
+                    .ifPresent(v -> texts.putIfAbsent(v, text));
+        }
+        return texts;
+    }
+
+    /** Newest first, up to the page that has a {@code last} entry. */
+    private synchronized List<Entry> list(ReleaseSettings settings, String repository, Predicate<Entry> last)
+            throws IOException {
         List<Entry> all = new ArrayList<>();
         Optional<URI> page =
                 Optional.of(settings.githubApi().resolve("repos/" + repository + "/releases?per_page=100"));
         try {
-            for (int pages = 0; page.isPresent() && pages < MAX_PAGES; pages++) {
+            for (int pages = 0;
+                    page.isPresent() && pages < MAX_PAGES && all.stream().noneMatch(last);
+                    pages++) {
                 HttpURLConnection answer = get(page.get(), settings.githubToken());
                 try (Reader in = new InputStreamReader(
                         ByteStreams.limit(answer.getInputStream(), MAX_PAGE_BYTES), StandardCharsets.UTF_8)) {

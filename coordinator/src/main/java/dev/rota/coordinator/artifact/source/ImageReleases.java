@@ -6,6 +6,7 @@ import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.release.ReleaseSettings;
@@ -23,6 +24,7 @@ import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +33,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.io.function.IOSupplier;
@@ -48,13 +51,17 @@ final class ImageReleases {
     /** The numbers of a version that come before the date of a rebuild. */
     private static final int RELEASE_PARTS = 4;
 
+    private static final Version UNKNOWN = Version.parse("0");
+
     private final Cache<String, ImageFacts> inspected =
             CacheBuilder.newBuilder().maximumSize(1000).build();
     private final ArtifactStore store;
     private final Downloads downloads;
+    private final GitHubReleases github;
     private final ImageRegistry registry;
 
-    ImageReleases(ArtifactStore store, Downloads downloads, ImageRegistry registry) {
+    ImageReleases(ArtifactStore store, Downloads downloads, GitHubReleases github, ImageRegistry registry) {
+        this.github = github;
         this.store = store;
         this.downloads = downloads;
         this.registry = registry;
@@ -79,6 +86,7 @@ final class ImageReleases {
 
     /** One check of one repository. */
     private final class Repository {
+        private final ReleaseSettings settings;
         private final Recipe recipe;
         private final Installation installation;
         private final ReleaseOrigin origin;
@@ -91,6 +99,7 @@ final class ImageReleases {
         private final NavigableMap<Version, Offer> offers = new TreeMap<>();
 
         Repository(ReleaseSettings settings, Recipe recipe, Installation installation) throws IOException {
+            this.settings = settings;
             this.recipe = recipe;
             this.installation = installation;
             origin = installation.origin();
@@ -294,6 +303,40 @@ final class ImageReleases {
                                 ReleaseBundle.plain(recipe.name() + "-" + version) + Compose.IMAGE_SUFFIX,
                                 to -> ReleaseBundle.writeImage(pinned, to)),
                         "image " + pinned + "; no signature was verified");
+            }
+
+            /** Other recipes name their own notes, and with a mirror no vendor is contacted. */
+            @Override
+            public List<NoteRef> notes(Version from, Consumer<String> missing) {
+                Version since = from.parts().size() > RELEASE_PARTS ? from.series(RELEASE_PARTS) : from;
+                if (!ComposeProducts.isApplication(recipe.name())
+                        || settings.mirror().isPresent()
+                        || version.series(RELEASE_PARTS).compareTo(since) <= 0) {
+                    return List.of();
+                }
+                try {
+                    String repository = inspect(address + ":" + text + "@" + digest.get())
+                            .github()
+                            .orElseThrow(() -> new IOException("the image names no source on GitHub"));
+                    // A running image that only its date names may be of any release, so only the target's notes are
+                    // kept.
+                    Map<Version, String> texts = github.texts(settings, repository, since, version);
+                    List<NoteRef> notes = new ArrayList<>();
+                    for (Map.Entry<Version, String> release : texts.entrySet()) {
+                        if (!since.equals(UNKNOWN) || version.beginsWith(release.getKey())) {
+                            notes.add(downloads.note(
+                                    NoteRef.GITHUB + release.getKey() + ".md",
+                                    release.getValue().getBytes(StandardCharsets.UTF_8)));
+                        }
+                    }
+                    if (notes.isEmpty()) {
+                        missing.accept("the GitHub repository " + repository + " has no notes for this upgrade");
+                    }
+                    return notes;
+                } catch (IOException e) {
+                    missing.accept("no notes were fetched: " + e.getMessage());
+                    return List.of();
+                }
             }
 
             /** The variants of an image share one catalogue, and so do the clusters of the recipe {@code compose}. */

@@ -40,7 +40,7 @@ public final class PublishedReleases implements ReleaseSources {
         ProxySettings proxies = new ProxySettings(environment);
         this.downloads = new Downloads(store, scratch, formats, proxies);
         this.github = new GitHubReleases(proxies, clock);
-        this.images = new ImageReleases(store, downloads, new ImageRegistry(environment));
+        this.images = new ImageReleases(store, downloads, github, new ImageRegistry(environment));
     }
 
     @Override

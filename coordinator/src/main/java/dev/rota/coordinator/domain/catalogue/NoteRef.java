@@ -16,6 +16,9 @@ public record NoteRef(String path, String sha256, long sizeBytes) {
     /** Longest path, in characters. */
     public static final int MAX_PATH = 300;
 
+    /** Starts the path of the text of a release on GitHub. The version and {@code .md} follow. */
+    public static final String GITHUB = "github/";
+
     /** Starts the path of a note that an operator named, and that the recipe would otherwise ignore. */
     public static final String NAMED = "named/";
 }

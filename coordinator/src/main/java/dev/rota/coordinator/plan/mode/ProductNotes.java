@@ -2,6 +2,8 @@ package dev.rota.coordinator.plan.mode;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
+import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.notes.Finding;
@@ -10,12 +12,15 @@ import dev.rota.coordinator.notes.HopFinder;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.NotesReader;
 import dev.rota.coordinator.notes.NotesReading;
+import dev.rota.coordinator.notes.ParsedNotes;
 import dev.rota.coordinator.notes.RecipePhrases;
 import dev.rota.coordinator.notes.ReviewSelection;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.sql.SqlConditions;
+import dev.rota.coordinator.notes.text.Document;
 import dev.rota.coordinator.plan.path.Hop;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -26,11 +31,13 @@ import java.util.stream.Stream;
 /** A product's release notes, as a recipe reads them. */
 public final class ProductNotes {
     private final RecipePhrases phrases;
+    private final boolean application;
     private final NoteSource notes;
     private final List<FoundHop> index;
 
     public ProductNotes(Recipe recipe, NoteSource notes) {
         this.phrases = RecipePhrases.of(recipe);
+        this.application = ComposeProducts.isApplication(recipe.name());
         this.notes = notes;
         this.index = notes.analyse(List.of("hops"), parsed -> HopFinder.told(parsed.documents()));
     }
@@ -41,7 +48,7 @@ public final class ProductNotes {
         Assumptions facts = new Assumptions(assumed);
         return notes.analyse(
                 List.of("reading", phrases, hop.from().text(), hop.to().text(), facts),
-                parsed -> new NotesReader(phrases).read(parsed.concerning(versions), versions, facts));
+                parsed -> new NotesReader(phrases).read(concerning(parsed, versions), versions, facts));
     }
 
     /** What a reviewer is shown for a cluster with these facts. */
@@ -50,7 +57,42 @@ public final class ProductNotes {
         return notes.analyse(
                 List.of("review", phrases, hop.from().text(), hop.to().text(), facts),
                 parsed -> ReviewSelection.of(
-                        phrases, parsed.concerning(versions), versions, new Assumptions(facts.values())));
+                        phrases, concerning(parsed, versions), versions, new Assumptions(facts.values())));
+    }
+
+    /** The text of a release on GitHub belongs to that release alone, whatever else it mentions. */
+    private ParsedNotes concerning(ParsedNotes parsed, VersionHop hop) {
+        List<Document> documents = new ArrayList<>(fromGitHub(parsed, hop));
+        parsed.concerning(hop).documents().stream()
+                .filter(d -> release(d).isEmpty())
+                .forEach(documents::add);
+        return new ParsedNotes(documents, parsed.unreadable(), parsed.skippedFiles());
+    }
+
+    private List<Document> fromGitHub(ParsedNotes parsed, VersionHop hop) {
+        return parsed.documents().stream()
+                .filter(d -> release(d)
+                        .filter(v -> v.compareTo(hop.from()) > 0 && v.compareTo(hop.to()) <= 0)
+                        .isPresent())
+                .toList();
+    }
+
+    private Optional<Version> release(Document note) {
+        return Optional.of(note.source().path())
+                .filter(path -> application && path.startsWith(NoteRef.GITHUB))
+                .flatMap(path ->
+                        Version.tryParse(path.substring(NoteRef.GITHUB.length()).replaceFirst("\\.md$", "")));
+    }
+
+    /** For an application of the generic recipe, the passages that its releases on GitHub mark as breaking. */
+    List<ReviewSelection.Shown> breaking(Hop hop) {
+        return application
+                ? notes.analyse(
+                        List.of("breaking", hop.from().text(), hop.to().text()),
+                        parsed -> fromGitHub(parsed, new VersionHop(hop.from(), hop.to())).stream()
+                                .flatMap(note -> BreakingChanges.in(note).stream())
+                                .toList())
+                : List.of();
     }
 
     Optional<String> ignored() {
@@ -61,6 +103,10 @@ public final class ProductNotes {
      * The releases of a hop that have no notes. A release added with --soft or --full-stop needs none, because the operator has decided.
      */
     List<Version> missing(Recipe recipe, Collection<Release> releases, Hop hop) {
+        // Nothing says that an application of the generic recipe has notes, and its mode does not depend on them.
+        if (application) {
+            return List.of();
+        }
         return Stream.concat(hop.skipped().stream(), Stream.of(hop.to()))
                 .filter(v -> !recipe.notes().none().contains(v))
                 .filter(v -> releases.stream()

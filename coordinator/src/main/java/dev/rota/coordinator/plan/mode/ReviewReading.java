@@ -53,10 +53,15 @@ public record ReviewReading(
             passages.add(
                     new Citation(PlannedReview.MISSING, "", 0, 0, "there are no release notes for " + named(missing)));
         }
-        List<ReviewSelection.Shown> shown = Stream.concat(
+        List<ReviewSelection.Shown> breaking = notes.breaking(hop).stream()
+                .filter(b -> selection.passages().stream().noneMatch(p -> contains(p.cited(), b.cited())))
+                .toList();
+        List<ReviewSelection.Shown> shown = Stream.of(
                         passages.stream().map(p -> new ReviewSelection.Shown(p, "")),
+                        breaking.stream(),
                         selection.passages().stream()
                                 .filter(p -> !p.cited().kind().equals(PlannedReview.MISSING)))
+                .flatMap(stream -> stream)
                 .toList();
         List<String> omitted = new ArrayList<>();
         if (selection.hidden() > 0) {
@@ -76,6 +81,12 @@ public record ReviewReading(
                 omitted,
                 objections(recipe, hop, reading),
                 reading.verdict().outcome());
+    }
+
+    private static boolean contains(Citation outer, Citation inner) {
+        return outer.file().equals(inner.file())
+                && outer.firstLine() <= inner.firstLine()
+                && inner.lastLine() <= outer.lastLine();
     }
 
     /** The summary that a plan stores. */

@@ -63,6 +63,11 @@ public interface ReleaseSources {
             return true;
         }
 
+        /** Stores the notes since {@code from} that the artifact itself points to. They are optional, so a failure goes to {@code missing}. */
+        default List<NoteRef> notes(Version from, Consumer<String> missing) {
+            return List.of();
+        }
+
         /** Whether the catalogue's artifact of the same version can take its place. */
         default boolean isMetBy(Release.ArtifactRef existing) throws IOException {
             return !existing.fileName().endsWith(Compose.IMAGE_SUFFIX);

@@ -8,11 +8,13 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.ImageGuard;
+import dev.rota.coordinator.plan.PlannedImages;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.planning.PlannerFactory.Prepared;
 import dev.rota.internal.release.ImageNames;
+import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -41,7 +43,7 @@ public final class ImageSurveys {
         this.store = store;
     }
 
-    /** Adds the {@link ImageGuard} to a planner that installs releases. Reads files, so it must not run on the event loop. */
+    /** Adds the {@link ImageGuard} and the {@link PlannedImages} to a planner that installs releases. Reads files, so it must not run on the event loop. */
     CompletableFuture<Prepared> guard(
             CoordinatorState state, String cluster, Recipe recipe, Prepared prepared, ClusterObserver.Report seen) {
         Collection<NodeObservation> nodes = seen.nodes().values();
@@ -66,8 +68,20 @@ public final class ImageSurveys {
                     answers.forEach((node, answer) ->
                             running.put(node, answer.getOrigin().getImage()));
                     running.values().removeIf(String::isEmpty);
+                    SortedMap<String, PlannedImages.Running> described = new TreeMap<>();
+                    answers.forEach((node, answer) -> {
+                        ReleaseOrigin origin = answer.getOrigin();
+                        String digest = origin.getImagePulled().isEmpty() ? "" : "@" + origin.getImagePulled();
+                        described.put(
+                                node,
+                                new PlannedImages.Running(
+                                        origin.getImage() + digest, new TreeMap<>(origin.getMovingImagesMap())));
+                    });
+                    described.keySet().retainAll(running.keySet());
+                    PlannedImages images = new PlannedImages(described, offered);
                     ImageGuard guard = new ImageGuard(running, offered, ran);
-                    return new Prepared(prepared.kind(), now -> guard.guarding(prepared.planner(now)));
+                    return new Prepared(
+                            prepared.kind(), now -> images.recording(guard.guarding(prepared.planner(now))));
                 });
     }
 

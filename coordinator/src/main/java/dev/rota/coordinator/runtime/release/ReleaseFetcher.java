@@ -192,7 +192,13 @@ public final class ReleaseFetcher {
                             && !recipe.notes().none().contains(v))
                     .sorted()
                     .toList();
-            return finder.run(s -> s.notes(config.releases(), recipe, passed, details::add))
+            return finder.run(s -> Stream.concat(
+                                    s.notes(config.releases(), recipe, passed, details::add).stream(),
+                                    Objects.requireNonNull(offers.get(to))
+                                            .artifact()
+                                            .notes(from, details::add)
+                                            .stream())
+                            .toList())
                     .thenCompose(notes -> {
                         details.add("release notes: " + notes.size());
                         return catalogue.importNotes("", recipe.name(), notes, false);

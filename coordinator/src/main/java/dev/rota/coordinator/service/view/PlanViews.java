@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import com.google.common.collect.Maps;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -19,10 +20,12 @@ import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.RestoreForecast;
 import dev.rota.coordinator.notes.Citation;
+import dev.rota.coordinator.plan.PlannedImages;
 import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Gate;
+import dev.rota.wire.operator.v1.ImageChange;
 import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.NodeScope;
 import dev.rota.wire.operator.v1.PlannedModule;
@@ -58,7 +61,15 @@ public final class PlanViews {
                 .setEstimateMs(estimate(p, 0, p.batches().size()))
                 .setFailure(failure(p.options().failure()))
                 .setAgain(p.evidence().again())
-                .putAllBasis(p.basis())
+                .putAllBasis(Maps.filterKeys(p.basis(), key -> !PlannedImages.isEntry(key)))
+                .addAllImages(PlannedImages.of(p).stream()
+                        .map(c -> ImageChange.newBuilder()
+                                .setNode(c.node())
+                                .setService(c.service())
+                                .setFrom(c.from())
+                                .setTo(c.to())
+                                .build())
+                        .toList())
                 .setOperation(p.operation().label())
                 .setRollbackOf(rollbackOf(p))
                 .setReplacedData(RestoreForecast.of(p))

@@ -62,6 +62,7 @@ public final class PlanFacts {
     }
 
     private void consequences() {
+        PlanSummary.images(plan).forEach(change -> add("Image", change));
         add("Expected downtime", plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan));
         add("Also stops", PlanSummary.neighbours(plan));
         add(RollbackStatement.recovers(plan) ? "Data" : "Rollback", RollbackStatement.of(plan));

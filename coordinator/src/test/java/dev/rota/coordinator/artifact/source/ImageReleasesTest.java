@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.artifact.source.MockRegistry.Image;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.port.release.ReleaseSources.Installation;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -219,6 +221,40 @@ class ImageReleasesTest {
         assertThat(candidates("5.1.2", running, "5.1.2")).containsExactly("5.1.2", "5.1.3", "5.2.0", "5.15.0");
         assertThat(offer(list("5.1.2", running, "5.1.2"), "20.04.1").onRequest())
                 .isTrue();
+    }
+
+    private List<String> notes(Image running, String from, String to, List<String> missing) throws IOException {
+        return offer(list("latest", running, from), to).artifact().notes(Version.parse(from), missing::add).stream()
+                .map(NoteRef::path)
+                .toList();
+    }
+
+    @Test
+    void notesComeFromTheRepositoryThatTheImageNames() throws IOException {
+        Image running = registry.push("latest", "2026-01-01");
+        registry.push("latest", "2026-02-01", "version=2.2.0", "source=https://github.com/team/app.git");
+        List<String> missing = new ArrayList<>();
+        assertThat(notes(running, "2.0.1", "2.2.0", missing)).isEmpty();
+        assertThat(missing).hasSize(1);
+
+        registry.serve(
+                "/repos/team/app/releases",
+                Stream.of(
+                                "v2.3.0",
+                                "version/2.2.0",
+                                "v2.2.0-rc1",
+                                "chart-2.1.5",
+                                "app@2.1.1",
+                                "2.1.0.77-ls3",
+                                "2.0.1.70-ls2",
+                                "v2.0.0")
+                        .map(tag -> Map.of("tag_name", tag, "body", "Notes of " + tag, "assets", List.of()))
+                        .toList());
+        assertThat(notes(running, "2.0.1", "2.2.0", missing))
+                .containsExactly("github/2.1.0.md", "github/2.1.1.md", "github/2.2.0.md");
+        assertThat(notes(running, "0.0.0.0.20260101", "2.2.0", missing)).containsExactly("github/2.2.0.md");
+        assertThat(notes(running, "2.2.0", "2.2.0.0.20260201", missing)).isEmpty();
+        assertThat(missing).hasSize(1);
     }
 
     @Test
