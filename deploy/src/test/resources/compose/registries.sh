@@ -86,5 +86,5 @@ publish() {
     for tag in $2; do curl -fsS -T /var/tmp/manifest.json -H 'Content-Type: application/vnd.oci.image.manifest.v1+json' "$api/$1/manifests/$tag"; done
 }
 
-publish_postgres() { publish "$1" "$2" start-postgres volume=/var/lib/postgresql/data PG_MAJOR=15 "${@:3}"; }
+publish_postgres() { publish "$1" "$2" start-postgres volume=/var/lib/postgresql/data "${3:-PG_MAJOR=15}"; }
 publish_redis() { publish "$1" "$2" start-redis volume=/data; }

@@ -7,6 +7,8 @@ publish_dependencies() {
     publish_postgres library/postgres 'alpine 17 16-alpine 14-alpine'
     publish_redis library/redis 'alpine 8 7-alpine'
     publish apache/tika latest application
+    publish other/editor 1.0.0 application
+    publish library/busybox 1 application
     publish linuxserver/qbittorrent latest application label=5.1.2-r1-ls404 APP_PORT=8080
     # An image of 2021 with a higher number than any release.
     publish linuxserver/sonarr 5.14 application created=2021-03-01 label=2.0.0
@@ -38,6 +40,11 @@ release() {
             on_postgres /mastodon/public/system postgresql://postgres@db/postgres
             publish mastodon/mastodon "v4.3.$((16 + n))" "${common[@]}" APP_PORT=3000 APP_MANUAL=yes
             publish mastodon/mastodon-streaming "v4.3.$((16 + n))" application "APP_SCHEMA=$n" APP_PORT=4000
+            ;;
+        shop)
+            on_postgres /files postgresql://postgres@db/postgres
+            publish example/shop "$n.0.0" "${common[@]}" APP_PORT=8090 APP_MANUAL=yes
+            publish_postgres example/shop-store "$n.0.0" "PG_MAJOR=${major:-15}"
             ;;
     esac
 }
@@ -73,3 +80,13 @@ state() {
 }
 
 files() { cat ./*compose.y*ml .env 2> /dev/null || true; }
+
+# set_parameter NODE NAME VALUE
+set_parameter() {
+    sed -i "/^  $2:/d" "/etc/rota/agents/$1.yaml"
+    echo "  $2: \"$3\"" >> "/etc/rota/agents/$1.yaml"
+    systemctl reload rota-agents
+    # The node connects again with its new configuration.
+    sleep 2
+    eventually rota doctor "$1"
+}

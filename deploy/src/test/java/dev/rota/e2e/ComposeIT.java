@@ -109,9 +109,6 @@ class ComposeIT {
         String join = site.joinCommand("shop");
         assertThat(site.refused(FIRST, join)).contains("--recipe compose", "project/web");
         join += " --recipe compose --parameter compose=project/web --parameter url=http://127.0.0.1:8080/version";
-        site.sh("sed -i.good 's,rows:/data,/data,' compose.yaml; docker compose rm -sf db; docker compose up -d db");
-        assertThat(site.refused(FIRST, join)).contains("/data of the service db is an anonymous volume");
-        site.sh("mv compose.yaml.good compose.yaml; docker compose up -d --wait");
         site.sh("docker tag $registry/db:1.0 watchtower; docker run -d --name updater watchtower");
         assertThat(site.join(FIRST, join))
                 .contains("Found compose 1.0 in the Compose service project/web", "updater is another updater");

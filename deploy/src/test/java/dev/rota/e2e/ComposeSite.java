@@ -26,8 +26,22 @@ final class ComposeSite implements AutoCloseable {
     /** Scripts have the functions of {@code compose/fixture.sh}, and of the product's file beside it. */
     ComposeSite(Path directory, String image, String product, String... names)
             throws IOException, InterruptedException {
-        site = new Site(InstalledHost.REPOSITORY, directory, names.length, new Ports(), new Processes(directory));
-        hosts = new SystemdHosts(site, List.of(names));
+        this(directory, image, product, List.of(names));
+        sh("systemctl enable --now docker-registry; rota-coordinator init");
+    }
+
+    /** One host without a coordinator, with the functions of {@code compose/shapes.sh}. */
+    static ComposeSite withPublicRegistries(Path directory) throws IOException, InterruptedException {
+        ComposeSite site = new ComposeSite(directory, "trixie-docker", "shapes", List.of(FIRST));
+        site.shareImage("bookworm-databases");
+        site.sh("impersonate_registries; publish_dependencies");
+        return site;
+    }
+
+    private ComposeSite(Path directory, String image, String product, List<String> names)
+            throws IOException, InterruptedException {
+        site = new Site(InstalledHost.REPOSITORY, directory, names.size(), new Ports(), new Processes(directory));
+        hosts = new SystemdHosts(site, names);
         String files = ". /opt/rota/deploy/src/test/resources/compose/";
         prelude = files + "fixture.sh; " + (product.isEmpty() ? "" : files + product + ".sh; ")
                 + "mkdir -p /srv/project; cd /srv/project\n";
@@ -39,7 +53,6 @@ final class ComposeSite implements AutoCloseable {
         for (String name : names) {
             on(name, "install_units");
         }
-        sh("systemctl enable --now docker-registry; rota-coordinator init");
     }
 
     /** Makes the files of another host image available as {@code /shared/tree}. */

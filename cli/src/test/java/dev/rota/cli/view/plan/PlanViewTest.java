@@ -68,6 +68,20 @@ class PlanViewTest {
         assertThat(summary(plan).lines()).contains("  rollback     " + statement);
     }
 
+    @Test
+    void noRollbackIsPromisedOfDataThatIsNotRestored() {
+        Plan.Builder plan = Plan.newBuilder()
+                .setFromInCatalogue(true)
+                .addBatches(batch("n1", 1, "start").setReversibility("with-restore"))
+                .addUnrestored("the database db");
+
+        assertThat(summary(plan).lines().filter(line -> line.startsWith("  rollback ")))
+                .singleElement()
+                .asString()
+                .contains("the database db")
+                .doesNotContain("possible");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rehearsed | it keeps the data that a rehearsal on this cluster checked

@@ -82,6 +82,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (ask.getSurvey()) {
             b.setSurveyKnown(true).setInstalledVersion(version(server.installed));
         }
+        if (ask.getSurvey() && shop.has(Trait.COMPOSE)) {
+            b.putFacts("rota_project", "shop");
+        }
         if (ask.getSurvey() && !shop.has(Trait.OLD_AGENTS)) {
             b.getBackupsBuilder().setComplete(true);
             server.backups.forEach(backup -> b.getBackupsBuilder().addArchives(backup.hop() + "/" + backup.sha256()));

@@ -73,7 +73,10 @@ END
 draft_image() {
   wanted=$2
   case $(setting "$before" "$1" image):$3:$2 in *@*:*@*:*@*) ;; *@*:*@*) wanted=$2@${3#*@} ;; esac
-  draft_service "$1" "$wanted"
+  if ! same_image "$(setting "$current" "$1" image)" "$wanted"; then
+    draft_service "$1" "$wanted"
+    current=$(configuration)
+  fi
   expected=$expected$1' '$wanted$newline
 }
 
@@ -86,6 +89,7 @@ draft_files() {
   services=$(moving "$before") others=$(other_images "$before") draft=yes expected=''
   trap discard_drafts EXIT
   discard_drafts
+  current=$before
   for each in $(sharing "$before"); do draft_image "$each" "$reference" "$digest"; done
   for each in $others; do
     read -r _ _ staged pinned <<END
@@ -94,22 +98,37 @@ END
     other=$(setting "$before" "$each" image)
     if [ -n "$staged" ]; then
       draft_image "$each" "$staged" "$pinned"
-    elif [ "$other" = "$(setting "$(configuration)" "$each" image)" ] && [ "$(tag "$own")" != "$(tag "$reference")" ]; then
+    elif [ "$other" = "$(setting "$current" "$each" image)" ] && [ "$(tag "$own")" != "$(tag "$reference")" ]; then
       draft_image "$each" "$(repository "$other"):$(tag "$reference")" -
     fi
   done
-  after=$(configuration)
+  after=$current
   printf %s "$expected" | while read -r each wanted; do
     same_image "$(setting "$after" "$each" image)" "$wanted" ||
       fail "cannot find where $files name the image of the service $each; write it there, or as a variable of .env"
   done
-  changed=$({ printf '%s\n' "$before" | sort -u && printf '%s\n' "$after" | sort -u; } | sort | uniq -u)
+  changed=$(differences "$before" "$after")
   other=$(printf '%s\n' "$changed" | grep -E '^[^ ]+    image:' | except "$services" | cut -d ' ' -f 1 | head -n 1)
   [ -z "$other" ] || fail "the edit that names the new image of $service also changes the image of $other; give each its own variable"
-  affected=$({ printf '%s\n' "$changed" | cut -d ' ' -f 1 && subjects "$(facts "$after")" joins "$services"; } | except "$services")
+  affected=$({ printf '%s\n' "$changed" | cut -d ' ' -f 1 && env_file_readers && subjects "$(facts "$after")" joins "$services"; } | except "$services")
   # shellcheck disable=SC2034 # read by project.sh
   draft=''
 }
+
+differences() { { printf '%s\n' "$1" | sort -u && printf '%s\n' "$2" | sort -u; } | sort | uniq -u; }
+
+# The services that have all variables of an edited file. Compose reads a service's env_file itself, so a draft does not show the effect.
+env_file_readers() {
+  printf '%s\n' "$files" | tr , '\n' | xargs -d '\n' grep -qE '^[^#]*env_file' || return 0
+  printf '%s\n' "${env_file:-$directory/.env}" | tr , '\n' | while IFS= read -r file; do
+    if [ ! -f "$file.rota-new" ] || [ ! -f "$file" ]; then continue; fi
+    names=$(sed -nE 's/^[[:space:]]*(export[[:space:]]+)?([A-Za-z_][A-Za-z0-9_]*)[[:space:]]*=.*/\2:/p' "$file" | sort -u)
+    printf '%s\n' "$before" | NAMES=$names awk 'BEGIN { count = split(ENVIRON["NAMES"], names); for (i in names) is[names[i]] }
+      $2 in is && !seen[$1, $2]++ && ++found[$1] == count { print $1 }'
+  done
+}
+
+remember_affected() { { cat "$state/affected" 2>/dev/null || true; printf '%s\n' "$1"; } | cut -d ' ' -f 1 | except "$services" | store "$state/affected"; }
 
 # tag_image SERVICE ID: makes the name in the files lead to the image.
 tag_image() {
@@ -123,7 +142,7 @@ install_release() {
   obtain_companions "$1"
   require_stopped
   draft_files "$1"
-  { cat "$state/affected" 2>/dev/null || true; echo "$affected"; } | sort -u | store "$state/affected"
+  remember_affected "$affected"
   if [ -z "${ROTA_IMAGE_RETURNS:-}" ]; then echo "$1" | store "$state/unmigrated"; else rm -f "$state/unmigrated"; fi
   companion_records "$1" | only "$services" | while read -r each id _; do tag_image "$each" "$id"; done
   tag_image "$service" "$image"
@@ -136,5 +155,7 @@ install_release() {
     mv -f "$target.rota-copy" "$target" && sync "${target%/*}/" || exit
     echo "$file now names $name"
   done
-  [ "$(image_id "$(setting "$(configuration)" "$service" image)")" = "$image" ] || fail "$name is not the image of release $1"
+  after=$(configuration)
+  remember_affected "$(differences "$before" "$after")"
+  [ "$(image_id "$(setting "$after" "$service" image)")" = "$image" ] || fail "$name is not the image of release $1"
 }
