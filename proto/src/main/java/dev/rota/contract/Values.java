@@ -50,6 +50,9 @@ public final class Values {
     /** Directory for this hop's backups of this node (set by the agent; made before the step). */
     public static final String BACKUP_DIR = "backup.dir";
 
+    /** The destination for an archive that is made while the product runs, and that its backup then completes (set by the agent). */
+    public static final String BACKUP_PRECOPY = "backup.precopy";
+
     /** {@code yes} on the one node whose backup includes what the cluster shares, such as an SQL database; empty on the others. */
     public static final String BACKUP_SHARED = "backup.shared";
 
@@ -85,6 +88,7 @@ public final class Values {
             ARTIFACT_SHA256,
             MODULE_NAMES,
             BACKUP_DIR,
+            BACKUP_PRECOPY,
             BACKUP_SHARED,
             REPLACED_DIR,
             STATE_DIR);

@@ -34,9 +34,14 @@ phases:
       - fetch: artifact
       - compose: {do: stage}
   check:
-    within: 1h
+    within: 12h
     do:
       - compose: {do: check}
+        within: 1h
+      - title: archive files before the stop
+        archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.precopy}"}
+    undo:
+      - remove: {paths: ["${backup.precopy}"]}
   backup:
     stopped: true
     within: 12h

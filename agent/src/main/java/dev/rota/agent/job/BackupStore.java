@@ -6,6 +6,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.BackupVerifier;
+import dev.rota.agent.action.archive.Bulk;
 import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
@@ -321,7 +322,7 @@ public final class BackupStore {
     private static Backup asItIsNow(Backup b) {
         try {
             Path archive = Path.of(b.getPath());
-            long size = Files.isRegularFile(archive) ? Files.size(archive) : -1;
+            long size = Files.isRegularFile(archive) ? Bulk.sizeWith(archive) : -1;
             return size == b.getSizeBytes()
                     ? b
                     : b.toBuilder()

@@ -97,6 +97,7 @@ public record ContextFactory(
         values.putAll(ScriptFiles.values(recipe, places));
         values.put(Values.STATE_DIR, state().toString());
         values.put(Values.REPLACED_DIR, "");
+        values.put(Values.BACKUP_PRECOPY, places.precopy().toString());
         return values;
     }
 

@@ -93,6 +93,7 @@ public final class PhaseTrial {
         unknown.remove(Values.MIGRATION_ACCEPTED);
         unknown.remove(Values.STATE_DIR);
         unknown.remove(Values.REPLACED_DIR);
+        unknown.remove(Values.BACKUP_PRECOPY);
     }
 
     /** The part of a recipe to try. */

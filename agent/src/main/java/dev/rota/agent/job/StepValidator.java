@@ -115,7 +115,7 @@ final class StepValidator {
                 || work instanceof Work.Unpack
                 || (work instanceof Work.Packages p && p.operation() == Work.Packages.Operation.STAGE)
                 || work instanceof Work.Copy
-                || work instanceof Work.Archive
+                || (work instanceof Work.Archive a && !a.to().equals("${" + Values.BACKUP_PRECOPY + "}"))
                 || work instanceof Work.Restore;
     }
 

@@ -82,6 +82,11 @@ public record DataLayout(Path data) {
         return backups().resolve(hop).resolve(REPLACED + hop + "-" + node);
     }
 
+    /** The files that were archived before the stop. They are on the file system of the backups, and in the same place for every rollout. */
+    public Path precopy() {
+        return backups().resolve(".precopy");
+    }
+
     /** The root of all backups, with one directory per hop. */
     public Path backups() {
         return data.resolve("backups");

@@ -4,6 +4,8 @@ import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
@@ -20,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Backs up paths into a tar.zst or tar.gz, each under its file name, with a manifest inside and {@code <file>.sha256} beside it.
- * Succeeds only after reading the archive again and comparing it with the source data.
+ * Succeeds only after reading the archive again and comparing it with the source data. To {@code ${backup.precopy}}, it makes a
+ * {@link Precopy}.
  */
 public final class ArchiveAction implements Action<Work.Archive> {
     static final String ZSTD = ".tar.zst";
@@ -30,6 +33,12 @@ public final class ArchiveAction implements Action<Work.Archive> {
     public ActionResult perform(Work.Archive work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         Path to = Path.of(work.to()).toAbsolutePath();
+        if (to.equals(task.context().places().precopy().toAbsolutePath())) {
+            if (new RestoreLayout(task.context()).precedesStoppedBackup()) {
+                task.output().accept(precopy(work, to, task) + "\n");
+            }
+            return ActionResult.at(task.context().clock().instant());
+        }
         List<String> named = entries(work.paths());
         checkPaths(named, to);
         Path parent = to.getParent();
@@ -46,6 +55,34 @@ public final class ArchiveAction implements Action<Work.Archive> {
         } finally {
             FileTrees.sweep(to); // A killed worker leaves its partial archive behind.
         }
+    }
+
+    /** Returns what happened. A failure only makes the outage longer, and the backup reports it if it lasts. */
+    private static String precopy(Work.Archive work, Path directory, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
+        List<String> named = entries(work.paths());
+        checkPaths(named, directory);
+        List<Path> paths = distinct(named).stream().map(Path::of).toList();
+        FileTrees.delete(directory);
+        DurableFiles.directories(task.context().places().backups(), DataLayout.BACKUPS_OF_A_HOP);
+        DurableFiles.directories(directory);
+        ArchiveJob job =
+                ArchiveJob.of(ArchiveJob.Operation.PRECOPY, directory.resolve(Precopy.BULK), paths, "", task.context());
+        String outcome;
+        try {
+            long files = ArchiveRunner.run(job, task.progress()).files();
+            if (files > 0) {
+                return files + " files are archived before the stop";
+            }
+            outcome = "too little of the data can be archived before the stop";
+        } catch (ActionFailure | IOException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedException(e.toString());
+            }
+            outcome = "warning: all files will be archived after the stop: " + e.getMessage();
+        }
+        FileTrees.delete(directory);
+        return outcome;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.archive;
 
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  */
 record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sha256, Path data, long diskFloorBytes) {
     enum Operation {
+        PRECOPY,
         CREATE,
         VERIFY,
         COMPARE_DIGEST,
@@ -48,6 +50,10 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
     static List<Path> into(Path directory, List<Path> omitted) {
         return Stream.concat(Stream.of(directory), omitted.stream().map(directory::resolve))
                 .toList();
+    }
+
+    Path precopy() {
+        return new DataLayout(data).precopy();
     }
 
     List<Path> omitted() {

@@ -60,9 +60,13 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
     }
 
     private static boolean isSmall(ArchiveJob job) throws IOException {
-        if (job.operation() != ArchiveJob.Operation.CREATE) {
+        if (job.operation() != ArchiveJob.Operation.CREATE && job.operation() != ArchiveJob.Operation.PRECOPY) {
             // Even a tiny xz file may ask for a dictionary that exceeds the agent's heap.
-            return Files.size(job.archive()) < SMALL_BYTES && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;
+            return Bulk.sizeWith(job.archive()) < SMALL_BYTES
+                    && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;
+        }
+        if (Files.exists(job.precopy())) {
+            return false; // Its index may be large.
         }
         BackupSource source = new BackupSource(job.paths());
         AtomicLong bytes = new AtomicLong();

@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -84,17 +85,6 @@ final class ArchiveWriter implements Closeable {
                 .setJobSize(ZSTD_JOB_BYTES);
     }
 
-    /** Adds a file or a tree under its last name, following only the path itself if it is a link. */
-    void add(Path path, BackupSource source) throws IOException {
-        Path start = path.toRealPath();
-        String name = RawPath.of(path.getFileName()).bytes();
-        int prefix = RawPath.of(start).bytes().length();
-        source.visit(start, (file, attributes) -> {
-            addFound(file, new RawPath(name + RawPath.of(file).bytes().substring(prefix)), attributes);
-            return true;
-        });
-    }
-
     /** Adds one entry that was found with these attributes. Sockets, pipes and devices hold no data and are left out. */
     void addFound(Path file, RawPath name, BasicFileAttributes found) throws IOException {
         try {
@@ -120,7 +110,11 @@ final class ArchiveWriter implements Closeable {
         int links = number(unix, "nlink");
         FirstName first = links > 1 ? linked.remove(inode) : null;
         if (first == null) {
-            addContent(file, name, entry(name.bytes(), TarConstants.LF_NORMAL, found, unix), found.size());
+            try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
+                if (!addPadded(in, name, found, unix)) {
+                    throw new ShrunkException(file);
+                }
+            }
             first = new FirstName(name, links);
         } else {
             putEmpty(entry(name.bytes(), TarConstants.LF_LINK, found, unix), first.name());
@@ -131,24 +125,33 @@ final class ArchiveWriter implements Closeable {
         }
     }
 
-    /** Omits data that is appended during the read, as to a log file. */
-    private void addContent(Path file, RawPath name, TarArchiveEntry entry, long size) throws IOException {
-        try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
-            entry.setSize(size);
-            tar.putArchiveEntry(entry);
-            for (long left = size; left > 0; ) {
-                int n = in.read(buffer, 0, (int) Math.min(buffer.length, left));
-                if (n < 0) {
-                    throw new ShrunkException(file);
-                }
-                progress.before(n);
-                Digests.update(digest, buffer, n);
-                tar.write(buffer, 0, n);
-                left -= n;
+    /**
+     * Adds an open file. It omits data that is appended during the read, as to a log file.
+     *
+     * @return false if the file has shrunk; its entry is then filled with zeros
+     */
+    boolean addPadded(InputStream in, RawPath name, BasicFileAttributes found, Map<String, Object> unix)
+            throws IOException {
+        TarArchiveEntry entry = entry(name.bytes(), TarConstants.LF_NORMAL, found, unix);
+        entry.setSize(found.size());
+        tar.putArchiveEntry(entry);
+        boolean whole = true;
+        for (long left = found.size(); left > 0; ) {
+            int wanted = (int) Math.min(buffer.length, left);
+            int n = whole ? in.read(buffer, 0, wanted) : -1;
+            if (n < 0) {
+                whole = false;
+                n = wanted;
+                Arrays.fill(buffer, (byte) 0);
             }
-            tar.closeArchiveEntry();
-            manifest.file(name, size, Digests.hex(digest));
+            progress.before(n);
+            Digests.update(digest, buffer, n);
+            tar.write(buffer, 0, n);
+            left -= n;
         }
+        tar.closeArchiveEntry();
+        manifest.file(name, found.size(), Digests.hex(digest));
+        return whole;
     }
 
     private void putEmpty(TarArchiveEntry entry, RawPath target) throws IOException {

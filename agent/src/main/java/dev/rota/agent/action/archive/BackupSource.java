@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Walks the paths of one archive, without replaced data and without what a file {@code .rota-skip} among them lists. */
@@ -44,6 +46,25 @@ public final class BackupSource {
     void visit(Path start, FileTrees.Visitor visitor) throws IOException {
         FileTrees.visit(
                 start, path -> !path.equals(start) && (skipped.contains(path) || isReplacedData(path)), visitor);
+    }
+
+    /** Visits each path under its last name, following only the path itself if it is a link. */
+    void visitEntries(List<Path> paths, EntryVisitor visitor) throws IOException {
+        for (Path path : paths) {
+            Path start = path.toRealPath();
+            String name = RawPath.of(path.getFileName()).bytes();
+            int prefix = RawPath.of(start).bytes().length();
+            visit(start, (file, found) -> {
+                visitor.visit(file, new RawPath(name + RawPath.of(file).bytes().substring(prefix)), found);
+                return true;
+            });
+        }
+    }
+
+    /** Receives a file with its name in the archive. */
+    @FunctionalInterface
+    interface EntryVisitor {
+        void visit(Path file, RawPath name, BasicFileAttributes found) throws IOException;
     }
 
     /** The bytes of a path's files. A hard link to a file that this object has already counted adds nothing. */

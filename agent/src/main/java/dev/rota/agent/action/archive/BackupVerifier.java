@@ -23,7 +23,9 @@ public final class BackupVerifier {
     private final Path data;
 
     /** The latest result. A rollback verifies before the stop and again during it; the second time, comparing the digest is enough. */
-    private volatile ArchiveJob.Result latest = new ArchiveJob.Result("", 0);
+    private volatile Verified latest = new Verified("", List.of(), 0);
+
+    private record Verified(String sha256, List<Bulk> bulks, long files) {}
 
     public BackupVerifier(Path data) {
         this.data = data;
@@ -44,13 +46,15 @@ public final class BackupVerifier {
                         StepCode.BACKUP_MISSING,
                         "there is no backup with SHA-256 " + sha256 + " in " + directory
                                 + "; a restore needs the archive and its .sha256 file"));
-        ArchiveJob.Result known = latest;
-        if (known.sha256().equals(sha256)) {
+        Verified known = latest;
+        List<Bulk> bulks = Bulk.of(archive);
+        if (known.sha256().equals(sha256) && known.bulks().equals(bulks)) {
             ArchiveRunner.run(
                     new ArchiveJob(ArchiveJob.Operation.COMPARE_DIGEST, archive, List.of(), sha256, data, 0), progress);
         } else {
-            known = ArchiveRunner.run(
+            ArchiveJob.Result result = ArchiveRunner.run(
                     new ArchiveJob(ArchiveJob.Operation.VERIFY, archive, List.of(), sha256, data, 0), progress);
+            known = new Verified(sha256, bulks, result.files());
             latest = known;
         }
         return facts(archive, sha256, known.files());
@@ -60,7 +64,7 @@ public final class BackupVerifier {
         SortedMap<String, String> facts = new TreeMap<>();
         facts.put("backup.path", archive.toString());
         facts.put(BackupResult.SHA256, sha256);
-        facts.put(BackupResult.BYTES, Long.toString(Files.size(archive)));
+        facts.put(BackupResult.BYTES, Long.toString(Bulk.sizeWith(archive)));
         facts.put("backup.files", Long.toString(files));
         facts.put("backup.verified", "true");
         return facts;

@@ -8,6 +8,7 @@ import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.ArchiveEntry;
+import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntryRules;
 import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
@@ -99,7 +100,13 @@ final class Extractor implements EntrySink {
         leaveDirectoriesFor(path);
         switch (entry.kind()) {
             case DIRECTORY -> directory(path, entry);
-            case FILE -> file(path, entry, content);
+            case FILE -> {
+                if (backup && (open.isEmpty() || !open.element().path().equals(path.getParent()))) {
+                    lateFile(path, entry, content);
+                } else {
+                    file(path, entry, content);
+                }
+            }
             case HARD_LINK -> hardLink(path, entry);
             case SYMBOLIC_LINK ->
                 restoreOwner(Files.createSymbolicLink(path, entry.target().toPath()), entry);
@@ -159,6 +166,19 @@ final class Extractor implements EntrySink {
                 restricted.push(open.element());
             }
         }
+    }
+
+    /** Writes a file into a directory that is complete. If it comes from a {@link Bulk}, no rule has compared it with the archive's links. */
+    private void lateFile(Path path, ArchiveEntry entry, InputStream content) throws IOException {
+        for (Path above = entry.name().toPath().getParent(); above != null; above = above.getParent()) {
+            if (!Files.isDirectory(resolve(RawPath.of(above)), NOFOLLOW_LINKS)) {
+                throw new BadArchiveException("entry " + entry.name() + " is in no directory of the archive");
+            }
+        }
+        Path parent = path.resolveSibling("");
+        FileTime modified = Files.getLastModifiedTime(parent);
+        file(path, entry, content);
+        Files.setLastModifiedTime(parent, modified);
     }
 
     private void file(Path path, ArchiveEntry entry, InputStream content) throws IOException {

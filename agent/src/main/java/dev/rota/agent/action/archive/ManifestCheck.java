@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Compares the entries of a backup with the manifest inside it. */
 final class ManifestCheck implements EntrySink {
@@ -16,6 +18,8 @@ final class ManifestCheck implements EntrySink {
     private final MessageDigest digest = Digests.sha256();
     private final byte[] buffer = new byte[Digests.BUFFER];
     private String listed = "";
+    private Optional<Bulk> bulk = Optional.empty();
+    private long bulkFiles;
 
     @Override
     public void accept(ArchiveEntry entry, InputStream content) throws IOException {
@@ -28,10 +32,15 @@ final class ManifestCheck implements EntrySink {
     }
 
     private void file(RawPath name, InputStream content) throws IOException {
+        Optional<Bulk> list = Bulk.listedBy(name);
+        bulk = bulk.or(() -> list);
         long size = 0;
         for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
             Digests.update(digest, buffer, n);
             size += n;
+            if (list.isPresent()) {
+                bulkFiles += IntStream.range(0, n).filter(i -> buffer[i] == 0).count();
+            }
         }
         if (name.bytes().equals(Manifest.NAME)) {
             listed = Digests.hex(digest);
@@ -45,6 +54,10 @@ final class ManifestCheck implements EntrySink {
         if (!listed.equals(found.digest())) {
             throw new BadArchiveException("its content differs from its manifest");
         }
-        return found.files();
+        return found.files() + bulkFiles;
+    }
+
+    Optional<Bulk> bulk() {
+        return bulk;
     }
 }

@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -42,6 +43,14 @@ public record RestoreLayout(StepContext context) {
     /** Whether the step rolls a turn back within its rollout. It then has the other values of the forward hop. */
     public boolean undoesTurn() {
         return context.values().asMap().getOrDefault(Values.HOP_ID, "").endsWith(".back");
+    }
+
+    /** Whether the step's hop will back this node up after its stop, and restores nothing. */
+    boolean precedesStoppedBackup() {
+        Map<String, String> values = context.values().asMap();
+        return Values.STOPPED_BACKUP.equals(values.get(Values.HOP_BACKUP))
+                && values.getOrDefault(Values.HOP_RESTORE, "").isEmpty()
+                && !undoesTurn();
     }
 
     /** Whether a rollback backs the data up first, because the recipe's restore does not keep all that it replaces. */

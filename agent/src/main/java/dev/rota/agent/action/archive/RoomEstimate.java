@@ -31,6 +31,9 @@ public final class RoomEstimate {
     private final List<MountEntry> mounts = MountEntry.all();
     private final Map<Object, Demand> demands = new LinkedHashMap<>();
 
+    /** The part of the backups that is already on the disk. */
+    private long precopied;
+
     /** The bytes by purpose on the file system of a path. */
     private record Demand(Path path, Map<String, Long> bytes) {}
 
@@ -40,6 +43,7 @@ public final class RoomEstimate {
         this.layout = new RestoreLayout(context);
         this.omitted = layout.movesMounts() ? layout.omittedMounts(Optional.empty(), deadline) : List.of();
         this.origins = layout.origins();
+        this.precopied = Precopy.room(context.places().precopy());
     }
 
     /** Adds an archive that is still to be made, without compression, and optionally a rollback to it. */
@@ -51,7 +55,9 @@ public final class RoomEstimate {
         for (Path path : paths) {
             bytes += saved.size(path);
         }
-        add(file, "the backup", bytes);
+        long done = Math.min(bytes, precopied);
+        precopied -= done;
+        add(file, "the backup", bytes - done);
         if (!withRollback || layout.restorePhase().isEmpty()) {
             return;
         }
@@ -160,7 +166,7 @@ public final class RoomEstimate {
     }
 
     /** The subvolumes of Btrfs have device numbers of their own, but share their free space. */
-    private static Object fileSystem(Path path) throws IOException {
+    static Object fileSystem(Path path) throws IOException {
         Path at = existing(path);
         try {
             if (Files.getFileStore(at).type().equals("btrfs")) {

@@ -138,7 +138,7 @@ class RoundTripTest {
     }
 
     /** A script that creates {@code files}. Only root can give files away and read them with any mode. */
-    private static String tree(Random random) {
+    static String tree(Random random) {
         boolean root = RunAs.agentIsRoot();
         List<String> directories = new ArrayList<>(List.of("files"));
         List<String> files = new ArrayList<>(List.of("files/M\374ller", "files/M\366ller"));
