@@ -27,6 +27,8 @@
 # deploy/bench.sh backup [--size MB] [--scale N] [--files N] [DIRECTORY]
 #   a verified backup and a restore, compared with tar, zstd and SHA-256, with peak memory: 600 MB in 600 files, then 10 times as much, which
 #   needs 20 GB of disk; --scale 1 omits that
+# deploy/bench.sh outage [--size MB] [DIRECTORY]
+#   the outage that a client sees while a Compose service is upgraded, with 50 MB of files and with 5,000; needs root and 15 GB of disk
 # DIRECTORY: the work directory (default: below deploy/target, on the same disk as the sources).
 set -eu
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
@@ -48,7 +50,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  targets | backup | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
+  targets | backup | outage | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
     which=$1
     shift
     ;;
@@ -59,6 +61,7 @@ need_jdk
 [ "$which ${1:-}" = 'targets --package' ] || build_tests
 [ "$which" != targets ] || exec "$repo/deploy/lib/bench-targets.sh" "$@"
 [ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
+[ "$which" != outage ] || exec "$repo/deploy/lib/bench-outage.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}
 if [ "$which" = all ]; then
   "$repo/deploy/lib/bench-targets.sh" "$directory" || case $? in

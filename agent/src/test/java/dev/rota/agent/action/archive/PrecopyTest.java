@@ -9,13 +9,17 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.Progress;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.RawPath;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -231,6 +236,53 @@ class PrecopyTest {
     }
 
     @Test
+    void theRoomCheckCountsThePrecopyOnce() throws Exception {
+        largeFiles();
+        precopy();
+        Shell.run(dir, "head -c 1M /dev/urandom >files/c");
+        RoomEstimate room =
+                new RoomEstimate(new Bench(dir, Optional.empty(), Bench.nowhere(), 1L << 60).context, bench.deadline());
+
+        room.addBackup(new Work.Archive(List.of("${root}/files"), archive.toString()), false);
+
+        long missing = (5 << 20) - Files.size(precopy.resolve(Precopy.BULK));
+        assertThatThrownBy(room::require).hasMessageContaining("needs " + Text.size(missing) + " ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stopped, '', r.1, true",
+        "yes, '', r.1, false",
+        "'', '', r.1, false",
+        "stopped, yes, r.1, false",
+        "stopped, '', r.1.back, false"
+    })
+    void onlyAForwardHopWithAStoppedBackupReplacesThePrecopy(String backup, String restore, String hop, boolean runs)
+            throws Exception {
+        largeFiles();
+        precopy();
+        StepContext base = bench.context;
+        StepContext context = new StepContext(
+                base.recipe(),
+                new TemplateExpander(Map.of("hop.backup", backup, "hop.restore", restore, "hop.id", hop)),
+                base.user(),
+                base.places(),
+                Optional.empty(),
+                Bench.nowhere(),
+                4096,
+                0,
+                base.clock());
+
+        var unused = new ArchiveAction()
+                .perform(
+                        new Work.Archive(List.of(dir + "/files"), precopy.toString()),
+                        new ActionTask(context, dir, bench.deadline(), text -> {}));
+
+        // These files are too few and too new for another.
+        assertThat(Files.notExists(precopy)).isEqualTo(runs);
+    }
+
+    @Test
     void omittedPathsAreNeitherMeasuredNorRestored() throws Exception {
         largeFiles();
         precopy();
@@ -344,8 +396,8 @@ class PrecopyTest {
         Shell.run(dir, """
                 mkdir manual; cd manual
                 tar -xOf ../archive.tar --wildcards 'rota+bulk-*' >../list
-                tar -xpf ../bulk.tar --same-order --null -T ../list
-                tar -xpf ../archive.tar --delay-directory-restore
+                tar -xpf ../bulk.tar --numeric-owner --same-order --null -T ../list
+                tar -xpf ../archive.tar --numeric-owner --delay-directory-restore
                 """);
         return dir.resolve("manual");
     }
