@@ -27,7 +27,7 @@ import java.util.UUID;
  * The files that were archived before the stop, as one backup uses them. A directory holds their archive, an index with each file's
  * {@link FileStamp}, and a seal that is written last.
  */
-final class Precopy {
+public final class Precopy {
     static final String BULK = "bulk.tar.zst";
     static final String INDEX = "index";
     private static final String SEAL = "seal";
@@ -71,7 +71,7 @@ final class Precopy {
     }
 
     /** The room that deleting the precopy would free. */
-    static long room(Path directory) throws IOException {
+    public static long room(Path directory) throws IOException {
         Path file = directory.resolve(BULK);
         return Files.exists(file) && (int) Files.getAttribute(file, "unix:nlink") == 1 ? Files.size(file) : 0;
     }

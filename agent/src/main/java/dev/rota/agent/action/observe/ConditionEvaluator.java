@@ -8,6 +8,7 @@ import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.ArchiveAction;
 import dev.rota.agent.action.archive.BackupSource;
+import dev.rota.agent.action.archive.Precopy;
 import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
@@ -187,7 +188,7 @@ public final class ConditionEvaluator {
         for (String text : ArchiveAction.distinct(paths)) {
             needed += source.size(Path.of(text));
         }
-        long free = DiskSpace.free(backups);
+        long free = DiskSpace.free(backups) + Precopy.room(context.places().precopy());
         return compared(
                 free - needed >= context.diskFloorBytes(),
                 "room at " + backups + " for a backup of up to " + size(needed) + " plus a reserve of "
