@@ -154,7 +154,7 @@ unsaved_databases() {
 skip_warnings() (
   set -f
   for path in ${ROTA_COMPOSE_SKIP:-}; do
-    [ -n "$(ROTA_COMPOSE_SKIP=$path skipped_paths "$1" | existing_within '')" ] ||
+    [ -n "$(ROTA_COMPOSE_SKIP=$path named_paths "$1" | existing_within '')" ] ||
       echo "warning=skip names $path, which is not a mount of the service and does not exist in one; check its spelling"
   done
 )

@@ -83,8 +83,17 @@ data_mounts() (
   done
 )
 
-# skipped_paths MOUNTS: where the skipped paths are on the host. Each is a mount, or inside one.
+# skipped_paths MOUNTS: where the skipped paths are on the host.
 skipped_paths() {
+  # A directory for sockets has nothing to restore.
+  printf '%s\n' "$1" | awk -F '|' '$2 ~ /^(\/var)?\/run\// { print $3 }' | while IFS= read -r sockets; do
+    [ ! -d "$sockets" ] || [ -n "$(find "$sockets" -type f ! -name '*.pid' ! -name '*.lock' -print -quit)" ] || printf '%s\n' "$sockets"
+  done
+  named_paths "$1"
+}
+
+# named_paths MOUNTS: the same for those that the operator has named. Each is a mount, or inside one.
+named_paths() {
   printf '%s\n' "$1" | awk -F '|' -v skip="${ROTA_COMPOSE_SKIP:-}" 'BEGIN { split(skip, paths, " "); for (i in paths) sub(/\/+$/, "", paths[i]) }
     NF { for (i in paths) if (index(paths[i] "/", $2 "/") == 1) found[$1, i] = $3 substr(paths[i], length($2) + 1) }
     END { for (key in found) print found[key] }' | sort -u
