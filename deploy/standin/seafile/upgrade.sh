@@ -26,8 +26,8 @@ if pgrep -f seahub.wsgi:application >/dev/null; then
   exit 1
 fi
 
-# The older scripts do not load this file, even in a release whose helper needs it.
-if [ "${after%.*}" -ge 13 ]; then
+# The older scripts do not load this file, even in a release whose helper needs it. A container has the variables instead.
+if [ "${after%.*}" -ge 13 ] && [ -z "${JWT_PRIVATE_KEY:-}" ]; then
   set -a
   # shellcheck source=/dev/null
   . "$top/conf/.env" || exit 255

@@ -26,29 +26,67 @@ class ComposeProductsIT {
 
     @Tag("web")
     @Test
-    void mattermostIsUpgradedAndRolledBack() throws IOException, InterruptedException {
-        try (ComposeSite site = new ComposeSite(directory, IMAGE, "mattermost", FIRST)) {
-            site.shareImage("bookworm-mattermost");
-            for (ReleaseFile release : MattermostReleases.build(site.site()).subList(0, 2)) {
+    void mattermostInItsVendorsShapeSurvivesAFailedMigration() throws IOException, InterruptedException {
+        try (ComposeSite site = ComposeSite.unconfigured(directory, "mattermost")) {
+            site.shareImage("bookworm-nextcloud");
+            for (ReleaseFile release : MattermostReleases.build(site.site())) {
                 site.share(release.artifact());
                 site.sh("mattermost_image " + release.version());
             }
             site.sh("set_up 11.3.2; sql \"INSERT INTO posts (message) VALUES ('before')\"");
-            assertThat(site.join(FIRST, site.joinCommand("talk"))).contains("Found mattermost 11.3.2");
-            String state = "stays; policies; grep TAG .env; sql 'SELECT * FROM posts'";
+            assertThat(site.initLocal("mattermost"))
+                    .contains("11.3.2", "recipe mattermost")
+                    .doesNotContain("warning");
+            String state = "stays; policies; served; cat .env *.yml; started postgres; sql 'SELECT message FROM posts'";
 
-            site.add("mattermost", "11.4.2", "mattermost-enterprise-edition:11.4.2");
-            site.apply("talk --to 11.4.2", DONE);
-            assertThat(site.sh(state)).isEqualTo("always\nMATTERMOST_IMAGE_TAG=11.4.2\n1||before|");
+            // The first migration succeeds, and the second meets this column.
+            site.sh("sql 'ALTER TABLE pluginkeyvaluestore ADD content text'");
+            String before = site.sh(state);
+            String schema = site.sh("schema");
+            assertThat(site.upgrade("project", "11.5.1", HELD)).contains("already exists");
+            assertThat(site.sh("schema")).contains("posts.remindat");
+            site.rota("rollback project --yes --accept-loss", DONE);
+            assertThat(site.sh(state)).isEqualTo(before);
+            assertThat(site.sh("schema")).isEqualTo(schema);
 
-            assertThat(site.sh("rota-agent observe --config /etc/rota/agent.yaml"))
-                    .contains("data version: 11.4");
+            site.sh("sql 'ALTER TABLE pluginkeyvaluestore DROP content'");
+            for (String version : List.of("11.4.2", "11.5.1")) {
+                site.upgrade("project", version, DONE);
+                assertThat(site.sh(state)).isEqualTo(before.replace("11.3.2", version));
+            }
+            assertThat(
+                            site.sh(
+                                    "docker compose stop mattermost; rota-agent observe --config /etc/rota/agents/project.yaml || :"))
+                    .contains("data version: 11.5");
+        }
+    }
 
-            site.sh("sql 'DELETE FROM posts'");
-            site.apply("talk --rollback-of talk --accept-loss", DONE);
-            assertThat(site.sh(state)).isEqualTo("always\nMATTERMOST_IMAGE_TAG=11.3.2\n1||before");
-            assertThat(site.sh("docker compose stop mattermost; rota-agent observe --config /etc/rota/agent.yaml || :"))
-                    .contains("data version: 11.3");
+    @Tag("web")
+    @Test
+    void seafileInItsVendorsShapeFollowsItsChannelAndSurvivesAFailedMigration()
+            throws IOException, InterruptedException {
+        try (ComposeSite site = ComposeSite.unconfigured(directory, "seafile")) {
+            site.shareImage("bookworm-nextcloud");
+            site.sh("seafile_image 13.0.12; set_up 13.0.12");
+            assertThat(site.initLocal("seafile")).contains("13.0.12", "recipe seafile");
+            String state = "stays; policies; running; served; docker compose exec notification-server cat /version;"
+                    + " cat .env *.yml; started db redis caddy; schema";
+            String before = site.sh(state);
+
+            for (String version : List.of("13.0.15", "13.0.18")) {
+                site.sh("seafile_image " + version);
+                site.upgrade("seafile", "latest", DONE);
+                assertThat(site.sh(state)).isEqualTo(before.replace("13.0.12", version));
+            }
+
+            site.sh("seafile_image 14.0.1; sql seahub_db -e 'INSERT INTO base_filecomment VALUES (1), (1)'");
+            assertThat(site.upgrade("seafile", "14.0.1", HELD)).contains("Duplicate entry");
+            assertThat(site.sh("running")).isEqualTo("caddy db redis");
+            assertThat(site.sh("touch /opt/seafile-data/seafile/newer; schema")).contains("Repo\tkind");
+            site.rota("rollback seafile --yes --accept-loss", DONE);
+            assertThat(site.sh(state)).isEqualTo(before.replace("13.0.12", "13.0.18"));
+            assertThat(site.sh("ls /opt/seafile-data/seafile")).doesNotContain("newer");
+            assertThat(site.sh("xargs < /opt/seadoc-data/log")).isEqualTo("saved saved saved");
         }
     }
 
@@ -68,11 +106,11 @@ class ComposeProductsIT {
             assertThat(site.join(FIRST, site.joinCommand("files"))).contains("Found seafile " + versions.get(0));
             String schema = site.sh("schema");
 
-            site.add("seafile", versions.get(1), "seafile-mc:" + versions.get(1));
+            site.add("seafile", versions.get(1), "seafileltd/seafile-mc:" + versions.get(1));
             assertThat(site.apply("files --to " + versions.get(1), HELD)).contains("add CACHE_PROVIDER");
-            site.sh("add_variables CACHE_PROVIDER=redis REDIS_HOST=db SEAFILE_MYSQL_DB_PASSWORD=wrong");
+            site.sh("add_variables CACHE_PROVIDER=redis REDIS_HOST=redis SEAFILE_MYSQL_DB_PASSWORD=wrong");
             assertThat(site.retry("files", HELD)).contains("cannot log in as seafile at db");
-            site.sh("sed -i /wrong/d compose.yaml; add_variables \"SEAFILE_MYSQL_DB_PASSWORD=it's secret\"");
+            site.sh("sed -i /wrong/d seafile-server.yml; add_variables \"SEAFILE_MYSQL_DB_PASSWORD=it's secret\"");
             assertThat(site.retry("files", HELD)).contains("rota rollouts confirm");
             site.rota("rollouts confirm files m1", DONE);
             site.rota("rollouts watch files", DONE);
@@ -80,7 +118,9 @@ class ComposeProductsIT {
 
             site.apply("files --rollback-of files --accept-loss", DONE);
             assertThat(site.sh("stays; schema")).isEqualTo(schema);
-            assertThat(site.sh("cat .env; policies")).endsWith(versions.get(0) + "\nalways");
+            assertThat(site.sh("cat .env; policies"))
+                    .contains("seafile-mc:12.0-latest")
+                    .endsWith("\nunless-stopped");
         }
     }
 

@@ -55,6 +55,31 @@ final class ComposeSite implements AutoCloseable {
         }
     }
 
+    /** One host, without a coordinator until {@link #initLocal}. */
+    static ComposeSite unconfigured(Path directory, String product) throws IOException, InterruptedException {
+        ComposeSite site = new ComposeSite(directory, "trixie-docker", product, List.of(FIRST));
+        site.sh("systemctl enable --now docker-registry");
+        return site;
+    }
+
+    /** Joins all applications, and returns the command's output. The built-in product's notes come from an empty mirror, unreviewed. */
+    String initLocal(String product) throws IOException, InterruptedException {
+        String output = sh("rota-coordinator init --local --yes");
+        sh("""
+                mkdir -p /srv/rota/$1/notes
+                sed -i 's/^review:.*/review: optional/' /etc/rota/coordinator.yaml
+                echo 'releases: {mirror: /srv/rota, insecure_registries: ["n1:5000"]}' >> /etc/rota/coordinator.yaml
+                systemctl kill --signal HUP --kill-whom main rota-coordinator
+                """, product);
+        awaitOn(FIRST, "journalctl -u rota-coordinator | grep reloaded && rota nodes | grep ' serving '");
+        return oneLine(output);
+    }
+
+    /** Fetches a version or {@code latest}, and upgrades to it. */
+    String upgrade(String cluster, String version, int exit) throws IOException, InterruptedException {
+        return rota("upgrade %s --to %s --stable 0s --yes".formatted(cluster, version), exit);
+    }
+
     /** Makes the files of another host image available as {@code /shared/tree}. */
     void shareImage(String image) throws IOException, InterruptedException {
         onMachine(

@@ -6,6 +6,7 @@ import static dev.rota.e2e.StandinScene.HELD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rota.demo.nextcloud.NextcloudProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +15,35 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real Nextcloud with the vendor's entrypoint, which {@code ROTA_NEXTCLOUD_ARCHIVES} supplies in {@code docker}. */
+/** Nextcloud's recipe on real Docker and Compose. */
 @Tag("web")
 class NextcloudComposeIT {
     private static final String STATUS = "curl -fsS localhost:8080/status.php; dav; echo; policies";
 
+    @Test
+    void apachesUserAndACacheOnASocketAreKept(@TempDir Path directory) throws IOException, InterruptedException {
+        try (ComposeSite site = ComposeSite.unconfigured(directory, "nextcloud-apache")) {
+            site.shareImage("bookworm-nextcloud");
+            for (String version : List.of("25.0.13", "26.0.13")) {
+                site.share(new NextcloudProduct(site.site()).archive(version, version, 80000));
+                site.sh("nextcloud_image " + version);
+            }
+            site.sh("set_up 25.0.13; start_other_images");
+            assertThat(site.initLocal("nextcloud"))
+                    .contains("recipe nextcloud", "recipe compose.linuxserver", "recipe compose.other")
+                    .doesNotContain("/run/redis");
+            String state = "stays; policies; owners; started db redis; curl -fsS localhost:8080/kv/note";
+            String before = site.sh(state);
+
+            // 26 has a manual step for nginx.
+            site.upgrade("project", "26.0.13", DONE);
+
+            assertThat(site.sh(state)).isEqualTo(before);
+            assertThat(site.sh("curl -fsS localhost:8080/status.php")).contains("26.0.13");
+        }
+    }
+
+    /** Real Nextcloud with the vendor's entrypoint, which {@code ROTA_NEXTCLOUD_ARCHIVES} supplies in {@code docker}. */
     @Test
     void aFailedHookNeverLeadsToAnUnmigratedSite(@TempDir Path directory) throws IOException, InterruptedException {
         NextcloudReleases releases = NextcloudReleases.find();
@@ -41,8 +66,13 @@ class NextcloudComposeIT {
 
             site.sh("printf '#!/bin/sh\\nexit 3\\n' | install /dev/stdin hooks/fail.sh");
             site.add("nextcloud", releases.target(), "nextcloud:" + releases.target() + "-fpm");
-            assertThat(site.apply("cloud --assume web_server=other --to " + releases.target(), HELD))
-                    .contains("fail.sh");
+            String held = site.apply("cloud --to " + releases.target(), HELD);
+            // Some majors have a manual step for nginx.
+            if (held.contains("rota rollouts confirm")) {
+                site.rota("rollouts confirm cloud m1", DONE);
+                held = site.rota("rollouts watch cloud", HELD);
+            }
+            assertThat(held).contains("fail.sh");
             assertThat(site.retry("cloud", HELD)).contains("fail.sh");
             site.hosts().reboot(FIRST);
             site.awaitOn(FIRST, "rota nodes && docker compose exec db pg_isready");
