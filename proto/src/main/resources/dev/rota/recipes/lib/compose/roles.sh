@@ -140,11 +140,12 @@ data_services() (
     *) printf '%s\n' "$ROTA_COMPOSE_WITH" | tr -s ' ' '\n' | sed '/^$/d' && exit ;;
   esac
   known=$(facts "$1") && group=$(moving "$1") && present=$(existing) || exit
+  databases=$(subjects "$known" kind database)
   {
     objects "$known" depends "$group"
     objects "$known" uses "$group" | only "$(subjects "$known" kind cache)"
-    among "$service" "$(subjects "$known" kind 'database cache')" || subjects "$known" kind database
-  } | only "$present" | except "$group $(network_providers "$1")"
+    among "$service" "$(subjects "$known" kind 'database cache')" || echo "$databases"
+  } | only "$present" | except "$(sharing "$1") $(echo "$group" | except "$databases") $(network_providers "$1")"
 )
 
 # Stopping one of these would cut off the other containers in its network namespace.
@@ -162,7 +163,7 @@ needed_services() (
 database_users() (
   known=$(facts "$1") && group=$(moving "$1") && data=$(data_services "$1") || exit
   [ -n "${ROTA_COMPOSE_WITH:-}" ] || data=$(objects "$known" 'depends|uses' "$group")
-  databases=$(subjects "$known" kind database | only "$data" | except "$group")
+  databases=$(subjects "$known" kind database | only "$data" | except "$(sharing "$1")")
   subjects "$known" 'depends|uses' "$databases" | except "$group $data $(subjects "$known" kind 'database cache proxy')"
 )
 

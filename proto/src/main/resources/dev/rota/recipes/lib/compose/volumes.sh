@@ -77,7 +77,10 @@ data_mounts() (
   [ -n "$ids" ] || no_container "$service"
   # shellcheck disable=SC2086 # ids are words
   all=$(mounts $ids) || exit
-  printf '%s\n' "$all" | while IFS='|' read -r owner path source writable kind; do
+  # A backup names a directory after the first service that mounts it. Release 1.1.0 saved only these services.
+  first="$(sharing "$1") $(if [ "${ROTA_COMPOSE_WITH:-}" = auto ]; then objects "$(facts "$1")" depends "$service"; else data_services "$1"; fi)"
+  printf '%s\n' "$all" | FIRST=$first awk -F '|' 'BEGIN { split(ENVIRON["FIRST"], names, " "); for (i in names) first[names[i]] }
+    $1 in first { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }' | while IFS='|' read -r owner path source writable kind; do
     case $source/ in / | /dev/* | /proc/* | /sys/* | /run/* | /var/run/* | /etc/localtime/ | /etc/timezone/) continue ;; esac
     printf '%s\n' "$owner|$path|$(readlink -m "$source")|$writable|$kind"
   done
