@@ -80,6 +80,7 @@ import java.util.function.Consumer;
 
 /** A coordinator that answers with samples. */
 public final class FakeOperator extends RecordingOperator {
+    private final Queue<NodeList> nodeLists = new ArrayDeque<>();
     private final Queue<Consumer<StreamObserver<Rollout>>> watches = new ArrayDeque<>();
     private final Queue<Recovery> recoveries = new ArrayDeque<>();
     private Rollout rollout = Samples.started();
@@ -230,7 +231,7 @@ public final class FakeOperator extends RecordingOperator {
 
     @Override
     public void listNodes(ListNodesRequest request, StreamObserver<NodeList> observer) {
-        answer(request, Samples.nodes(), observer);
+        answer(request, nodeLists.isEmpty() ? Samples.nodes() : nodeLists.remove(), observer);
     }
 
     @Override
@@ -330,6 +331,11 @@ public final class FakeOperator extends RecordingOperator {
     @Override
     public void applyPlan(ApplyPlanRequest request, StreamObserver<Rollout> observer) {
         answer(request, rollout, observer);
+    }
+
+    /** What the next {@code ListNodes} answers. */
+    public void nodesOnce(NodeList list) {
+        nodeLists.add(list);
     }
 
     /** What {@code ListRollouts} answers. */

@@ -23,12 +23,14 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.ledger.WithCoordinatorState;
 import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.internal.release.ImageNames;
+import dev.rota.internal.release.ImageTag;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -97,7 +99,7 @@ class ArchitectureTest {
                             "org.immutables.value",
                             "com.google.common.collect",
                             "org.jspecify.annotations"))
-                    .or(belongToAnyOf(ReplacedFacts.class, ImageNames.class))
+                    .or(belongToAnyOf(ReplacedFacts.class, ImageNames.class, ImageTag.class, ComposeProducts.class))
                     .or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
 

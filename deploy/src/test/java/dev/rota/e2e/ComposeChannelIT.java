@@ -32,6 +32,10 @@ class ComposeChannelIT {
             echo 'services: {web: {image: "n1:5000/app:1", ports: ["8080:8080"], volumes: [./data:/data]}}' > compose.yaml
             docker compose --progress quiet up -d
             """;
+    private static final String COMMIT = """
+            docker commit --change "LABEL org.opencontainers.image.version=$1" $(containers) $registry/app:latest
+            sed -i s/app:1/app:latest/ compose.yaml; docker compose --progress quiet up -d
+            """;
     private static final String UPGRADE = "upgrade app --yes --stable 0s";
     private static final String STATE = "stays; curl -s 127.0.0.1:8080/version; cat compose.yaml";
 
@@ -39,7 +43,7 @@ class ComposeChannelIT {
     void theChannelIsFollowedAndStaysInTheFile(@TempDir Path directory) throws IOException, InterruptedException {
         try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "", FIRST)) {
             site.sh(PUBLISH + PROJECT);
-            site.on(
+            site.join(
                     FIRST,
                     site.joinCommand("app") + " --recipe compose.app --parameter compose=project/web"
                             + " --parameter url=http://127.0.0.1:8080/version");
@@ -65,6 +69,12 @@ class ComposeChannelIT {
             assertThat(site.sh(STATE)).contains("app:2.1.0");
             System.out.println(site.apply("app --rollback-of app --accept-loss", DONE));
             assertThat(site.sh(STATE)).isEqualTo(before.replace("1.23.16", "1.23.17"));
+
+            // Images that the operator has installed, and that no registry has.
+            site.sh(COMMIT, "v3.4.5-ls7");
+            site.awaitOn(FIRST, "rota nodes | grep ' 3.4.5 '");
+            site.sh(COMMIT, "main");
+            site.awaitOn(FIRST, "rota nodes | grep ' 0.0.0.0.20'");
         }
     }
 }

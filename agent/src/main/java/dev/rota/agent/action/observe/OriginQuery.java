@@ -46,7 +46,7 @@ public final class OriginQuery {
                         .pairs(MOVING, deadline, "the services that move with it")
                         .forEach(service -> origin.putMovingImages(service.getKey(), service.getValue()));
             } catch (ActionFailure olderScript) {
-                // The scripts of released revisions lack these commands. The coordinator then goes by versions alone.
+                // The scripts of released revisions lack these commands. The coordinator then has only versions.
             }
         } else if (name.isPresent()) {
             origin.setPackageName(name.get());

@@ -17,6 +17,9 @@ import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FetchReleaseRequest;
 import dev.rota.wire.operator.v1.FetchedRelease;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.ReleaseChecks;
 import dev.rota.wire.operator.v1.ReleaseSourcesGrpc;
 import dev.rota.wire.operator.v1.Status;
@@ -163,6 +166,23 @@ class UpgradeSeriesTest {
         assertThat(results(result)).containsExactly("interrupted", "not-tried");
         assertThat(result.exitCode()).isEqualTo(130);
         assertThat(applied()).isZero();
+    }
+
+    @Test
+    void aCheckWaitsForTheFirstReportOfAnAgent() {
+        Node joined = Node.newBuilder().setCluster("wiki").build();
+        rota.operator.nodesOnce(NodeList.newBuilder().addNodes(joined).build());
+        rota.operator.nodesOnce(NodeList.newBuilder()
+                .addNodes(joined.toBuilder().setConnected(true))
+                .build());
+        rota.operator.nodesOnce(NodeList.newBuilder()
+                .addNodes(joined.toBuilder().setVersion("1.0"))
+                .build());
+
+        assertThat(rota.line("releases check").exitCode()).isZero();
+        assertThat(rota.operator.requests())
+                .filteredOn(ListNodesRequest.class::isInstance)
+                .hasSize(3);
     }
 
     @Test

@@ -223,6 +223,12 @@ final class ImageReleases {
                         && named(known.artifact()).equals(name + ":" + tag.text() + "@" + digest)) {
                     return known.version();
                 }
+                // A rebuild does not lift a withdrawal.
+                if (known.version().equals(release)
+                        && release.compareTo(from) > 0
+                        && known.withdrawn().isPresent()) {
+                    return release;
+                }
                 taken.add(known.version());
             }
             int day = Math.max(

@@ -180,6 +180,9 @@ class ImageReleasesTest {
         var unused = fetch(list("v2", rebuilt, "2.0.1.0.20260104"), "2.0.2");
         registry.push("v2", "2026-02-02", "version=v2.0.2");
         assertThat(candidates("v2", rebuilt, "2.0.1.0.20260104")).endsWith("2.0.2.0.20260202");
+
+        catalogue.replaceAll(r -> r.withdrawn(new Release.Withdrawal("it loses data", "ann", Instant.EPOCH)));
+        assertThat(candidates("v2", rebuilt, "2.0.1.0.20260104")).endsWith("2.0.2");
     }
 
     @Test
