@@ -22,7 +22,7 @@ measure() {
   for round in 1 2 3; do
     version=$((version + 1))
     image "photos:$version.0" "$version.0"
-    rota releases add compose.photos "$version.0" --image "http://n1:5000/photos:$version.0" >/dev/null
+    rota releases add compose.photos "$version.0" --image "http://n1:5000/photos:$version.0" &>/dev/null
     rota releases review compose.photos "$version.0" --accept >/dev/null
     rm -rf /var/lib/rota-agent/backups/*
     sync -f /shared

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -74,6 +73,10 @@ class PrecopyTest {
     private Path archive;
     private Path precopy;
 
+    private interface Step<T> {
+        T call() throws ActionFailure, IOException, InterruptedException;
+    }
+
     @BeforeEach
     void onAReliableFileSystem() throws IOException, InterruptedException {
         assumeThat(Shell.run(dir, "stat -f -c %T .").strip()).isIn("ext2/ext3", "xfs", "btrfs", "zfs");
@@ -84,7 +87,8 @@ class PrecopyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void changesDuringAndAfterThePrecopyAreInTheBackup(int seed) throws Exception {
+    void changesDuringAndAfterThePrecopyAreInTheBackup(int seed)
+            throws ActionFailure, IOException, InterruptedException {
         Random random = new Random(seed);
         Shell.run(dir, RoundTripTest.tree(random) + """
                 [ "$(id -u)" = 0 ] || chmod -R u+w files
@@ -109,7 +113,7 @@ class PrecopyTest {
     @Tag("core")
     @ParameterizedTest
     @MethodSource("seeds")
-    void manyRandomChanges(int seed) throws Exception {
+    void manyRandomChanges(int seed) throws ActionFailure, IOException, InterruptedException {
         changesDuringAndAfterThePrecopyAreInTheBackup(seed);
     }
 
@@ -118,7 +122,8 @@ class PrecopyTest {
     }
 
     @Test
-    void theArchiveHasOnlyWhatChangedAndARepeatedBackupReplacesItsBulk() throws Exception {
+    void theArchiveHasOnlyWhatChangedAndARepeatedBackupReplacesItsBulk()
+            throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         precopy();
         Shell.run(dir, "echo new >files/b");
@@ -138,7 +143,7 @@ class PrecopyTest {
     }
 
     @Test
-    void aFileThatShrinksWhileItIsCopiedIsArchivedAgain() throws Exception {
+    void aFileThatShrinksWhileItIsCopiedIsArchivedAgain() throws ActionFailure, IOException, InterruptedException {
         Shell.run(dir, "mkdir files; head -c 1M /dev/urandom >files/a");
         precopy(() -> Shell.run(dir, "truncate -s 1000 files/a"));
         backUp();
@@ -148,7 +153,7 @@ class PrecopyTest {
 
     /** A write to a page that is already dirty changes no time. */
     @Test
-    void aWriteThroughAMemoryMapIsNoticed() throws Exception {
+    void aWriteThroughAMemoryMapIsNoticed() throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         try (FileChannel file = FileChannel.open(dir.resolve("files/a"), READ, WRITE)) {
             MappedByteBuffer map = file.map(FileChannel.MapMode.READ_WRITE, 0, 1);
@@ -161,7 +166,7 @@ class PrecopyTest {
     }
 
     @Test
-    void recentLinkedSkippedAndReplacedFilesAreLeftOut() throws Exception {
+    void recentLinkedSkippedAndReplacedFilesAreLeftOut() throws ActionFailure, IOException, InterruptedException {
         Shell.run(dir, """
                 mkdir -p files/skipped files/.rota-replaced-1
                 echo 1 | tee files/skipped/a files/.rota-replaced-1/a files/linked >files/plain
@@ -175,7 +180,7 @@ class PrecopyTest {
     }
 
     @Test
-    void tmpfsIsLeftOut() throws Exception {
+    void tmpfsIsLeftOut() throws ActionFailure, IOException, InterruptedException {
         assumeThat(Shell.run(dir, "stat -f -c %T /dev/shm").strip()).isEqualTo("tmpfs");
         Path file = Files.writeString(Files.createTempFile(Path.of("/dev/shm"), "rota", ""), "data");
         try {
@@ -187,7 +192,7 @@ class PrecopyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rm seal", "rm index", "echo >>index", "rm bulk*", "truncate -s -1 bulk*", "touch bulk*"})
-    void anAlteredPrecopyIsNotUsed(String alteration) throws Exception {
+    void anAlteredPrecopyIsNotUsed(String alteration) throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         precopy();
         Shell.run(precopy, alteration);
@@ -199,7 +204,7 @@ class PrecopyTest {
 
     @Tag("core")
     @Test
-    void outdatedCopiesGiveWayToTheRoomForTheRestore() throws Exception {
+    void outdatedCopiesGiveWayToTheRoomForTheRestore() throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         precopy();
         Shell.run(dir, "truncate -s 2G files/b");
@@ -215,12 +220,13 @@ class PrecopyTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDamagedOrMissingBulkFailsTheVerificationAndTheRestore(boolean verifiedBefore) throws Exception {
+    void aDamagedOrMissingBulkFailsTheVerificationAndTheRestore(boolean verifiedBefore)
+            throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         precopy();
         String sha256 = backUp().getOrDefault("backup.sha256", "");
         BackupVerifier verifier = new BackupVerifier(dir);
-        Callable<Map<String, String>> verify =
+        Step<Map<String, String>> verify =
                 () -> verifier.verify(dir.resolve("backup"), sha256, new Progress(Clock.systemUTC(), sample -> {}));
         if (verifiedBefore) {
             assertThat(verify.call()).containsEntry("backup.files", "2");
@@ -236,7 +242,7 @@ class PrecopyTest {
     }
 
     @Test
-    void theRoomCheckCountsThePrecopyOnce() throws Exception {
+    void theRoomCheckCountsThePrecopyOnce() throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         precopy();
         Shell.run(dir, "head -c 1M /dev/urandom >files/c");
@@ -258,7 +264,7 @@ class PrecopyTest {
         "stopped, '', r.1.back, false"
     })
     void onlyAForwardHopWithAStoppedBackupReplacesThePrecopy(String backup, String restore, String hop, boolean runs)
-            throws Exception {
+            throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         precopy();
         StepContext base = bench.context;
@@ -283,7 +289,7 @@ class PrecopyTest {
     }
 
     @Test
-    void omittedPathsAreNeitherMeasuredNorRestored() throws Exception {
+    void omittedPathsAreNeitherMeasuredNorRestored() throws ActionFailure, IOException, InterruptedException {
         largeFiles();
         precopy();
         backUp();
@@ -332,12 +338,12 @@ class PrecopyTest {
                         Shell.quote(changes.get(random.nextInt(changes.size())))));
     }
 
-    private void precopy() throws Exception {
+    private void precopy() throws ActionFailure, IOException, InterruptedException {
         precopy(() -> "");
     }
 
     /** Calls {@code meanwhile} after each piece that is read from a file. */
-    private void precopy(Callable<String> meanwhile) throws Exception {
+    private void precopy(Step<String> meanwhile) throws ActionFailure, IOException, InterruptedException {
         // File times advance in ticks of up to 10 ms.
         Instant settled = Instant.now();
         Shell.run(dir, "sleep 0.03");
@@ -360,7 +366,7 @@ class PrecopyTest {
             public void add(long bytes) {
                 try {
                     assertThat(passes.get() == 1 ? meanwhile.call() : "").isEmpty();
-                } catch (Exception e) {
+                } catch (ActionFailure | IOException | InterruptedException e) {
                     throw new IllegalStateException(e);
                 }
             }
