@@ -71,7 +71,7 @@ final class ComposeSite implements AutoCloseable {
                 echo 'releases: {mirror: /srv/rota, insecure_registries: ["n1:5000"]}' >> /etc/rota/coordinator.yaml
                 systemctl kill --signal HUP --kill-whom main rota-coordinator
                 """, product);
-        awaitOn(FIRST, "journalctl -u rota-coordinator | grep reloaded && rota nodes | grep ' serving '");
+        awaitOn(FIRST, "journalctl -u rota-coordinator | grep reloaded && rota nodes | grep ' yes '");
         return oneLine(output);
     }
 
