@@ -1,6 +1,6 @@
 #!/bin/sh
 # Measures Rota's latencies and compares each with this machine's baseline from the same run. A measurement that this machine does not
-# support is reported as skipped. Only "targets" checks limits.
+# support is reported as skipped. Only "targets" and "idle" check limits.
 #
 # deploy/bench.sh targets [--package DIR] [DIRECTORY]
 #   `rota status` against `java -version`, an agent's memory, and the first no-op rollout of 10 real agents against Ansible, which must be
@@ -29,6 +29,9 @@
 #   needs 20 GB of disk; --scale 1 omits that
 # deploy/bench.sh outage [--size MB] [DIRECTORY]
 #   the outage that a client sees while a Compose service is upgraded, with 50 MB of files and with 5,000; needs root and 15 GB of disk
+# deploy/bench.sh idle [--deb FILE] [DIRECTORY]
+#   the memory and CPU time of a single server with eight idle Compose projects; needs root, takes about twelve minutes and exits with 3 if
+#   a target is missed
 # DIRECTORY: the work directory (default: below deploy/target, on the same disk as the sources).
 set -eu
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
@@ -50,7 +53,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  targets | backup | outage | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
+  targets | idle | backup | outage | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
     which=$1
     shift
     ;;
@@ -60,6 +63,7 @@ esac
 need_jdk
 [ "$which ${1:-}" = 'targets --package' ] || build_tests
 [ "$which" != targets ] || exec "$repo/deploy/lib/bench-targets.sh" "$@"
+[ "$which" != idle ] || exec "$repo/deploy/lib/bench-idle.sh" "$@"
 [ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
 [ "$which" != outage ] || exec "$repo/deploy/lib/bench-outage.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -95,11 +94,9 @@ final class JoinAllCommand implements Callable<Integer> {
         data = data.toAbsolutePath().normalize();
         try (AdminClient admin = new AdminClient(Wiring.channels(IdentityFiles.in(identity)), coordinators)) {
             List<NodeFile> joined = NodeFile.onHost(directory);
-            ApplicationNames names = new ApplicationNames(takenNames(joined, admin.nodes()));
-            if (!joined.isEmpty()) {
-                out().println("Already joined: "
-                        + joined.stream().map(NodeFile::node).collect(Collectors.joining(", ")) + ".");
-            }
+            List<Node> nodes = admin.nodes();
+            ApplicationNames names = new ApplicationNames(takenNames(joined, nodes));
+            String host = showJoined(joined, nodes).orElse(LocalHost.shortName());
             out().println("Looking for applications...");
             MountQuestion question = new MountQuestion();
             List<ConfigDraft> drafts = discover(joined, names, question);
@@ -111,8 +108,6 @@ final class JoinAllCommand implements Callable<Integer> {
                         group() + "/NAME.yaml",
                         hasUnit() ? "run 'systemctl reload rota-agents'" : "send the agent SIGHUP");
             }
-            String host =
-                    joined.isEmpty() ? LocalHost.shortName() : joined.get(0).node();
             List<String> added = new ArrayList<>();
             for (ConfigDraft draft : drafts) {
                 join(admin, draft, question.parameters(draft.node()), host).ifPresent(added::add);
@@ -128,6 +123,23 @@ final class JoinAllCommand implements Callable<Integer> {
             throw new IOException(e.getFile() + ": permission denied; run this command as root", e);
         }
         return (failed ? ExitCode.INTERNAL : ExitCode.OK).code();
+    }
+
+    /** Returns a node whose host the new ones share. */
+    private Optional<String> showJoined(List<NodeFile> joined, List<Node> nodes) {
+        List<String> known = new ArrayList<>();
+        for (NodeFile file : joined) {
+            if (nodes.stream().anyMatch(node -> node.getName().equals(file.node()))) {
+                known.add(file.node());
+            } else {
+                refuse(file.file() + " is for node " + file.node()
+                        + ", which this coordinator does not have; to join its application again, remove that file");
+            }
+        }
+        if (!known.isEmpty()) {
+            out().println("Already joined: " + String.join(", ", known) + ".");
+        }
+        return known.stream().findFirst();
     }
 
     /** A node with an identity here and no file is the remainder of an interrupted run, and is joined again. */
