@@ -37,7 +37,7 @@ configuration() {
 
 # The unit of the agent that runs this script. A further product on the host has an instance of rota-agent@, and rota-agents serves several.
 agent_unit() {
-  sed -n 's|.*/\(rota-agent\(@[^/]*\|s\)\{0,1\}\)\.service$|\1|p' /proc/self/cgroup | head -n 1 | grep .
+  sed -nE 's,.*/(rota-agent(@[^/]*|s)?)\.service$,\1,p' /proc/self/cgroup | head -n 1 | grep .
 }
 
 # The unit whose turn also upgrades the coordinator.
