@@ -58,7 +58,7 @@ class ComposeChannelIT {
 
             for (String rebuild : new String[] {"true", ": again"}) {
                 site.sh(PUBLISH + "publish 1.23.17 \"$1\"", rebuild);
-                System.out.println(site.sh("rota upgrade --all --yes --stable 0s 2>&1; rota status"));
+                site.rota("upgrade --all --yes --stable 0s", DONE);
                 assertThat(site.sh(STATE)).isEqualTo(before.replace("1.23.16", "1.23.17"));
             }
             site.rota(UPGRADE, REFUSED);
@@ -67,7 +67,7 @@ class ComposeChannelIT {
                     .containsPattern("app:1 .\\w{12}. -> n1:5000/app:2.1.0")
                     .contains("channel 1");
             assertThat(site.sh(STATE)).contains("app:2.1.0");
-            System.out.println(site.apply("app --rollback-of app --accept-loss", DONE));
+            site.apply("app --rollback-of app --accept-loss", DONE);
             assertThat(site.sh(STATE)).isEqualTo(before.replace("1.23.16", "1.23.17"));
 
             // Images that the operator has installed, and that no registry has.
