@@ -43,7 +43,7 @@ class ComposeProductsIT {
             site.sh("sql 'ALTER TABLE pluginkeyvaluestore ADD content text'");
             String before = site.sh(state);
             String schema = site.sh("schema");
-            assertThat(site.upgrade("project", "11.5.1", HELD)).contains("already exists");
+            assertThat(site.upgrade("project", "11.5.1", HELD)).contains("STEP_FAILED");
             assertThat(site.sh("schema")).contains("posts.remindat");
             site.rota("rollback project --yes --accept-loss", DONE);
             assertThat(site.sh(state)).isEqualTo(before);
@@ -80,7 +80,7 @@ class ComposeProductsIT {
             }
 
             site.sh("seafile_image 14.0.1; sql seahub_db -e 'INSERT INTO base_filecomment VALUES (1), (1)'");
-            assertThat(site.upgrade("seafile", "14.0.1", HELD)).contains("Duplicate entry");
+            assertThat(site.upgrade("seafile", "14.0.1", HELD)).contains("failed-migration");
             assertThat(site.sh("running")).isEqualTo("caddy db redis");
             assertThat(site.sh("touch /opt/seafile-data/seafile/newer; schema")).contains("Repo\tkind");
             site.rota("rollback seafile --yes --accept-loss", DONE);
