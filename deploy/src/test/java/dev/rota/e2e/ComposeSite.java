@@ -62,12 +62,11 @@ final class ComposeSite implements AutoCloseable {
         return site;
     }
 
-    /** Joins all applications, and returns the command's output. The built-in product's notes come from an empty mirror, unreviewed. */
+    /** Joins all applications, and returns the command's output. The built-in product's mirror has no notes. */
     String initLocal(String product) throws IOException, InterruptedException {
         String output = sh("rota-coordinator init --local --yes");
         sh("""
                 mkdir -p /srv/rota/$1/notes
-                sed -i 's/^review:.*/review: optional/' /etc/rota/coordinator.yaml
                 echo 'releases: {mirror: /srv/rota, insecure_registries: ["n1:5000"]}' >> /etc/rota/coordinator.yaml
                 systemctl kill --signal HUP --kill-whom main rota-coordinator
                 """, product);

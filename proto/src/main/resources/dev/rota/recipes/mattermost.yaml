@@ -177,7 +177,7 @@ phases:
       - when: {compose: .+}
         compose: {do: stage}
   check:
-    within: 1h                          # to add up many files
+    within: 12h                         # to archive many files
     estimate: 30s
     do:
       - title: the installation is not a container or a snap
@@ -256,6 +256,9 @@ phases:
         until: [{run: ["${proxy}", serves, "${node.name}"]}]
         every: 500ms
         within: 30s
+      - title: archive files before the stop
+        when: {compose: .+}
+        archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.precopy}"}
   announce:
     within: 1m
     do:
@@ -386,6 +389,8 @@ phases:
         package: {do: clean, name: "${package}", keep: 2}
       - when: {compose: .+}
         compose: {do: clean}
+      - when: {compose: .+}
+        remove: {paths: ["${backup.precopy}"]}
       - remove: {paths: ["${root}.rota/staged"]}
 rollback:
   # Only after a full stop, while no node runs.

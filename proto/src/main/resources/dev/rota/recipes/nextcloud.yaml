@@ -127,7 +127,7 @@ phases:
       - when: {compose: .+}
         compose: {do: stage}
   check:
-    within: 1h                          # to add up many files
+    within: 12h                         # to archive many files
     estimate: 30s
     do:
       - title: the installation is not a container or a snap
@@ -245,6 +245,9 @@ phases:
         when: {compose: ""}
         run: [sh, "${script.backups}", check, "", "", "", "${reloads}/restored", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
+      - title: archive files before the stop
+        when: {compose: .+}
+        archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.precopy}"}
   backup:
     stopped: true                       # in a full stop; a rollback then loses nothing from before the upgrade
     within: 12h
@@ -419,6 +422,8 @@ phases:
       - remove: {paths: ["${releases}", "${state.dir}/entrypoint"], keep: 2}
       - when: {compose: .+}
         compose: {do: clean}
+      - when: {compose: .+}
+        remove: {paths: ["${backup.precopy}"]}
       - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${database}", "${database_name}", "${database_password}", "", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
 rollback:

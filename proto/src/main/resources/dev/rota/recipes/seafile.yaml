@@ -182,7 +182,7 @@ phases:
       - when: {compose: .+}
         compose: {do: stage}
   check:
-    within: 1h                          # to add up many files
+    within: 12h                         # to archive many files
     estimate: 30s
     do:
       - title: the installation is not a container or a snap
@@ -253,6 +253,9 @@ phases:
           - "${client}"
           - "${dump_options}"
           - "${databases}"
+      - title: archive files before the stop
+        when: {compose: .+}
+        archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.precopy}"}
   backup:
     stopped: true                       # in a full stop, so that a rollback loses no earlier write
     within: 12h
@@ -438,6 +441,8 @@ phases:
       - remove: {paths: ["${releases}"], keep: 2}
       - when: {compose: .+}
         compose: {do: clean}
+      - when: {compose: .+}
+        remove: {paths: ["${backup.precopy}"]}
       - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${client}", "${dump_options}", "${databases}", "", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
 rollback:

@@ -127,7 +127,7 @@ record FirstSetup(
                                         quoted(data),
                                         quoted(listen),
                                         local ? "" : "it is untested or ",
-                                        local ? "required" : "always")
+                                        local ? "passages" : "always")
                         + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n")
                                 .orElse(""),
                 "rw-r-----");

@@ -41,9 +41,10 @@ final class InventoryReader {
     /** The key {@code review} of a cluster or of the whole file. */
     static ReviewRule review(YamlMap map, ReviewRule otherwise) {
         return map.get("review")
-                .map(rule -> switch (rule.oneOf("optional", "required", "always")) {
+                .map(rule -> switch (rule.oneOf("optional", "passages", "required", "always")) {
                     case "always" -> ReviewRule.ALWAYS;
                     case "required" -> ReviewRule.REQUIRED;
+                    case "passages" -> ReviewRule.PASSAGES;
                     default -> ReviewRule.OPTIONAL;
                 })
                 .orElse(otherwise);

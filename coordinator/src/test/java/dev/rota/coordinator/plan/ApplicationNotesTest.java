@@ -51,7 +51,8 @@ class ApplicationNotesTest {
                     - fix(server)!: media is read from /data
                     - fix: a typo
                     - BREAKING: the user is 1000
-                    """));
+                    """),
+            SourceText.of("github/3.0.1.md", "A small release.\n\nThere are no breaking changes.\n"));
 
     private static List<String> passages(String product, String from, String to) {
         Recipe recipe = RECIPES.find(product).orElseThrow();
@@ -74,6 +75,7 @@ class ApplicationNotesTest {
         "2.1.1, 2.2.0, 2.2.0.md:1-4",
         "2.1.1, 2.2.1, 2.2.0.md:1-4 2.2.1.md:2 2.2.1.md:4",
         "2.2.1, 2.2.1.0.20260104, ''",
+        "3.0.0, 3.0.1, ''",
         "2.2.1, 3.0.0, ''"
     })
     void onlyWhatTheReleasesOnTheWaySay(String from, String to, String expected) {

@@ -39,6 +39,11 @@ public record PlannedReview(
         FORBIDDEN
     }
 
+    /** Whether the only passage is the one that stands for missing notes. */
+    public boolean onlyMissing() {
+        return count == 1 && passages.get(0).kind().equals(MISSING);
+    }
+
     public PlannedReview with(Effect changed) {
         return new PlannedReview(from, to, digest, passages, count, alarm, changed);
     }

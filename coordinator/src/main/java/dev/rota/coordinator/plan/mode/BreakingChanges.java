@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds what a vendor marks as breaking in the text of one release. The notes reader lists mainly what speaks against a soft upgrade. */
 final class BreakingChanges {
@@ -70,6 +71,14 @@ final class BreakingChanges {
         boolean changes = !rest.isEmpty() && rest.get(0).startsWith("change");
         return (at == 0 || changes || block.kind() == BlockKind.HEADING)
                 && !saysNone(rest.subList(changes ? 1 : 0, rest.size()));
+    }
+
+    /** Whether a sentence says only that nothing breaks. */
+    static boolean isDenial(String sentence) {
+        String text = String.join(" ", words(sentence));
+        return Stream.of("", "there are ", "this release has ", "this release contains ")
+                .anyMatch(start -> text.equals(start + "no breaking changes")
+                        || text.equals(start + "no breaking changes in this release"));
     }
 
     private static boolean isNone(List<Block> section) {

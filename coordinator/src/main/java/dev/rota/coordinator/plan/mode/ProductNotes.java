@@ -95,6 +95,14 @@ public final class ProductNotes {
                 : List.of();
     }
 
+    /** Whether an application's note is listed only for saying that nothing breaks. */
+    boolean onlyReassures(String file, NotesReading reading) {
+        return application
+                && reading.review().stream()
+                        .filter(p -> p.file().equals(file))
+                        .allMatch(p -> BreakingChanges.isDenial(p.quote()));
+    }
+
     Optional<String> ignored() {
         return notes.ignored();
     }

@@ -53,14 +53,17 @@ public record ReviewReading(
             passages.add(
                     new Citation(PlannedReview.MISSING, "", 0, 0, "there are no release notes for " + named(missing)));
         }
+        List<ReviewSelection.Shown> listed = selection.passages().stream()
+                .filter(p -> !p.cited().kind().equals(PlannedReview.MISSING)
+                        && !notes.onlyReassures(p.cited().file(), selection.reading()))
+                .toList();
         List<ReviewSelection.Shown> breaking = notes.breaking(hop).stream()
-                .filter(b -> selection.passages().stream().noneMatch(p -> contains(p.cited(), b.cited())))
+                .filter(b -> listed.stream().noneMatch(p -> contains(p.cited(), b.cited())))
                 .toList();
         List<ReviewSelection.Shown> shown = Stream.of(
                         passages.stream().map(p -> new ReviewSelection.Shown(p, "")),
                         breaking.stream(),
-                        selection.passages().stream()
-                                .filter(p -> !p.cited().kind().equals(PlannedReview.MISSING)))
+                        listed.stream())
                 .flatMap(stream -> stream)
                 .toList();
         List<String> omitted = new ArrayList<>();

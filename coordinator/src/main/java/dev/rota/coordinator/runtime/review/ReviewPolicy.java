@@ -44,10 +44,15 @@ public final class ReviewPolicy {
         NotesReviews reviews = state.get().registry().reviews();
         return upgrade(plan).stream()
                 .flatMap(upgrade -> upgrade.evidence().review().stream()
-                        .filter(list -> list.count() > 0 || needsVerdict(upgrade, list)))
+                        .filter(list -> (list.count() > 0 && !excused(plan, list)) || needsVerdict(upgrade, list)))
                 .filter(list ->
                         reviews.current(plan.product(), list, facts(plan)).isEmpty())
                 .toList();
+    }
+
+    /** Whether a hop has nothing to read, and its cluster asks for no verdict on that. */
+    public boolean excused(Plan plan, PlannedReview list) {
+        return list.onlyMissing() && config.checks(plan.cluster()).review() == ReviewRule.PASSAGES;
     }
 
     private boolean needsVerdict(Plan plan, PlannedReview list) {
@@ -167,7 +172,7 @@ public final class ReviewPolicy {
         String what;
         if (list.count() == 0) {
             what = "the untested upgrade from " + list.from() + " to " + list.to() + " has no verdict: run";
-        } else if (list.count() == 1 && list.passages().get(0).kind().equals(PlannedReview.MISSING)) {
+        } else if (list.onlyMissing()) {
             what = list.passages().get(0).quote() + ": import them, or run";
         } else {
             what = list.count() + (list.count() == 1 ? " passage" : " passages") + " of the notes for " + list.to()

@@ -39,6 +39,10 @@ public final class ReviewViews {
             Plan plan, ReviewPolicy policy, NotesReviews reviews, dev.rota.wire.operator.v1.Plan.Builder view) {
         List<PlannedReview> open = policy.unreviewed(plan);
         plan.evidence().review().stream()
+                .filter(list -> policy.excused(plan, list))
+                .forEach(list -> view.addWarnings(list.passages().get(0).quote()));
+        plan.evidence().review().stream()
+                .filter(list -> !policy.excused(plan, list))
                 .map(list -> summary(plan.product(), list, plan.evidence().reviewFacts(), reviews)
                         .setVerdictNeeded(policy.required(plan) && open.contains(list)))
                 .filter(summary -> summary.getPassageCount() > 0 || summary.getReviewed() || summary.getVerdictNeeded())

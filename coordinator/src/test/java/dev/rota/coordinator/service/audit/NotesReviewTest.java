@@ -96,6 +96,20 @@ final class NotesReviewTest {
     }
 
     @Test
+    void theRuleForPassagesAsksForNoReviewOfMissingNotes(@TempDir Path directory) throws Exception {
+        site.close();
+        site = new AuditedShop(
+                directory, UnaryOperator.identity(), ClusterChecks.none().withReview(ReviewRule.PASSAGES));
+        Plan plan = plan();
+        assertThat(plan.getReviewList()).isEmpty();
+        assertThat(plan.getRequirementsList()).isEmpty();
+        assertThat(plan.getWarningsList()).singleElement().asString().contains("no release notes for 2.0");
+
+        notes("2.0.md", ODD);
+        assertThat(plan().getRequirementsList()).extracting(r -> r.getCode()).containsExactly("REVIEW_REQUIRED");
+    }
+
+    @Test
     void aVerdictLapsesWithTheNotesOfItsHopOnly() {
         notes("2.0.md", ODD);
         String digest = record(BOB, "accept").getDigest();

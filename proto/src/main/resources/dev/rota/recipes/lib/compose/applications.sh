@@ -46,8 +46,15 @@ by_prominence() {
     END { for (name in score) print score[name], name }' | sort -k 1,1nr -k 2,2 | cut -d ' ' -f 2
 }
 
-# is_helper SERVICES: another publisher's application needs them, and they have neither users nor data of their own.
+# is_helper SERVICES: they are part of another application.
 is_helper() (
+  # They call it and write to its database, which a rollback of their own would restore.
+  databases=$(objects "$known" 'depends|uses' "$1" | only "$(subjects "$known" kind database)")
+  for other in $(objects "$known" 'depends|uses' "$1" | only "$candidates" | except "$1" | only "$(subjects "$known" 'depends|uses' "$databases")"); do
+    # If each names the other, the one that comes first is the application.
+    if among "$other" "$taken" || [ -z "$(objects "$known" 'depends|uses' "$other" | only "$1")" ]; then exit 0; fi
+  done
+  # Or it has another publisher and needs them, and they have neither users nor data.
   if objects "$known" has "$1" | grep -qxE 'entrance|data'; then exit 1; fi
   for user in $(subjects "$known" 'depends|uses' "$1" | only "$candidates" | except "$1"); do
     [ "$(owner "$(objects "$known" image "$user")")" = "$(owner "$(objects "$known" image "$service")")" ] || exit 0

@@ -83,14 +83,15 @@ require_replaceable() {
 
 # require_applied SERVICES
 require_applied() {
-  running=$(listed | cut -d ' ' -f 2 | only "$1")
-  [ -n "$running" ] || return 0
-  # shellcheck disable=SC2086 # names are words
-  changing=$(recreated $running) || changing=$running
-  for each in $(printf '%s\n' "$changing" | only "$running"); do
-    # Its tag may have moved, or it was created with --no-deps.
-    [ "$each $(inspect "{{index .Config.Labels \"$label.config-hash\"}}" "$(container "$each")")" = "$(compose --profile '*' config --hash "$each" 2>/dev/null)" ] ||
-      { alone=$(recreated --no-deps "$each") && ! among "$each" "$alone"; } ||
+  ids=$(containers "$1")
+  [ -n "$ids" ] || return 0
+  # Only the resolved configuration has the content of an env_file.
+  hashes=$(compose --profile '*' config 2>/dev/null | docker compose --project-name "$project" --file - --profile '*' config --hash '*' 2>/dev/null) || hashes=''
+  # shellcheck disable=SC2086 # ids are words
+  for each in $(inspect "{{index .Config.Labels \"$label.service\"}} {{index .Config.Labels \"$label.config-hash\"}}" $ids | grep -vxF "${hashes:-none}" | cut -d ' ' -f 1); do
+    # The hash differs for some harmless reasons, such as --no-deps or a reference to another container.
+    { changing=$(recreated "$each") && ! among "$each" "$changing"; } ||
+      { changing=$(recreated --no-deps "$each") && ! among "$each" "$changing"; } ||
       fail "the Compose files of $project have unapplied edits, or the service $each was started with variables of a shell; apply or undo them, because an upgrade would apply them too"
   done
 }
