@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154,SC2016 # fixture.sh comes first
-# Nextcloud's stand-in in the shape of the vendor's Apache image, with another user than www-data, MariaDB, and a cache on a Unix socket.
+# Nextcloud's stand-in in the shape of the vendor's Apache image, with a floating tag, cron, another user than www-data, MariaDB, and a cache on a Unix socket.
 # shellcheck source=/dev/null
 . "${BASH_SOURCE[0]%/*}/products.sh"
 
@@ -26,8 +26,11 @@ END
 #!/bin/sh
 exec setpriv --reuid "$APACHE_RUN_USER" --regid "$APACHE_RUN_GROUP" --clear-groups php -S 0.0.0.0:80 /router.php
 END
+    printf '#!/bin/sh\ntrap "exit 0" INT\nsleep infinity &\nwait\n' | install /dev/stdin "$tree/cron.sh"
     push "nextcloud:$1-apache" "$tree" -c 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' -c 'WORKDIR /var/www/html' -c 'VOLUME /var/www/html' \
         -c 'STOPSIGNAL SIGINT' -c 'ENTRYPOINT ["/entrypoint.sh"]' -c 'CMD ["apache2-foreground"]'
+    local type=application/vnd.docker.distribution.manifest.v2+json manifests=http://$registry/v2/nextcloud/manifests
+    curl -fsS -H "Accept: $type" "$manifests/$1-apache" | curl -fsS -X PUT --data-binary @- -H "Content-Type: $type" "$manifests/apache"
 }
 
 # set_up VERSION
@@ -44,12 +47,13 @@ services:
   db: {image: $registry/mariadb:10.11, restart: always, volumes: [$programs"db:/var/lib/mysql"], healthcheck: $mariadb_health}
   redis: {image: $registry/redis, restart: always, volumes: [$programs"./socket:/run/redis"], environment: {LISTEN: "unix:///run/redis/redis.sock"}}
   app:
-    image: $registry/nextcloud:$1-apache
+    image: $registry/nextcloud:apache
     restart: always
     ports: ["8080:80"]
     depends_on: {db: {condition: service_healthy}, redis: {condition: service_started}}
     volumes: [$programs"./html:/var/www/html", "./socket:/run/redis", "./hooks:/docker-entrypoint-hooks.d/pre-upgrade:ro"]
     environment: {APACHE_RUN_USER: backup, APACHE_RUN_GROUP: backup, REDIS_HOST: /run/redis/redis.sock}
+  cron: {image: $registry/nextcloud:apache, restart: always, entrypoint: /cron.sh, depends_on: [db, redis], volumes: [$programs"./html:/var/www/html"]}
 volumes: {db: {}}
 END
     install -d -o 34 -g 34 html

@@ -21,25 +21,37 @@ class NextcloudComposeIT {
     private static final String STATUS = "curl -fsS localhost:8080/status.php; dav; echo; policies";
 
     @Test
-    void apachesUserAndACacheOnASocketAreKept(@TempDir Path directory) throws IOException, InterruptedException {
+    void theApacheImageFollowsItsChannelAndSurvivesAFailedMigration(@TempDir Path directory)
+            throws IOException, InterruptedException {
         try (ComposeSite site = ComposeSite.unconfigured(directory, "nextcloud-apache")) {
             site.shareImage("bookworm-nextcloud");
-            for (String version : List.of("25.0.13", "26.0.13")) {
+            for (String version : List.of("25.0.13", "26.0.13", "27.1.11")) {
                 site.share(new NextcloudProduct(site.site()).archive(version, version, 80000));
-                site.sh("nextcloud_image " + version);
             }
-            site.sh("set_up 25.0.13; start_other_images");
+            site.sh("nextcloud_image 25.0.13; set_up 25.0.13; start_other_images");
             assertThat(site.initLocal("nextcloud"))
                     .contains("recipe nextcloud", "recipe compose.linuxserver", "recipe compose.other")
                     .doesNotContain("/run/redis");
-            String state = "stays; policies; owners; started db redis; curl -fsS localhost:8080/kv/note";
+            String state =
+                    "stays; policies; running; owners; started db redis; cat compose.yaml; curl -fsS localhost:8080/kv/note";
             String before = site.sh(state);
 
             // 26 has a manual step for nginx.
-            site.upgrade("project", "26.0.13", DONE);
+            site.sh("nextcloud_image 26.0.13");
+            site.upgrade("project", "latest", DONE);
+            assertThat(site.sh(state)).isEqualTo(before);
 
+            // The first statement of 27 succeeds, and the second meets this table.
+            site.sh("nextcloud_image 27.1.11; sql cloud -e 'CREATE TABLE oc_file_locks (id INT)'");
+            assertThat(site.upgrade("project", "latest", HELD)).contains("oc_file_locks");
+            site.rota("rollback project --yes --accept-loss", DONE);
             assertThat(site.sh(state)).isEqualTo(before);
             assertThat(site.sh("curl -fsS localhost:8080/status.php")).contains("26.0.13");
+
+            site.sh("sql cloud -e 'DROP TABLE oc_file_locks'");
+            site.upgrade("project", "27.1.11 --again repaired", DONE);
+            assertThat(site.sh(state)).isEqualTo(before);
+            assertThat(site.sh("curl -fsS localhost:8080/status.php")).contains("27.1.11");
         }
     }
 
