@@ -128,6 +128,7 @@ record FirstSetup(
                                         quoted(listen),
                                         local ? "" : "it is untested or ",
                                         local ? "passages" : "always")
+                        + (local ? "# On loopback, an agent that ends is noticed at once.\nheartbeat: 15s\n" : "")
                         + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n")
                                 .orElse(""),
                 "rw-r-----");

@@ -99,7 +99,13 @@ class SelfUpgradeTest {
         List.of("h3", "n1", "n2").forEach(node -> fleet.processes.put(node, "one"));
         List.of("n1", "n2").forEach(node -> fleet.hosted.put(node, "c3"));
 
-        assertThat(plan(request()).getHostsList()).extracting(h -> h.getNode()).containsExactly("h2", "h3", "h1", "n3");
+        apply(plan(request()));
+        await(fleet::steppedDown);
+        fleet.elect("c2");
+        awaitState("succeeded");
+
+        assertThat(fleet.installs).containsExactly("h2", "h3", "h1", "n3");
+        assertThat(rollout().hasMixedSince()).isFalse();
     }
 
     @Test

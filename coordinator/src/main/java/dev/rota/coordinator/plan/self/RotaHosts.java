@@ -51,6 +51,11 @@ public final class RotaHosts {
         return nodes;
     }
 
+    /** Whether the turn of another node of the same process upgrades this one. */
+    boolean sharesTurn(String node) {
+        return request.selection().includes(node) && !installations.containsKey(node);
+    }
+
     private Stream<String> selected() {
         return nodes.stream().map(Inventory.Node::name).filter(installations::containsKey);
     }

@@ -69,7 +69,10 @@ public final class SelfUpgradePlanner {
                 node.name(),
                 hosts.coordinator(node.name()).map(NodeObservation::member).orElse(""),
                 "",
-                hosts.version(node.name()).orElse(from),
+                // Without a turn of its own, it would count as left on the old version.
+                hosts.sharesTurn(node.name())
+                        ? request.to()
+                        : hosts.version(node.name()).orElse(from),
                 "");
         return new PlanBuilder(
                         new Inventory.Cluster(Operation.SelfUpgrade.CLUSTER, recipe.name(), hosts.nodes()),
