@@ -136,7 +136,7 @@ same_owner() (
 data_services() (
   case ${ROTA_COMPOSE_WITH:-} in
     auto) ;;
-    none | '') exit ;;
+    none | '') exit 0 ;;
     *) printf '%s\n' "$ROTA_COMPOSE_WITH" | tr -s ' ' '\n' | sed '/^$/d' && exit ;;
   esac
   known=$(facts "$1") && group=$(moving "$1") && present=$(existing) || exit
