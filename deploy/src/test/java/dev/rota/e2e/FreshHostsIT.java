@@ -99,9 +99,10 @@ class FreshHostsIT {
                 .hasSize(VENDOR_NOTES.isPresent() ? 3 : 6);
     }
 
-    /** The README's command that starts with these words, without its comment. */
+    /** The command for a cluster in the README that starts with these words, without its comment. */
     private static String readme(String start) throws IOException {
         return Files.readAllLines(REPOSITORY.resolve("README.md")).stream()
+                .dropWhile(line -> !line.equals("## A cluster"))
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.replaceFirst(" +#.*", ""))
                 .findFirst()
