@@ -51,7 +51,7 @@ class ComposeProductsIT {
 
             site.sh("sql 'ALTER TABLE pluginkeyvaluestore DROP content'");
             for (String version : List.of("11.4.2", "11.5.1")) {
-                site.upgrade("project", version, DONE);
+                site.upgrade("project", version + (version.equals("11.5.1") ? " --again repaired" : ""), DONE);
                 assertThat(site.sh(state)).isEqualTo(before.replace("11.3.2", version));
             }
             assertThat(

@@ -74,7 +74,8 @@ class ComposeShapesIT {
             }
 
             site.sh(there + "release " + shape + " 4; sql " + service + " \"INSERT INTO notes VALUES ('second')\"");
-            assertThat(site.rota(upgrade, ENDED_BADLY)).contains("migration 4 has failed", "rolled back");
+            assertThat(site.rota(upgrade, ENDED_BADLY)).contains("rolled back");
+            assertThat(site.sh("rota logs " + cluster)).contains("migration 4 has failed");
             assertThat(site.sh(state)).isEqualTo("3 ".repeat(images) + "database 3 files 3 first second");
             assertThat(site.sh(there + "files")).isEqualTo(files);
             assertThat(site.sh(there + "policies")).isIn("always", "unless-stopped");

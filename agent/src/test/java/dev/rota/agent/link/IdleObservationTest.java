@@ -16,7 +16,7 @@ class IdleObservationTest {
     private int real;
 
     @Test
-    void aHealthyObservationIsRepeatedUntilSomethingChangesOrItIsOld() throws Exception {
+    void aHealthyObservationIsRepeatedUntilSomethingChangesOrItIsOld() throws InterruptedException, ExecutionException {
         assertThat(realOfTwo()).isEqualTo(1);
         assertThat(realOfTwo()).isZero();
         fingerprint = Optional.of("b");
@@ -28,7 +28,7 @@ class IdleObservationTest {
     }
 
     @Test
-    void nothingDoubtfulIsRepeated() throws Exception {
+    void nothingDoubtfulIsRepeated() throws InterruptedException, ExecutionException {
         fingerprint = Optional.empty();
         assertThat(realOfTwo()).isEqualTo(2);
         fingerprint = Optional.of("a");
@@ -39,14 +39,14 @@ class IdleObservationTest {
     }
 
     @Test
-    void anObservationThatOverlapsAStepIsNotKept() throws Exception {
+    void anObservationThatOverlapsAStepIsNotKept() throws InterruptedException, ExecutionException {
         meanwhile = idle::forget;
 
         assertThat(realOfTwo()).isEqualTo(2);
     }
 
     @Test
-    void anObservationThatOverlapsAChangeIsNotKeptForTheEarlierState() throws Exception {
+    void anObservationThatOverlapsAChangeIsNotKeptForTheEarlierState() throws InterruptedException, ExecutionException {
         meanwhile = () -> fingerprint = Optional.of("b");
         observe();
         fingerprint = Optional.of("a");

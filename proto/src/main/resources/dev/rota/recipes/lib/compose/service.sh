@@ -94,6 +94,14 @@ require_stopped() {
   ! task_runs || fail "the container $task is running"
 }
 
+# fail_with_log ID MESSAGE: a rollback removes the container, and its log with it.
+fail_with_log() {
+  log=$(docker logs --tail 20 "$1" 2>&1) || log=''
+  printf '%s\n' "$log" >&2
+  last=$(printf '%s\n' "$log" | grep -iE 'error|fatal|panic|exception' | tail -n 1 | tr -d '[:cntrl:]' | cut -c 1-200)
+  fail "$2${last:+; its log says: $last}"
+}
+
 # require_running SERVICES: and healthy, if they have a health check.
 require_running() {
   for each in $1; do
@@ -104,7 +112,7 @@ require_running() {
       case $found in
         running | 'running healthy') ;;
         running*) fail "the service $each is ${found#running }" ;;
-        *) docker logs --tail 20 "$id" >&2 2>&1 && fail "the service $each is ${found%% *}, with exit code $(inspect '{{.State.ExitCode}}' "$id")" ;;
+        *) fail_with_log "$id" "the service $each is ${found%% *}, with exit code $(inspect '{{.State.ExitCode}}' "$id")" ;;
       esac
     done
   done

@@ -94,7 +94,7 @@ run_job() {
   [ "$(inspect '{{.State.Status}} {{.State.ExitCode}}' "$2")" != 'exited 0' ] || return 0
   docker start "$2" >/dev/null
   code=$(docker wait "$2")
-  [ "$code" = 0 ] || { docker logs --tail 20 "$2" >&2 2>&1 && fail "the job $1 has failed with exit code $code"; }
+  [ "$code" = 0 ] || fail_with_log "$2" "the job $1 has failed with exit code $code"
 }
 
 await_healthy() {
