@@ -75,15 +75,15 @@ class ComposeProductsIT {
 
             for (String version : List.of("13.0.15", "13.0.18")) {
                 site.sh("seafile_image " + version);
-                site.upgrade("seafile", "latest", DONE);
+                site.upgrade("project", "latest", DONE);
                 assertThat(site.sh(state)).isEqualTo(before.replace("13.0.12", version));
             }
 
             site.sh("seafile_image 14.0.1; sql seahub_db -e 'INSERT INTO base_filecomment VALUES (1), (1)'");
-            assertThat(site.upgrade("seafile", "14.0.1", HELD)).contains("failed-migration");
+            assertThat(site.upgrade("project", "14.0.1", HELD)).contains("failed-migration");
             assertThat(site.sh("running")).isEqualTo("caddy db redis");
             assertThat(site.sh("touch /opt/seafile-data/seafile/newer; schema")).contains("Repo\tkind");
-            site.rota("rollback seafile --yes --accept-loss", DONE);
+            site.rota("rollback project --yes --accept-loss", DONE);
             assertThat(site.sh(state)).isEqualTo(before.replace("13.0.12", "13.0.18"));
             assertThat(site.sh("ls /opt/seafile-data/seafile")).doesNotContain("newer");
             assertThat(site.sh("xargs < /opt/seadoc-data/log")).isEqualTo("saved saved saved");

@@ -53,7 +53,7 @@ facts() {
     section == "volumes:" && key == "target:" { print "has", name, "data" }
     section == "volumes:" && key == "target:" && value ~ /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/ { storage[name] }
     section == "environment:" && (found = database_host(key, value)) != "" { named[name " " found] }
-    section == "environment:" && key == "VIRTUAL_HOST:" { print "has", name, "entrance" }
+    section == "environment:" && key == "VIRTUAL_HOST:" && value !~ /^(null)?$/ { print "has", name, "entrance" }
     (section == "environment:" && (key ~ /HOST|SERVER|ADDR|URL|URI|DSN|ENDPOINT/ || value ~ /:/)) || section == "command:" {
       sub(/^ *[^ ]+ /, "", line); gsub(/[a-z0-9+]+:\/\/([^@ ]*@)?/, " ", line); gsub(/\/[^ ,]*/, " ", line)
       for (i = split(line, word, /[^A-Za-z0-9_.-]+/); i > 0; i--) mentioned[name " " word[i]]
