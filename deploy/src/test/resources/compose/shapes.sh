@@ -90,3 +90,10 @@ set_parameter() {
     sleep 2
     eventually rota doctor "$1"
 }
+
+# retire SHAPE: a stopped project would still be observed.
+retire() {
+    cd "/srv/$1" && docker compose --progress quiet stop
+    grep -sl "\"$1/" /etc/rota/agents/*.yaml | xargs -r rm
+    systemctl reload rota-agents
+}

@@ -80,7 +80,7 @@ class ComposeShapesIT {
             assertThat(site.sh(there + "files")).isEqualTo(files);
             assertThat(site.sh(there + "policies")).isIn("always", "unless-stopped");
         } finally {
-            site.sh(there + "docker compose --progress quiet stop");
+            site.sh("retire " + shape);
         }
     }
 }
