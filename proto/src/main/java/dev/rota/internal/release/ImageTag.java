@@ -88,6 +88,7 @@ public record ImageTag(String text, String prefix, Optional<Version> numbers, bo
         variants.stream()
                 .filter(t -> t.size() != 2 || !series.contains(t.numbers.orElseThrow()))
                 .sorted(Comparator.comparing((ImageTag t) -> t.suffix.equals(suffix))
+                        .thenComparing(t -> t.prefix.equals(prefix))
                         .thenComparing(t -> t.suffix.length())
                         .thenComparing(ImageTag::suffix)
                         .thenComparing(t -> t.text.startsWith("v") == text.startsWith("v"))
@@ -98,7 +99,9 @@ public record ImageTag(String text, String prefix, Optional<Version> numbers, bo
 
     /** Whether the other tag differs only in its release and build. */
     public boolean sameVariant(ImageTag other) {
-        return prefix.replaceFirst("^release-", "").equals(other.prefix.replaceFirst("^release-", ""))
+        // Some publishers have only tags such as version-6.1.0 beside latest.
+        String optional = numbers.isEmpty() ? "^(release|version)-" : "^release-";
+        return prefix.replaceFirst(optional, "").equals(other.prefix.replaceFirst(optional, ""))
                 && form(suffix).equals(form(other.suffix));
     }
 

@@ -57,6 +57,7 @@ class ImageTagTest {
         "2.14.0-pg15, 2.15.0-pg15 2.15.0-pg16 2.20.0-pg16, 2.15.0-pg15",
         "1.0.0-arm64v8, 1.1.0-arm32v7 1.1.0-arm64v8 1.2.0-amd64, 1.1.0-arm64v8",
         "1.41.3.9314-a0bfb8370, 1.41.4.9463-630c9f557 1.41.5.1-armhf, 1.41.4.9463-630c9f557",
+        "latest, version-6.1.0 version-6.2.0 6.2.0 develop-6.3.0, version-6.1.0 6.2.0",
         "version-4.0.1, version-4.0.2 4.0.3 amd64-version-4.0.3, version-4.0.2",
         "v2.1.0, 2.2.0 v2.2.0 2.3.0 v2.4.0-rc.1 v2.4.0b1 v2.2 v2 20260104, v2.2.0 2.3.0",
         "postgresql-latest, postgresql-v2.1.0 mysql-v2.2.0, postgresql-v2.1.0",

@@ -19,7 +19,6 @@ import dev.rota.coordinator.runtime.MemoryArtifacts;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Breach;
-import dev.rota.wire.agent.v1.ReleaseOrigin;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -161,7 +160,6 @@ final class ShopSource implements ReleaseSources {
 
     @Override
     public Listing list(ReleaseSettings settings, Recipe recipe, Installation installation) {
-        ReleaseOrigin origin = installation.origin();
         if (!fault.equals("packages")) {
             throw new Breach("the vendor is contacted despite a mirror", recipe.name());
         }
