@@ -22,6 +22,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
@@ -556,13 +557,15 @@ public final class RolloutHistory {
         String from = state.plan().from().toString();
         String limit =
                 hops.stream().anyMatch(d -> d.hop().rollbackPath().needsMix()) ? ", while a member keeps " + from : "";
+        List<String> unrestored = PlannedMounts.unrestored(state.plan());
         return switch (verdict.reversibility()) {
             case REVERSIBLE ->
                 evidence(state, hops, missed)
                         .map(source -> "possible without a restore" + limit + "; " + RollbackClaim.of(source, from))
                         .orElse("possible: no node has started with another release yet");
             case WITH_RESTORE ->
-                "possible if the backups are intact"
+                (unrestored.isEmpty() ? "possible" : "only in part, without " + String.join(", ", unrestored) + ", and")
+                        + " if the backups are intact"
                         + hops.stream()
                                 .flatMap(d -> d.backups().values().stream())
                                 .map(RollbackSource.Backup::at)

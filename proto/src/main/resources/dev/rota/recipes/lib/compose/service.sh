@@ -98,7 +98,7 @@ require_stopped() {
 fail_with_log() {
   log=$(docker logs --tail 20 "$1" 2>&1) || log=''
   printf '%s\n' "$log" >&2
-  last=$(printf '%s\n' "$log" | grep -iE 'error|fatal|panic|exception' | tail -n 1 | tr -d '[:cntrl:]' | cut -c 1-200)
+  last=$(printf '%s\n' "$log" | { grep -iE 'error|fatal|panic|exception|fail|cannot' || printf '%s\n' "$log"; } | tail -n 1 | tr -d '[:cntrl:]' | cut -c 1-200)
   fail "$2${last:+; its log says: $last}"
 }
 
