@@ -54,9 +54,10 @@ class ComposeProductsIT {
                 site.upgrade("project", version + (version.equals("11.5.1") ? " --again repaired" : ""), DONE);
                 assertThat(site.sh(state)).isEqualTo(before.replace("11.3.2", version));
             }
-            assertThat(
-                            site.sh(
-                                    "docker compose stop mattermost; rota-agent observe --config /etc/rota/agents/project.yaml || :"))
+            // The first query records the running program's migrations, which the second needs.
+            String observe = "rota-agent observe --config /etc/rota/agents/project.yaml";
+            assertThat(site.sh(observe)).contains("data version: 11.5");
+            assertThat(site.sh("docker compose stop mattermost; " + observe + " || :"))
                     .contains("data version: 11.5");
         }
     }
