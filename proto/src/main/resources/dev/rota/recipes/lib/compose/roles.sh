@@ -85,8 +85,8 @@ only() { filter 1 "$1"; }
 except() { filter 0 "$1"; }
 filter() { LISTED=$2 awk -v wanted="$1" 'BEGIN { split(ENVIRON["LISTED"], words); for (i in words) is[words[i]] } NF && ($1 in is) == wanted && !seen[$1]++'; }
 
-# The registry and the namespace. Docker's official images have none.
-owner() { short_repository "$1" | sed -n 's,/[^/]*$,,p'; }
+# The registry and the namespace. Docker's official images have none, and a registry alone may hold anybody's images.
+owner() { short_repository "$1" | sed -n 's,/[^/]*$,,p' | grep -vxE 'localhost|[^/]*[.:][^/]*|.*/library' || true; }
 version_label() { docker image inspect --format '{{index .Config.Labels "org.opencontainers.image.version"}}' "$1" 2>/dev/null || true; }
 used_image() { ids=$(containers "$1" --all) && [ -n "$ids" ] && inspect '{{.Image}}' "${ids%%[!0-9a-f]*}"; }
 
