@@ -207,7 +207,14 @@ public final class MessageRedactor {
     private ReleaseOrigin redact(ReleaseOrigin origin) {
         ReleaseOrigin.Builder b = origin.toBuilder()
                 .setArchitecture(secrets.name(origin.getArchitecture()))
+                .setImagePulled(secrets.name(origin.getImagePulled()))
+                .setImageCreated(secrets.name(origin.getImageCreated()))
+                .clearImageDigests()
+                .clearMovingImages()
                 .clearPackageVersions();
+        origin.getImageDigestsList().forEach(digest -> b.addImageDigests(secrets.name(digest)));
+        origin.getMovingImagesMap()
+                .forEach((service, image) -> b.putMovingImages(secrets.name(service), secrets.name(image)));
         origin.getPackageVersionsMap()
                 .forEach((release, version) -> b.putPackageVersions(secrets.name(release), secrets.name(version)));
         if (origin.hasImage()) {
