@@ -22,6 +22,7 @@ fail() {
 store() { mkdir -p "${1%/*}" && cat >"$state/new.$$" && sync "$state/new.$$" && mv -f "$state/new.$$" "$1"; }
 
 # among WORD LIST
+# shellcheck disable=SC2140 # two bracket expressions
 among() { case " $2 " in *[" $newline"]"$1"[" $newline"]*) ;; *) return 1 ;; esac }
 
 inspect() { docker container inspect --format "$@"; }
