@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class HostCensus {
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
     private static final Pattern LISTENER = Pattern.compile(
-            "^LISTEN +\\d+ +\\d+ +\\S+:(\\d{1,5}) .* cgroup:\\S*?/([^/\\s]+\\.service)\\b", Pattern.MULTILINE);
+            "^LISTEN +\\d+ +\\d+ +\\S+:(\\d{1,5}) (?:.* cgroup:\\S*?/([^/\\s]+\\.service)\\b)?", Pattern.MULTILINE);
     private static final Pattern MOUNT =
             Pattern.compile("^\\S+ \\S+ \\S+ \\S+ (\\S+) .* - (\\S+) (\\S+) ", Pattern.MULTILINE);
     private static final Pattern STORAGE =
@@ -53,11 +54,14 @@ final class HostCensus {
     static Census of(String units, String listeners, String mountTable) {
         Census services = Census.of(
                 Stream.of(units.split("\n\n", -1)).flatMap(HostCensus::service).toList(), false);
+        // Other listeners need not last, but one may have taken over a service's port, as Erlang's epmd does.
         Stream<CensusItem> ports = LISTENER.matcher(listeners)
                 .results()
-                .filter(m -> Integer.parseInt(m.group(1)) < FIRST_EPHEMERAL_PORT
-                        && services.items().containsKey("service " + m.group(2)))
-                .map(m -> item("port " + m.group(1)));
+                .filter(m -> Integer.parseInt(m.group(1)) < FIRST_EPHEMERAL_PORT)
+                .map(m -> services.items().containsKey("service " + m.group(2))
+                        ? item("port " + m.group(1))
+                        : item("port " + m.group(1)).with(Mark.VOLATILE))
+                .sorted(Comparator.comparing(port -> port.is(Mark.VOLATILE)));
         List<String> automounts = MOUNT.matcher(mountTable)
                 .results()
                 .filter(m -> m.group(2).equals("autofs"))

@@ -81,7 +81,7 @@ class CensusRunTest {
     }
 
     @Test
-    void theHostListsOnlyWhatShouldOutlastATurn() {
+    void theHostRequiresOnlyWhatShouldOutlastATurn() {
         String units = """
                 Id=ssh.service
                 WantedBy=multi-user.target
@@ -103,6 +103,7 @@ class CensusRunTest {
                 UnitFileState=enabled
                 """;
         String listeners = """
+                LISTEN 0      128         10.0.0.9:22    0.0.0.0:* ino:5 sk:5 cgroup:/system.slice/run-r1.scope <->
                 LISTEN 0      128          0.0.0.0:22    0.0.0.0:* ino:1 sk:1 cgroup:/system.slice/ssh.service <->
                 LISTEN 0      128             [::]:2379     [::]:* uid:9 ino:2 sk:2 cgroup:/system.slice/etcd.service v6only:1 <->
                 LISTEN 0      128          0.0.0.0:41234 0.0.0.0:* ino:3 sk:3 cgroup:/system.slice/etcd.service <->
@@ -123,6 +124,7 @@ class CensusRunTest {
                         "node: mount /srv/data",
                         "node: port 22",
                         "node: port 2379",
+                        "node,volatile: port 6010",
                         "node,disabled: service etcd.service",
                         "node: service ssh.service");
     }
