@@ -71,8 +71,11 @@ final class UpgradeData {
                         .or(() -> Optional.ofNullable(data.installed().get(node)))
                         .filter(v -> !v.equals(from) && !v.equals(to) && !(catchesUp && v.compareTo(to) > 0))
                         .map(v -> "the excluded node " + node + " has " + v
-                                + ", and a cluster may have at most two versions;" + " bring it to " + from
-                                + " first, or, if it is gone for good, run 'rota nodes remove " + node + "'")
+                                + ", and a cluster may have at most two versions; "
+                                + (v.compareTo(from) < 0
+                                        ? "bring it to " + from + " first, or, if"
+                                        : "its data may not fit an older release. If")
+                                + " it is gone for good, run 'rota nodes remove " + node + "'")
                         .stream())
                 .findFirst();
     }

@@ -304,6 +304,18 @@ class DataRulesTest {
     }
 
     @Test
+    void aNewerAbsentNodeIsNotSentToAnOlderRelease() {
+        RecordedCluster c = desk(t -> t + FINALIZE);
+        c.add("n4", NEWEST);
+        c.accept(false, "n4");
+        c.crash("n4");
+
+        assertThat(refused(c.soft(NEW, "n1", "n2", "n3"), RefusalCode.MIXED_VERSIONS))
+                .contains("'rota nodes remove n4'")
+                .doesNotContain(OLD);
+    }
+
+    @Test
     void aNodeThatMissedAFullStopDoesNotStartBesideTheOthers() {
         RecordedCluster c = desk(t -> t + "procedure: full-stop\n");
         c.run(c.restart());
