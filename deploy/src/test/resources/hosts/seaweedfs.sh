@@ -29,7 +29,12 @@ start_seaweedfs() {
     cp /opt/rota/deploy/doc/examples/seaweedfs.yaml /etc/rota/recipes
     start_role "$1" master -mdir=. -peers=$masters -defaultReplication=001 -volumeSizeLimitMB=64 -raftHashicorp
     start_role "$1" volume -dir=. -master=$masters -max=50
+}
+
+# Returns when the filer serves. A filer of 4.09 can overlook one that starts at the same moment, and then never gets its first files.
+start_filer() {
     start_role "$1" filer -defaultStoreDir=. -master=$masters
+    curl -fs -o /dev/null --retry 120 --retry-delay 1 --retry-all-errors "http://$own:8888/healthz"
 }
 
 # join ROLE LINE...: runs the line that 'rota tokens create --role ROLE' printed.

@@ -70,6 +70,9 @@ class SeaweedFsIT {
         for (String host : SERVERS) {
             sh(host, "start_seaweedfs " + OLD);
         }
+        for (String host : SERVERS) {
+            sh(host, "start_filer " + OLD);
+        }
         sh(CLIENT, "start_balancer; start_coordinator");
         await("a file is stored", "put sample sample && rota status");
         for (String host : SERVERS) {
