@@ -23,7 +23,7 @@ start_role() {
     systemctl start "weed-$2"
 }
 
-start_seaweedfs() {
+start_master_and_volume() {
     install_units
     mkdir -p /etc/rota/recipes
     cp /opt/rota/deploy/doc/examples/seaweedfs.yaml /etc/rota/recipes

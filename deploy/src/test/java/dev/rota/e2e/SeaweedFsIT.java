@@ -68,7 +68,7 @@ class SeaweedFsIT {
     @Test
     void mastersThenVolumesThenFilersWithoutAFailedRequest() throws IOException, InterruptedException {
         for (String host : SERVERS) {
-            sh(host, "start_seaweedfs " + OLD);
+            sh(host, "start_master_and_volume " + OLD);
         }
         for (String host : SERVERS) {
             sh(host, "start_filer " + OLD);
