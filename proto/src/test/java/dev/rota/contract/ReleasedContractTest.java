@@ -19,14 +19,9 @@ class ReleasedContractTest {
     private static final Path CLASSES = Path.of("target/classes");
 
     /** Public classes that the next release adds on purpose. Each becomes a promise that cannot be withdrawn. */
-    private static final List<String> ADDED = List.of(
-            "dev.rota.contract.CensusQuery",
-            "dev.rota.contract.RollbackClaim",
-            "dev.rota.contract.Activation",
-            "dev.rota.contract.Configuration",
-            "dev.rota.summary.ConfigurationSummary");
+    private static final List<String> ADDED = List.of();
 
-    static List<String> releases() throws IOException {
+static List<String> releases() throws IOException {
         return Files.readAllLines(Path.of("../deploy/lib/releases.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" ", 2)[0])
