@@ -4,7 +4,7 @@
 # Prints service=PROJECT/SERVICE for the main service of each application, or unsupported=REASON for a project.
 applications() {
   (require_docker) 2>/dev/null || return 0
-  projects=$(docker ps --filter "label=$label.oneoff=False" --format "{{.Label \"$label.project\"}}") || fail "the container engine does not answer"
+  projects=$(docker ps --filter "label=$label.oneoff=False" --format "{{urlquery (.Label \"$label.project\")}}") || fail "the container engine does not answer"
   state=$(mktemp -d)
   trap 'rm -rf "$state"' EXIT
   for project in $(printf '%s\n' "$projects" | sort -u); do

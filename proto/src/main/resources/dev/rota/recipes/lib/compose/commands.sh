@@ -63,9 +63,13 @@ in_one_off() {
   done
   # A new container would get empty ones.
   id=$(containers "$service" --all | head -n 1)
-  for volume in ${id:+$(inspect '{{range .Mounts}}{{if eq .Type "volume"}}{{if eq (len .Name) 64}}{{.Name}}:{{.Destination}} {{end}}{{end}}{{end}}' "$id")}; do
-    set -- --volume "$volume" "$@"
-  done
+  anonymous=${id:+$(inspect '{{range .Mounts}}{{if eq .Type "volume"}}{{if eq (len .Name) 64}}{{.Name}}:{{println .Destination}}{{end}}{{end}}{{end}}' "$id")}
+  # By lines, because the words of an image's path could name a directory of the host.
+  while IFS= read -r volume; do
+    [ -z "$volume" ] || set -- --volume "$volume" "$@"
+  done <<END
+$anonymous
+END
   await_task
   # Without --force, so that a command that has just begun is never ended.
   docker rm --volumes "$task" >/dev/null 2>&1 || true

@@ -16,8 +16,28 @@ records() { cat "$state"/releases/* 2>/dev/null || true; }
 # recorded ID: the version of that image.
 recorded() { records | awk -v image="$1" '$2 == image { print $1; exit }'; }
 
+image_name() { docker image inspect --format '{{range .RepoTags}}{{println .}}{{end}}{{range .RepoDigests}}{{println .}}{{end}}{{.Id}}' "$1" | head -n 1; }
+
+# require_safe_image ID: a container inherits its image's volumes and labels, which must not lead Rota to a path of the host.
+require_safe_image() (
+  # shellcheck disable=SC2016 # a template
+  if ! declared=$(docker image inspect --format '{{range $path, $_ := index .Config "Volumes"}}{{printf "volume %q\n" $path}}{{end}}
+{{range $name, $_ := index .Config "Labels"}}{{printf "label %q\n" $name}}{{end}}' "$1" 2>&1); then
+    # A container can outlive its image.
+    case $declared in *[Nn]'o such image'*) exit 0 ;; esac
+    fail "cannot inspect the image $1: $declared"
+  fi
+  path=$(printf '%s\n' "$declared" | sed -n 's/^volume //p' | first_unsafe_path)
+  [ -z "$path" ] || fail "the image $(image_name "$1") has the volume $path, whose path has a vertical bar or a control character; use an image without it"
+  # project.* names files of the host, and oneoff makes any container pass for a service's. Compose's builds set neither.
+  name=$(printf '%s\n' "$declared" | sed -nE "s/^label (\"$label\\.(project\\..*|oneoff)\")\$/\\1/p" | head -n 1)
+  [ -z "$name" ] || fail "the image $(image_name "$1") has the label $name, which only Compose may set on a container; use an image without it"
+)
+
 # keep VERSION ID: a tag protects an image from `docker image prune`, and a container that never runs from `prune --all`.
 keep() {
+  # Every image of a release comes through here before it gets a container.
+  require_safe_image "$2" || exit
   docker tag "$2" "localhost/$prefix:$(key "$1")"
   if [ "$(inspect '{{.Image}}' "$prefix-$(key "$1")" 2>/dev/null)" != "$2" ]; then
     docker rm --volumes "$prefix-$(key "$1")" >/dev/null 2>&1 || true

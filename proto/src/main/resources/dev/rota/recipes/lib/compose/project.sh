@@ -27,8 +27,9 @@ among() { case " $2 " in *[" $newline"]"$1"[" $newline"]*) ;; *) return 1 ;; esa
 
 inspect() { docker container inspect --format "$@"; }
 
+# A container that Compose has not made has its image's labels. urlquery keeps one from forging fields, and changes no valid name.
 list_containers() {
-  docker ps --all --filter "label=$label.project=$project" --filter "label=$label.oneoff=False" --format "{{.ID}} {{.Label \"$label.service\"}} {{.State}}" ||
+  docker ps --all --filter "label=$label.project=$project" --filter "label=$label.oneoff=False" --format "{{.ID}} {{urlquery (.Label \"$label.service\")}} {{.State}}" ||
     fail "the container engine does not answer"
 }
 
@@ -72,8 +73,10 @@ container() (
 locate() {
   id=$(containers "$service" --all) || exit
   if [ -n "$id" ]; then
+    id=${id%%"$newline"*}
+    require_safe_image "$(inspect '{{.Image}}' "$id")" || exit
     found=$(inspect "{{range \$key := split \"working_dir config_files environment_file\" \" \"}}{{index \$.Config.Labels (print \"$label.project.\" \$key)}}|{{end}}" \
-      "$(printf '%s\n' "$id" | head -n 1)") || exit
+      "$id") || exit
     [ "$found" = "$(cat "$state/project" 2>/dev/null)" ] || printf '%s\n' "$found" | store "$state/project"
   fi
   [ -f "$state/project" ] || fail "no container belongs to a Compose service $project/$service"

@@ -13,7 +13,7 @@ inspect_existing() (
 # foreign_mounts SERVICES [--all]: CONTAINER|SOURCE|WRITABLE for all running containers of the host but those of these services.
 foreign_mounts() (
   ids=$(docker ps --quiet ${2:+"$2"}) || fail "the container engine does not answer"
-  found=$(echo "$ids" | inspect_existing container "{{range .Mounts}}{{index . \"Name\"}}|{{.Type}}|{{index \$.Config.Labels \"$label.project\"}}/{{index \$.Config.Labels \"$label.service\"}}/{{index \$.Config.Labels \"$label.oneoff\"}}|{{\$.Name}}|{{.Source}}|{{.RW}}
+  found=$(echo "$ids" | inspect_existing container "{{range .Mounts}}{{index . \"Name\"}}|{{.Type}}|{{urlquery (index \$.Config.Labels \"$label.project\")}}/{{urlquery (index \$.Config.Labels \"$label.service\")}}/{{urlquery (index \$.Config.Labels \"$label.oneoff\")}}|{{\$.Name}}|{{.Source}}|{{.RW}}
 {{end}}") || exit
   for each in $1; do found=$(printf '%s\n' "$found" | grep -vF "|$project/$each/False|" || true); done
   bound=$(printf '%s\n' "$found" | sed -n 's/|volume|.*//p' | inspect_existing volume '{{.Name}}|{{index .Options "type"}}|{{index .Options "device"}}') || exit

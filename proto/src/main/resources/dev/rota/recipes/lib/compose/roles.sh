@@ -180,7 +180,8 @@ companions() (
   # A recipe that dumps its database needs that, and its cache, running. They share a directory only for a socket.
   running=$([ -n "${ROTA_COMPOSE_WITH:-}" ] || subjects "$known" kind 'database cache')
   # shellcheck disable=SC2086 # ids are words
-  mounts $ids | while IFS='|' read -r owner _ source writable _; do [ ! -d "$source" ] || echo "$owner|$source|$writable"; done |
+  mounted=$(mounts $ids) || exit
+  printf '%s\n' "$mounted" | while IFS='|' read -r owner _ source writable _; do [ ! -d "$source" ] || echo "$owner|$source|$writable"; done |
     awk -F '|' -v name="$service" '$1 == name && $3 == "true" { own[$2] } { owner[NR] = $1; source[NR] = $2 }
       END { for (i = 1; i <= NR; i++) if (source[i] in own) print owner[i] }' | except "$running"
 )

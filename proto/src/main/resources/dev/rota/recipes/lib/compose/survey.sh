@@ -17,7 +17,7 @@ find_services() {
     fi
     return 0
   fi
-  docker ps --quiet | xargs -r docker container inspect --format "{{.Config.Image}}|{{.Name}}|{{.Image}}|{{range \$key := split \"project service oneoff\" \" \"}}{{index \$.Config.Labels (print \"$label.\" \$key)}}|{{end}}{{index .Config.Labels \"com.docker.swarm.service.name\"}}|{{json .Config.Entrypoint}}{{json .Config.Cmd}}" |
+  docker ps --quiet | xargs -r docker container inspect --format "{{.Config.Image}}|{{.Name}}|{{.Image}}|{{range \$key := split \"project service oneoff\" \" \"}}{{urlquery (index \$.Config.Labels (print \"$label.\" \$key))}}|{{end}}{{urlquery (index .Config.Labels \"com.docker.swarm.service.name\")}}|{{json .Config.Entrypoint}}{{json .Config.Cmd}}" |
     while IFS='|' read -r named name used owner each oneoff swarm start; do
       case ${ROTA_COMPOSE_IMAGES:-}:$named in
         *nextcloud*:*nextcloud*/aio-nextcloud* | *nextcloud*:*nextcloud*/all-in-one*)
@@ -55,6 +55,7 @@ require_supported() {
   for each in $group; do require_replaceable "$each"; done
   own=$(setting "$all" "$service" image)
   together=$(companions "$all")
+  for each in $(existing | only "$together" | except "$service"); do require_safe_image "$(used_image "$each")"; done
   for each in $(printf '%s\n' "$together" | except "$group $(subjects "$(facts "$all")" kind 'database cache proxy')"); do
     other=$(setting "$all" "$each" image)
     [ "$(repository "$other")" != "$(repository "$own")" ] ||
@@ -127,7 +128,7 @@ warnings() {
   [ -n "${ROTA_COMPOSE_WITH:-}" ] || return 0
   [ -n "$saved" ] || echo "warning=the service has no volume, so nothing is backed up"
   known=$(facts "$all")
-  printf '%s\n' "$saved" | tr '|' ' ' | grep ' anonymous$' | while read -r owner path source _; do
+  printf '%s\n' "$saved" | grep '|anonymous$' | while IFS='|' read -r owner path source _; do
     ! among "$owner" "$(subjects "$known" kind database)" || [ -z "$(ls -A "$source")" ] ||
       echo "warning=$path of the database $owner is an anonymous volume, which 'docker compose down' loses; move its data to a named volume"
   done

@@ -2,9 +2,16 @@
 # Where a service's data is on the host.
 #   ROTA_COMPOSE_SKIP   paths in containers that are neither backed up nor restored
 
+# Of paths that a template has quoted with %q, the first that has a separator of these scripts' lists, or another control character.
+first_unsafe_path() { grep -m 1 -E '^([^\\]|\\.)*([|]|\\[abfnrtvx]|\\u00[89])' || true; }
+
 # mounts ID...: SERVICE|PATH|SOURCE|WRITABLE|KIND for each bind mount and volume. KIND is bind, volume, anonymous or remote.
 mounts() (
-  all=$(inspect "{{range .Mounts}}{{index \$.Config.Labels \"$label.service\"}}|{{.Destination}}|{{.Source}}|{{.RW}}|{{.Type}}|{{index . \"Name\"}}
+  # shellcheck disable=SC2016 # a template
+  quoted=$(inspect '{{range .Mounts}}{{printf "%q of the container %s\n" .Destination (slice $.Name 1)}}{{end}}' "$@") || exit
+  unsafe=$(printf '%s\n' "$quoted" | first_unsafe_path)
+  [ -z "$unsafe" ] || fail "the mount $unsafe has a vertical bar or a control character in its path; use an image or a mount without it"
+  all=$(inspect "{{range .Mounts}}{{urlquery (index \$.Config.Labels \"$label.service\")}}|{{.Destination}}|{{.Source}}|{{.RW}}|{{.Type}}|{{index . \"Name\"}}
 {{end}}" "$@") || exit
   drivers=$(printf '%s\n' "$all" | sed -n 's/.*|volume|//p' | sort -u |
     xargs -r docker volume inspect --format '{{.Name}}|{{.Driver}} {{len .Options}} {{index .Options "type"}} {{index .Options "device"}}') || exit
@@ -44,14 +51,23 @@ real_path() (
   set -f
   for part in ${2#/}; do
     target=$(docker cp "$1:$real/$part" - 2>/dev/null | head -c 2048 | tar -tv 2>/dev/null | sed -n '1s/^l.* -> //p')
-    case $target in /*) real=${target%/} ;; *) real=$(realpath -ms "$real/${target:-$part}") ;; esac
+    # The image has written the target. A bar would forge a mount's source, and .. would lead out of it.
+    case $target in
+      *'|'*) fail "the link $real/$part of the service $service has a vertical bar in its target; use an image without it" ;;
+      /*) real=$(realpath -ms "$target") ;;
+      *) real=$(realpath -ms "$real/${target:-$part}") ;;
+    esac
+    real=${real%/}
   done
   printf '%s\n' "$real"
 )
 
 # real_mounts ID MOUNTS: an anonymous volume comes first, because a mount at the same place hides it.
 real_mounts() {
-  printf '%s\n' "$2" | sort -s -t '|' -k 5,5 | while IFS='|' read -r owner path rest; do printf '%s\n' "$owner|$(real_path "$1" "$path")|$rest"; done
+  printf '%s\n' "$2" | sort -s -t '|' -k 5,5 | while IFS='|' read -r owner path rest; do
+    real=$(real_path "$1" "$path") || exit
+    printf '%s\n' "$owner|$real|$rest"
+  done
 }
 
 # host_paths PATH...: where paths of the service's container are on the host.
@@ -59,9 +75,16 @@ host_paths() {
   id=$(container "$service" --all)
   all=$(mounts "$id")
   for wanted; do
+    # The path may come from a variable of the image.
+    case /$wanted/ in */../*) wanted=$(realpath -ms "/$wanted") ;; esac
     mount=$(mount_of "$all" "$wanted")
     # An image may offer a directory under two names.
-    case $mount in '' | *'|anonymous') wanted=$(real_path "$id" "$wanted") all=$(real_mounts "$id" "$all") mount=$(mount_of "$all" "$wanted") ;; esac
+    case $mount in
+      '' | *'|anonymous')
+        wanted=$(real_path "$id" "$wanted") && all=$(real_mounts "$id" "$all") || exit
+        mount=$(mount_of "$all" "$wanted")
+        ;;
+    esac
     [ -n "$mount" ] || fail "$wanted of the service $service is in no volume, so a new container would lose it; move its data to a named volume"
     IFS='|' read -r _ path source _ kind <<END
 $mount
