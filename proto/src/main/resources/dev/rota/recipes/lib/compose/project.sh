@@ -108,6 +108,9 @@ configuration() (
 # setting CONFIGURATION SERVICE KEY
 setting() { printf '%s\n' "$1" | sed -n "s/^$2    $3: *[\"']\\{0,1\\}\\([^\"']*\\).*/\\1/p"; }
 
+# having CONFIGURATION KEYS: the services that have one of the keys, which are separated by bars.
+having() { printf '%s\n' "$1" | sed -nE "s/^([^ ]+)    ($2):.*/\\1/p"; }
+
 # sharing CONFIGURATION: the services that have the service's image.
 sharing() {
   printf '%s\n' "$1" | awk -v image="$(setting "$1" "$service" image)" '/^[^ ]+    image:/ { gsub(/["\047]/, ""); if ($3 == image) print $1 }'

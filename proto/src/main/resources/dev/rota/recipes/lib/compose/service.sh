@@ -67,14 +67,23 @@ stop_service() {
   await_task or-end
   take_snapshot
   # An editor such as SeaDoc saves its open documents to the service when it ends.
-  ids=$(containers "$(subjects "$(facts "$all")" uses "$service" | only "$services" | except "$data")")
-  [ -z "$ids" ] || docker stop $ids >/dev/null
-  ids=$(containers "$service")
-  [ -z "$ids" ] || [ $# = 0 ] || docker stop -t "$1" $ids >/dev/null
-  ids=$(containers "$(printf '%s\n' "$services" | except "$data")")
-  [ -z "$ids" ] || docker stop $ids >/dev/null
-  ids=$(containers "$data")
-  [ -z "$ids" ] || docker stop $ids >/dev/null
+  stop_containers "$(subjects "$(facts "$all")" uses "$service" | only "$services" | except "$data")"
+  [ $# = 0 ] || stop_containers "$service" "$1"
+  stop_containers "$(printf '%s\n' "$services" | except "$data")"
+  stop_containers "$data"
+}
+
+# stop_containers SERVICES [SECONDS]
+stop_containers() {
+  ids=$(containers "$1")
+  [ -n "$ids" ] || return 0
+  hooked=$(listed | cut -d ' ' -f 2 | only "$1" | only "$(having "$all" pre_stop)")
+  # Only Compose runs hooks. It leaves a container running whose hook fails, with which a broken release would prevent its rollback.
+  for each in $hooked; do
+    compose --progress quiet --profile '*' stop ${2:+-t "$2"} "$each" || echo "warning: the pre_stop hook of $each has failed; stopping it anyway" >&2
+  done
+  docker stop ${2:+-t "$2"} $ids >/dev/null
+  [ -z "$hooked" ] || take_snapshot
 }
 
 # addresses SERVICES: of those that run.

@@ -31,9 +31,15 @@ start_service() {
 # A proxy that has kept running still sends requests to the old addresses. It could not start without its upstream.
 restart_stale_proxies() {
   take_snapshot
-  ids=$(containers "$(subjects "$known" kind proxy | except "$wanted")")
-  if [ -n "$ids" ] && [ -n "$(containers "$service")" ] && [ "$(addresses "$wanted")" != "$(cat "$state/addresses" 2>/dev/null)" ]; then
-    docker restart $ids >/dev/null
+  proxies=$(listed | cut -d ' ' -f 2 | only "$(subjects "$known" kind proxy)" | except "$wanted")
+  if [ -n "$proxies" ] && [ -n "$(containers "$service")" ] && [ "$(addresses "$wanted")" != "$(cat "$state/addresses" 2>/dev/null)" ]; then
+    for proxy in $proxies; do
+      if among "$proxy" "$(having "$all" 'pre_stop|post_start')"; then
+        compose --progress quiet --profile '*' restart --no-deps "$proxy"
+      else
+        containers "$proxy" | xargs docker restart >/dev/null
+      fi
+    done
   fi
 }
 
@@ -85,14 +91,41 @@ start_after_dependencies() {
     for id in $ids; do run_job "$1" "$id"; done
   else
     [ -n "$ids" ] || no_container "$1"
-    docker start $ids >/dev/null
+    start_containers "$1" "$ids"
   fi
 }
+
+# start_containers SERVICE IDS
+start_containers() (
+  if ! needs_compose_to_start "$1" "$2"; then
+    docker start $2 >/dev/null
+    exit
+  fi
+  # `compose start` would start the dependencies too. Without --scale, `up` would remove replicas that the files do not ask for.
+  replicas=$(containers "$1" --all | wc -l)
+  problem=$(compose --progress quiet --profile '*' up --detach --no-deps --no-recreate --no-build --pull never --scale "$1=$replicas" "$1" 2>&1 </dev/null) ||
+    fail_with_log "${2%%"$newline"*}" "Compose cannot start the service $1: $(printf '%s\n' "$problem" | tail -n 1)"
+)
+
+# needs_compose_to_start SERVICE IDS: only Compose runs hooks. From 2.37.3, a new container also gets the secrets and configs that
+# are not files only when Compose starts it.
+needs_compose_to_start() {
+  if among "$1" "$(having "$all" 'pre_start|post_start')"; then return 0; fi
+  among "$1" "$(having "$all" 'secrets|configs')" && among created "$(inspect '{{.State.Status}}' $2)"
+}
+
+# pull_hook_images CONFIGURATION SERVICES: no container keeps the image of a pre_start hook from being pruned, and a start pulls nothing.
+pull_hook_images() (
+  hooks=$(printf '%s\n' "$1" | awk '/^[^ ]+    [^ ]/ { section = $2 }
+    section == "pre_start:" && /^[^ ]+      [- ] image:/ { gsub(/["\047]/, ""); print "hook", $1, $NF }')
+  # A release brings the images of the services that move.
+  for named in $(objects "$hooks" hook "$2" | except "$(objects "$(facts "$1")" image "$group")"); do pull "$named"; done
+)
 
 # run_job SERVICE ID: unless this container has done its work.
 run_job() {
   [ "$(inspect '{{.State.Status}} {{.State.ExitCode}}' "$2")" != 'exited 0' ] || return 0
-  docker start "$2" >/dev/null
+  start_containers "$1" "$2"
   code=$(docker wait "$2")
   [ "$code" = 0 ] || fail_with_log "$2" "the job $1 has failed with exit code $code"
 }

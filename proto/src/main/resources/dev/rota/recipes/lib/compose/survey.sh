@@ -181,12 +181,15 @@ survey() {
 check() {
   require_supported
   link_volumes "$all"
+  # A rollback does not need the hooks of the release that it leaves.
+  [ -n "${ROTA_IMAGE_RETURNS:-}" ] || pull_hook_images "$all" "$together"
   [ "$(key "$1")" != "$(key "$2")" ] || return 0
   obtain "$1"
   [ -n "${ROTA_COMPOSE_IMAGES:-}" ] || require_own_release "$1"
   obtain_companions "$1"
   draft_files "$1"
   require_same_images "$all" "$affected"
+  pull_hook_images "$after" "$together $affected"
   # A rollback must work whatever the newer release has broken.
   [ -z "${ROTA_IMAGE_RETURNS:-}" ] || return 0
   [ -f "$state/stopped" ] || require_applied "$affected"
