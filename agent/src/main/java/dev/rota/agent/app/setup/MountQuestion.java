@@ -49,7 +49,9 @@ public final class MountQuestion {
 
     /** A mount's name and size, and whether it is shared. */
     public static String describe(Mount mount) {
-        return mount.getName() + "  " + (mount.getSize().isEmpty() ? "too large to measure quickly" : mount.getSize())
+        // An image chooses the paths of its volumes.
+        String name = mount.getName().replaceAll("\\p{Cc}", "?");
+        return name + "  " + (mount.getSize().isEmpty() ? "too large to measure quickly" : mount.getSize())
                 + (mount.getShared() ? ", shared with another container" : "");
     }
 

@@ -76,6 +76,12 @@ class MountQuestionTest {
         assertThat(question.parameters("wiki")).isEmpty();
     }
 
+    @Test
+    void aMountsNameCannotControlTheTerminal() {
+        assertThat(MountQuestion.describe(mount("web:/a\033[2J\r\233b", "1 MB", false)))
+                .startsWith("web:/a?[2J??b");
+    }
+
     private void addTwoApplications() {
         question.add("tv", List.of(mount("web:/tv", "2 TB", false), mount("web:/downloads", "1 MB", true)), Set.of());
         question.add("wiki", List.of(mount("db:/var/lib/mysql", "9 GB", true)), Set.of("/var/lib/mysql"));
