@@ -2,16 +2,18 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.demo.Json;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code rota patch} on an ejabberd cluster whose hosts are rebooted by systemd. */
+/** Runs {@code rota patch} on hosts that are rebooted by systemd, with an ejabberd cluster and without a product. */
 @Tag("soak")
 class PatchRebootIT {
     private static final String FIXTURE =
@@ -45,6 +47,42 @@ class PatchRebootIT {
             assertThat(cluster.rota("patch", "chat").orThrow("the second patch"))
                     .contains("no node of chat has an update");
         }
+    }
+
+    @Test
+    void aServiceThatTheFirstRebootLosesSparesTheSecondHost(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_23_01, 2)) {
+            for (String node : cluster.product().nodes()) {
+                cluster.sh(node, """
+                        printf '%s\\n' '[Service]' 'ExecStart=sleep infinity' '[Install]' WantedBy=multi-user.target \\
+                            > /etc/systemd/system/cache.service
+                        systemctl start cache
+                        """);
+            }
+            startWithoutProduct(cluster);
+
+            cluster.apply(cluster.planned("patch", "chat", "--reboot", "always", "--security-only"), Scene.HELD);
+
+            assertThat(Json.text(cluster.hold(), "code")).isEqualTo("CENSUS_DIFFERS");
+            assertThat(Json.text(cluster.hold(), "node")).isEqualTo("n1");
+            assertThat(cluster.hold().toString()).contains("cache.service");
+            assertThat(cluster.sh("n2", "systemctl is-active cache")).isEqualTo("active");
+        }
+    }
+
+    /** Starts Rota with the recipe {@code system}, whose turns stop nothing. */
+    private static void startWithoutProduct(PackagedCluster cluster)
+            throws IOException, InterruptedException, Unavailable {
+        cluster.rota().prepare();
+        Path settings = cluster.rota().data().resolveSibling("coordinator.yaml");
+        Files.writeString(settings, Files.readString(settings).replace("\"ejabberd\"", "\"system\""));
+        for (String node : cluster.product().nodes()) {
+            cluster.rota().startAgent(node);
+            cluster.sh(node, "sed -i 's/\"ejabberd\"/\"system\"/' /etc/rota/agent.yaml; systemctl restart rota-agent");
+        }
+        cluster.rota().startCoordinator();
+        cluster.rota().awaitServing();
     }
 
     /** The update requests a reboot when it is installed, and each later boot adds a line to {@code /srv/reboots}. */

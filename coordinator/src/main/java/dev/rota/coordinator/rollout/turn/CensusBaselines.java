@@ -15,8 +15,10 @@ import dev.rota.internal.census.CensusItem.Mark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -28,6 +30,21 @@ public final class CensusBaselines {
 
     /** The key of the baseline that precedes a {@code finalize}. No node has this name. */
     private static final String FINALIZE = "(finalize)";
+
+    /** In a soft turn, the first of these phases has a take-out gate. */
+    private static final Set<Phase> TAKES_OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP);
+
+    /** The phases in which a node can lose something. */
+    private static final Set<Phase> CHANGES = EnumSet.of(
+            Phase.DRAIN,
+            Phase.LEAVE,
+            Phase.STOP,
+            Phase.INSTALL,
+            Phase.MIGRATE,
+            Phase.RESTORE,
+            Phase.RELOAD,
+            Phase.START,
+            Phase.JOIN);
 
     private CensusBaselines() {}
 
@@ -82,9 +99,16 @@ public final class CensusBaselines {
                 .limit(1)
                 .filter(batch -> batch.has(Phase.VERIFY) && s.hop().mode() == Mode.SOFT)
                 .flatMap(batch -> batch.lanes().stream())
+                .filter(lane -> hasTakeOutGate(s, lane))
                 .map(Plan.Lane::node)
                 .filter(node -> !s.changed(node));
         return active(s) && !recovers(s) ? s.counted(taken(s, next, s.batch() + 1, view)) : s;
+    }
+
+    /** Only that gate renews a baseline after a pause, so a turn without one must not be given its baseline early. */
+    private static boolean hasTakeOutGate(RolloutState s, Plan.Lane lane) {
+        return s.plan().reloads(lane.node())
+                || lane.steps().stream().anyMatch(step -> TAKES_OUT.contains(step.phase()));
     }
 
     /** Takes the baseline at the finalize gate. That step changes all members at once and so has no control; only totals are compared. */
@@ -105,29 +129,43 @@ public final class CensusBaselines {
                                         r.batch() == s.batch() && r.gate().isEmpty() && r.outcome() == Outcome.DONE));
     }
 
-    /** Whether a step must wait for a census. Full stops and recoveries have no take-out gate that takes one. */
+    /**
+     * Whether a step must wait for a census, because no take-out gate has taken one. Full stops and recoveries have no such gate, and
+     * neither has a turn that stops nothing, such as the patch of a host without a product.
+     */
     public static boolean dueBefore(RolloutState s, String node, Phase phase) {
         if (!active(s) || s.currentBatch().filter(Plan.Batch::undoes).isPresent()) {
             return false;
         } else if (recovers(s)) {
             return s.census().isEmpty();
         }
-        return s.hop().mode() == Mode.FULL_STOP
-                && (phase == Phase.DRAIN || phase == Phase.LEAVE || phase == Phase.STOP)
-                && of(s, node)
-                        .filter(baseline -> phase != Phase.DRAIN || baseline.batch() == s.batch())
-                        .isEmpty();
+        Optional<CensusBaseline> baseline = of(s, node);
+        if (baseline.isEmpty()) {
+            // A census after a change would hide what that change has lost.
+            return CHANGES.contains(phase) && !hasEndedChange(s, node);
+        }
+        boolean drainsForFullStop = s.hop().mode() == Mode.FULL_STOP && phase == Phase.DRAIN;
+        return drainsForFullStop && baseline.get().batch() != s.batch();
+    }
+
+    private static boolean hasEndedChange(RolloutState s, String node) {
+        return s.historyOf(node).stream()
+                .filter(r -> r.batch() >= s.hop().firstBatch() && r.gate().isEmpty())
+                .anyMatch(r -> r.outcome() == Outcome.DONE && CHANGES.contains(r.phase()));
     }
 
     /**
-     * The baselines for a step that is {@linkplain #dueBefore due}.
+     * The baselines for a step of {@code stepNode} that is {@linkplain #dueBefore due}.
      *
      * @param origin the rollout that this one rolls back
      */
     public static Map<String, CensusBaseline> before(
-            RolloutState s, Map<String, NodeObservation> view, Optional<RolloutState> origin) {
-        Stream<String> nodes =
-                Stream.concat(s.batchNodes(), s.nodes().keySet().stream().filter(n -> of(s, n).isEmpty()));
+            RolloutState s, String stepNode, Map<String, NodeObservation> view, Optional<RolloutState> origin) {
+        // The other nodes of a soft rollout have turns of their own, which may have begun or may be hours away.
+        boolean ownTurn = s.hop().mode() == Mode.SOFT && !recovers(s);
+        Stream<String> nodes = ownTurn
+                ? Stream.of(stepNode)
+                : Stream.concat(s.batchNodes(), s.nodes().keySet().stream().filter(n -> of(s, n).isEmpty()));
         SortedMap<String, CensusBaseline> taken = taken(s, nodes, s.batch(), view);
         if (recovers(s)) {
             taken.replaceAll((node, now) -> CensusBaseline.of(s.batch(), recovered(s, node, now.queries(), origin)));

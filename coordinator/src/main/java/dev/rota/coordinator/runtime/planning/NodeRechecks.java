@@ -252,7 +252,8 @@ public final class NodeRechecks implements StepAdmission {
         }
         List<BaselineProblem> recovered = SmokeEvaluation.recovered(r, round.view);
         Map<String, CensusBaseline> census = counts && problems.isEmpty()
-                ? CensusBaselines.before(r, round.view, r.plan().rollbackOf().flatMap(replica.state()::rollout))
+                ? CensusBaselines.before(
+                        r, node, round.view, r.plan().rollbackOf().flatMap(replica.state()::rollout))
                 : Map.of();
         if (problems.isEmpty() && recovered.isEmpty() && census.isEmpty()) {
             return true;

@@ -82,6 +82,42 @@ class CensusTest {
                 Trait.DOWNGRADE);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --mode full-stop"})
+    void theFirstHostIsComparedAlthoughItsTurnStopsNothing(String options) {
+        run(
+                s -> {
+                    s.world().census().set("all", "node: service cache");
+                    s.run("rota patch shop --apply" + options, "until install");
+                    s.world().census().set("n1");
+                    assertHeld(s, "n1", "service cache");
+                    assertThat(rollout(s).changed("n2")).isEqualTo(!options.isEmpty());
+
+                    s.world().census().set("n1", "node: service cache");
+                    s.run("rota rollouts retry shop");
+                    assertSucceeds(s);
+                    assertThat(rollout(s).census()).containsOnlyKeys("n1", "n2", "n3");
+                },
+                Trait.NEVER_STOPS);
+    }
+
+    @Test
+    void aTurnThatStopsNothingIsComparedWithWhatTheHostHadAfterAPause() {
+        run(
+                s -> {
+                    s.world().census().set("n2", "node: service old");
+                    s.run("rota patch shop --canary 1 --pause-after-canary --apply", "settle");
+                    s.world().census().set("n2", "node: service new");
+                    s.run("rota rollouts resume shop", "until install");
+                    s.world().census().set("n2");
+                    assertHeld(s, "n2", "service new");
+                    s.run(SKIP);
+                    assertSucceeds(s);
+                    assertThat(CensusResult.accepted(rollout(s))).containsOnlyKeys("census.n2/shop/service new");
+                },
+                Trait.NEVER_STOPS);
+    }
+
     @Test
     void anAcceptedLossIsRecordedAndHoldsNoOtherNode() {
         run(

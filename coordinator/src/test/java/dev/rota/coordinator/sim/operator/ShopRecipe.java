@@ -108,8 +108,12 @@ final class ShopRecipe {
     }
 
     private void phases() {
-        text.append("phases:\n  stage: {within: 10s, estimate: 1s, do: [{fetch: artifact}]}\n")
-                .append("  backup: {within: 10s, estimate: 1s, stopped: ")
+        text.append("phases:\n  stage: {within: 10s, estimate: 1s, do: [{fetch: artifact}]}\n");
+        if (has(Trait.NEVER_STOPS)) {
+            text.append(phase("install", "")).append('\n');
+            return;
+        }
+        text.append("  backup: {within: 10s, estimate: 1s, stopped: ")
                 .append(has(Trait.STOPPED_BACKUP))
                 .append(", do: [")
                 .append(has(Trait.SHARED) ? "{run: [/bin/dump, '${backup.shared}']}, " : "")

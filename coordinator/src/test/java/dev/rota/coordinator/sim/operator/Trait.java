@@ -63,7 +63,9 @@ enum Trait {
     /** The agents take a census: see {@link ShopCensus}. */
     CENSUS,
     /** The recipe names its configuration: see {@link NodeFiles}. */
-    CONFIGURATION;
+    CONFIGURATION,
+    /** The recipe neither drains, stops nor starts anything, like that of hosts without a product. */
+    NEVER_STOPS;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -128,7 +130,8 @@ enum Trait {
                     LONG_WAITS,
                     DATA_VERSION,
                     CENSUS,
-                    CONFIGURATION -> 0;
+                    CONFIGURATION,
+                    NEVER_STOPS -> 0;
         };
     }
 }
