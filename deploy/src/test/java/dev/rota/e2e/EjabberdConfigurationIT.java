@@ -21,6 +21,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class EjabberdConfigurationIT {
     private static final int UNAVAILABLE = 77;
     private static final String FILE = "/etc/ejabberd/ejabberd.yml";
+    private static final String CERTIFICATES = "/etc/ejabberd/certs/localhost";
+    private static final String REJECTED = "/var/lib/rota-agent/configuration/rejected";
     private static final String NEW_OPTION = "disable_sasl_scram_downgrade_protection";
 
     @Test
@@ -68,7 +70,52 @@ class EjabberdConfigurationIT {
 
             operator.assertIntact("23.01");
             assertThat(cluster.sh("n1", "cat $1", FILE)).isEqualTo(original);
-            assertThat(cluster.sh("n1", "cat $1.rota-rejected-*", FILE)).contains(NEW_OPTION);
+            assertThat(cluster.sh("n1", "cat $1/*$2", REJECTED, FILE)).contains(NEW_OPTION);
         }
+    }
+
+    @Test
+    void aRejectedKeyLeavesItsWildcardSoThatTheNodeStillStarts(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_23_01, 1)) {
+            cluster.sh("n1", "mkdir -p $1; sed -i 's|/ejabberd.pem|/certs/*/*|' $2", CERTIFICATES, FILE);
+            renew(cluster, "644");
+            cluster.start(Map.of());
+            assertThat(cluster.rota("reconfigure", "chat").output()).contains("NOTHING_CHANGED");
+            renew(cluster, "600");
+            String key = cluster.sh("n1", "cat $1/key", CERTIFICATES);
+
+            cluster.apply(cluster.planned("reconfigure", "chat", "--last-good"), Scene.DONE);
+
+            assertThat(cluster.sh("n1", "ls $1", CERTIFICATES).lines()).containsExactly("certificate", "key");
+            String kept = cluster.sh("n1", "ls $1/*$2/key", REJECTED, CERTIFICATES);
+            assertThat(cluster.rollout().toString()).contains(kept);
+            assertThat(cluster.sh("n1", "cat $1", kept)).isEqualTo(key);
+            assertThat(cluster.sh("n1", "stat -c '%U %a' $1 $2", REJECTED, kept).lines())
+                    .containsExactly("root 700", "root 600");
+
+            // Where Rota 1.2.0 has left it.
+            String left = CERTIFICATES + "/key.rota-rejected-chat-0";
+            cluster.sh("n1", "cp -p $1 $2", kept, left);
+            cluster.apply(cluster.planned("restart", "chat", "--mode", "full-stop"), Scene.HELD);
+            assertThat(Json.text(cluster.hold(), "phase")).isEqualTo("check");
+            assertThat(cluster.hold().toString()).contains(left);
+            cluster.rota("rollouts", "abort", "chat").orThrow("abort");
+            cluster.expect(Scene.ENDED_BADLY, cluster.rota("rollouts", "watch", "chat"));
+
+            cluster.apply(cluster.planned("reconfigure", "chat", "--last-good"), Scene.DONE);
+
+            assertThat(cluster.sh("n1", "cat $1/*$2", REJECTED, left)).isEqualTo(key);
+            cluster.apply(cluster.planned("restart", "chat", "--mode", "full-stop"), Scene.DONE);
+        }
+    }
+
+    /** Writes a new certificate, and its key with that mode. */
+    private static void renew(PackagedCluster cluster, String mode) throws IOException, InterruptedException {
+        cluster.sh("n1", """
+                cd $1
+                openssl req -x509 -nodes -days 90 -subj /CN=localhost -keyout key -out certificate
+                chmod $2 key
+                """, CERTIFICATES, mode);
     }
 }

@@ -131,7 +131,8 @@ public final class EjabberdReconfigurations {
 
         assertThat(byNode(scene.rollout(), "state")).containsExactly("n1 restored", "n2 pending");
         assertThat(hosts.sh("n1", "cat $1", INCLUDED)).isEqualTo(good);
-        assertThat(hosts.sh("n1", "cat $1.rota-rejected-*", INCLUDED)).contains("4369");
+        assertThat(hosts.sh("n1", "cat /var/lib/rota-agent/configuration/rejected/*$1", INCLUDED))
+                .contains("4369");
 
         scene.apply(scene.planned("reconfigure", "chat"), Scene.ENDED_BADLY);
 

@@ -127,7 +127,8 @@ class PatroniConfigurationIT {
         cluster.rota(Scene.ENDED_BADLY, APPLY);
 
         assertThat(cluster.sh("n1", "cat " + INCLUDED)).isEqualTo("work_mem=8MB");
-        assertThat(cluster.sh("n1", "cat " + INCLUDED + ".rota-rejected-*")).contains("=absent");
+        assertThat(cluster.sh("n1", "cat /var/lib/rota-agent/configuration/rejected/*" + INCLUDED))
+                .contains("=absent");
     }
 
     private List<String> everywhere(String query) throws IOException, InterruptedException {

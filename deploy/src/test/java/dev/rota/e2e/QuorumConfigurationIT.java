@@ -117,7 +117,8 @@ class QuorumConfigurationIT {
         sh(Scene.ENDED_BADLY, "rota reconfigure etcd" + APPLY);
 
         assertThat(sh("cat /etc/default/etcd-n3")).isEqualTo(good);
-        assertThat(sh("cat /etc/default/etcd-n3.rota-rejected-*")).endsWith("127.0.1.1:2379");
+        assertThat(sh("cat /var/lib/rota-n3/configuration/rejected/*/etc/default/etcd-n3"))
+                .endsWith("127.0.1.1:2379");
         assertThat(sh("etcd_quota 3")).isEqualTo("3e+09");
         assertNothingPending("etcd");
     }
@@ -149,7 +150,9 @@ class QuorumConfigurationIT {
         // This is the port for other nodes.
         sh("echo 'listeners.tcp.default = 25672' > /etc/rabbitmq/conf.d/clash.conf");
         assertThat(sh(Scene.ENDED_BADLY, restart)).containsPattern("n1 +start +failed");
-        assertThat(sh("ls /etc/rabbitmq/conf.d")).matches("clash.conf.rota-rejected-\\S+\ntuning.conf");
+        assertThat(sh("ls /etc/rabbitmq/conf.d")).isEqualTo("tuning.conf");
+        assertThat(sh("ls /var/lib/rota-n1/configuration/rejected/*/etc/rabbitmq/conf.d"))
+                .contains("clash.conf");
         assertThat(sh("served 127.0.0.1:5671")).isEqualTo(sh("cat /srv/tls/broker.pem"));
         assertNothingPending("rabbitmq");
     }

@@ -49,7 +49,8 @@ class ReconfigureIT {
             scene.apply(scene.planned("reconfigure", cluster), Scene.ENDED_BADLY);
             assertThat(outcomes(scene)).containsExactly("n1 restored", "n2 pending");
             assertThat(first).hasContent(good);
-            assertThat(Path.of(first + ".rota-rejected-" + cluster + "-1")).hasContent(fatal);
+            Path rejected = scene.rota().jobs("n1").resolveSibling("configuration/rejected/" + cluster + "-1");
+            assertThat(Path.of(rejected.toString(), first.toString())).hasContent(fatal);
 
             scene.apply(scene.planned("reconfigure", cluster, "--last-good"), Scene.DONE);
             assertThat(outcomes(scene)).containsExactly("n2 restored");

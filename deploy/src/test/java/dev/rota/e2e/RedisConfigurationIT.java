@@ -114,7 +114,8 @@ class RedisConfigurationIT {
 
         hosts.rota(Scene.ENDED_BADLY, RECONFIGURE);
 
-        assertThat(hosts.sh(edited, "grep -l /run/missing /etc/redis/*")).matches("\\S+/redis.conf.rota-rejected-\\S+");
+        assertThat(hosts.sh(edited, "grep -rl /run/missing /etc/redis /var/lib/rota-agent/configuration/rejected"))
+                .matches("/var/lib/rota-agent/configuration/rejected/[^/]+/etc/redis/redis.conf");
         assertThat(hosts.sh(edited, "cli info replication")).contains("master_link_status:up");
         assertThat(hosts.sh(edited, "grep ^replicaof" + SERVER))
                 .isEqualTo("replicaof 10.77.0.1" + primary().substring(1) + " 6379");

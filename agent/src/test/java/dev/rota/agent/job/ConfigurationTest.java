@@ -52,7 +52,7 @@ class ConfigurationTest {
               certificates: ["${root}/cert.pem", "${root}/key.pem"]
               list: {run: [sed, -n, 's/^include /file=/p', "${root}/main.conf"]}
               rewrites: '^master '
-              validate: {run: [sh, -c, '! grep -e typo -e "not for $0" "$ROOT/main.conf"', "${release.version}"]}
+              validate: {run: [sh, -c, '! grep -e typo -e "not for $0" -r "$ROOT/main.conf" "$ROOT/conf.d"', "${release.version}"]}
               status: {run: [sh, -c, 'if cmp -s "$ROOT/main.conf" "$ROOT/loaded"; then echo "active=$ROOT/main.conf"; else sed -n "s/^port.*/restart=port/p" "$ROOT/main.conf"; fi']}
               reload: {do: [{run: [cp, "${root}/main.conf", "${root}/loaded"]}]}
             """;
@@ -175,6 +175,63 @@ class ConfigurationTest {
                 .hasSize(5)
                 .containsKey(ConfigurationFacts.RESTORED)
                 .containsValue(rejected(main).toString());
+        assertThat(report().getChangesMap()).isEmpty();
+    }
+
+    @Test
+    void aRestoreLeavesNothingInsideAWildcardAndKeepsASecretPrivate() throws IOException, InterruptedException {
+        Path secret = Files.writeString(root.resolve("conf.d/secret"), "old\n");
+        activate();
+        Files.writeString(secret, "new\n");
+        FileModes.set(secret, 0600);
+        Path link = Files.createSymbolicLink(root.resolve("conf.d/link"), Path.of("../first/key.pem"));
+
+        StepResult back = done("reload", order -> order.setActivation("reload").setLastGood(true));
+
+        assertThat(root.resolve("conf.d").toFile().list()).containsExactly("secret");
+        assertThat(secret).hasContent("old\n");
+        assertThat(back.getFactsMap())
+                .containsValues(rejected(secret).toString(), rejected(link).toString());
+        assertThat(rejected(secret)).hasContent("new\n");
+        assertThat(FileModes.of(rejected(secret))).isEqualTo(0600);
+        assertThat(FileModes.of(root.resolve("data/configuration/rejected"))).isEqualTo(0700);
+        assertThat(rejected(link).toRealPath()).isEqualTo(root.resolve("first/key.pem"));
+    }
+
+    @Test
+    void aRejectedFileOnAnotherFileSystemKeepsItsContentAndMode() throws IOException, InterruptedException {
+        Path memory = Path.of("/dev/shm");
+        assumeTrue(Files.isWritable(memory) && !Files.getFileStore(memory).equals(Files.getFileStore(root)));
+        Path elsewhere = Files.createTempDirectory(memory, "rota-test");
+        try {
+            Files.delete(root.resolve("conf.d"));
+            Files.createSymbolicLink(root.resolve("conf.d"), elsewhere);
+            Path added = Files.writeString(root.resolve("conf.d/new"), "secret\n");
+            FileModes.set(added, 0640);
+
+            done("reload", order -> order.setActivation("reload").setLastGood(true));
+
+            assertThat(elsewhere).isEmptyDirectory();
+            assertThat(rejected(added)).hasContent("secret\n");
+            assertThat(FileModes.of(rejected(added))).isEqualTo(0640);
+        } finally {
+            FileTrees.delete(elsewhere);
+        }
+    }
+
+    @Test
+    void whatAnEarlierReleaseLeftInsideAWildcardIsValidatedAndMovedOut() throws IOException, InterruptedException {
+        Path left = Files.writeString(root.resolve("conf.d/key.rota-rejected-r-0"), "typo\n");
+        // That release did not list the file, so its copy is newer and lacks it.
+        new LocalConfiguration(contextOf(RECIPE.replace("conf.d/*", "conf.d/*.conf")), line -> {}).accept(release);
+
+        assertThat(report().getChangesMap()).containsOnlyKeys(left.toString());
+        assertThat(step("check", order -> {}).getCode()).isEqualTo("CONFIGURATION_INVALID");
+
+        done("reload", order -> order.setActivation("reload").setLastGood(true));
+
+        assertThat(root.resolve("conf.d")).isEmptyDirectory();
+        assertThat(rejected(left)).hasContent("typo\n");
         assertThat(report().getChangesMap()).isEmpty();
     }
 
@@ -349,8 +406,15 @@ class ConfigurationTest {
                 plain.clock());
     }
 
+    /** Makes the current files the last good copy, and begins the next rollout. */
+    private void activate() {
+        done("reload", order -> order.setActivation("reload"));
+        monitor.verified(rollout);
+        rollout = "r-3";
+    }
+
     private Path rejected(Path file) {
-        return Path.of(file + ".rota-rejected-" + rollout);
+        return Path.of(root + "/data/configuration/rejected/" + rollout + file);
     }
 
     /** As certbot does. */

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
  * @param error why they are incomplete; empty if they are not
  */
 record Listing(List<String> lines, String error) {
-    static final String REJECTED = ".rota-rejected-";
-
     private static final int MAX_FILES = 500;
 
     /** The agent's heap is small, and holds several copies at once. */
@@ -97,9 +95,7 @@ record Listing(List<String> lines, String error) {
         for (Path directory : matches(parent)) {
             if (Files.isDirectory(directory)) {
                 try (Stream<Path> entries = Files.list(directory)) {
-                    entries.filter(entry -> name.matches(entry.getFileName())
-                                    && !entry.toString().contains(REJECTED))
-                            .forEach(found::add);
+                    entries.filter(entry -> name.matches(entry.getFileName())).forEach(found::add);
                 }
             }
         }

@@ -17,18 +17,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Returns the files to a copy. Whatever it replaces is first kept beside the original, so it can be repeated after a crash. */
+/** Returns the files to a copy. Whatever it replaces is first kept among the {@link RejectedFiles}, so it can be repeated after a crash. */
 final class Restoration {
     private final StepContext context;
     private final SnapshotStore store;
-    private final String label;
+    private final RejectedFiles rejected;
     private final Consumer<String> kept;
 
-    /** {@code label} ends the names of the replaced files, whose paths go to {@code kept}. */
+    /** {@code label} names the directory of the replaced files, whose paths go to {@code kept}. */
     Restoration(StepContext context, SnapshotStore store, String label, Consumer<String> kept) {
         this.context = context;
         this.store = store;
-        this.label = label;
+        this.rejected = new RejectedFiles(store.rejected().resolve(label));
         this.kept = kept;
     }
 
@@ -48,15 +48,17 @@ final class Restoration {
                 .changesSince(Optional.of(copy))
                 .entrySet()) {
             Path path = Path.of(change.getKey());
-            if (change.getValue().equals(Snapshot.ADDED)
-                    && copy.unproven().isEmpty()
-                    && FileCopy.time(path, "unix:ctime").isAfter(copy.taken())
-                    && !spared.contains(change.getKey())) {
+            boolean added = change.getValue().equals(Snapshot.ADDED) && !spared.contains(change.getKey());
+            if (added && (RejectedFiles.isLeftBeside(path) || isNewerThan(copy, path))) {
                 moveAside(path);
                 changed = true;
             }
         }
         return changed;
+    }
+
+    private static boolean isNewerThan(Snapshot copy, Path path) throws IOException {
+        return copy.unproven().isEmpty() && FileCopy.time(path, "unix:ctime").isAfter(copy.taken());
     }
 
     private boolean restore(Path path, FileCopy good) throws IOException {
@@ -89,25 +91,13 @@ final class Restoration {
         if (now.exists() && (now.content().isEmpty() || !Files.isWritable(real))) {
             moveAside(real);
         } else if (now.exists()) {
-            Path aside = freeName(real);
-            now.write(aside, StandardOpenOption.CREATE_NEW);
-            kept.accept(aside.toString());
+            kept.accept(rejected.copy(real, now).toString());
         }
         good.withStateOf(now, maintained).write(real, StandardOpenOption.CREATE);
         return true;
     }
 
     private void moveAside(Path path) throws IOException {
-        Path aside = freeName(path);
-        DurableFiles.move(path, aside);
-        kept.accept(aside.toString());
-    }
-
-    private Path freeName(Path path) {
-        Path name = Path.of(path + Listing.REJECTED + label);
-        for (int n = 2; Files.exists(name, NOFOLLOW_LINKS); n++) {
-            name = Path.of(path + Listing.REJECTED + label + "." + n);
-        }
-        return name;
+        kept.accept(rejected.move(path).toString());
     }
 }

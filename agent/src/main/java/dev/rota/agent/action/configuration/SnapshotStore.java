@@ -83,6 +83,11 @@ public final class SnapshotStore {
         return directory.resolve("restored-by");
     }
 
+    /** The directory for the files that restores have replaced. */
+    Path rejected() {
+        return directory.resolve("rejected");
+    }
+
     /** The file with the groups of the product's process. */
     Path groups() {
         return directory.resolve("groups");
