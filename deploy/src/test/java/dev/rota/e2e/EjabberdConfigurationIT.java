@@ -1,6 +1,7 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rota.demo.IsolatedJvm;
@@ -107,6 +108,37 @@ class EjabberdConfigurationIT {
 
             assertThat(cluster.sh("n1", "cat $1/*$2", REJECTED, left)).isEqualTo(key);
             cluster.apply(cluster.planned("restart", "chat", "--mode", "full-stop"), Scene.DONE);
+        }
+    }
+
+    @Test
+    void theSqlPoolOfANewVirtualHostCountsOnlyIfItHasADatabase(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_23_01, 1)) {
+            EjabberdOperator operator = new EjabberdOperator(cluster);
+            cluster.hosts().install("n1", "erlang-p1-pgsql");
+            cluster.start(Map.of());
+            assertThat(cluster.rota("reconfigure", "chat").output()).contains("NOTHING_CHANGED");
+            cluster.sh("n1", "sed -i 's/^hosts:/&\\n  - two.test/' $1", FILE);
+
+            cluster.expect(Scene.DONE, operator.run("reconfigure", "chat"));
+
+            assertThat(operator.erlang("n1", "ejabberd_sql_sup:is_started(<<\"two.test\">>)"))
+                    .isEqualTo("true");
+            cluster.ejabberdctl("n1", "register", "bob", "two.test", "secret");
+
+            // No db_type names this database, as with a contributed module, and nothing listens on its port.
+            cluster.sh("n1", """
+                    sed -i 's/^hosts:/&\\n  - sql.test/' $1
+                    echo 'host_config: {sql.test: {sql_type: pgsql, sql_server: 127.0.0.1}}' >> $1
+                    ejabberdctl reload_config
+                    """, FILE);
+            await().atMost(Scene.LONG)
+                    .untilAsserted(() -> assertThat(cluster.rota().nodes())
+                            .singleElement()
+                            .matches(node -> !Json.flag(node, "serving"))
+                            .asString()
+                            .contains("sql.test"));
         }
     }
 

@@ -2,13 +2,15 @@
 %% database for copy-sqlite).
 Option = fun(Key, Host) -> ejabberd_config:get_option({Key, Host}) end,
 Type = fun(Host) -> case Option(sql_type, Host) of pgsql -> postgresql; Other -> Other end end,
+%% The defaults lead to no database: for ODBC, sql_server must be a connection string.
+NamesDatabase = fun(Host) -> {Type(Host), Option(sql_server, Host)} =/= {odbc, <<"localhost">>} end,
 %% Read from the configuration, which is complete even while modules are starting. An SQL pool also counts: contributed modules
-%% and session tables use one without a db_type.
+%% and session tables use one without a db_type. But a reload starts a pool for every new virtual host, even if it has no database.
 Backends = fun(Host) ->
     [Method || Method <- Option(auth_method, Host), lists:member(Method, [mnesia, sql, ldap])]
         ++ [Backend || {_, #{db_type := Backend}, _} <- Option(modules, Host)]
         ++ [Option(oauth_db_type, global) || Host =:= ejabberd_config:get_myname()]
-        ++ [sql || ejabberd_sql_sup:is_started(Host)]
+        ++ [sql || ejabberd_sql_sup:is_started(Host), NamesDatabase(Host)]
 end,
 Hosts = ejabberd_option:hosts(),
 SqlHosts = [Host || Host <- Hosts, lists:member(sql, Backends(Host))],
