@@ -27,7 +27,15 @@ public enum Phase {
     /** Runs SQL that the old release may not tolerate, with the recipe's section {@code sql}; not part of a turn. */
     CONTRACT("contract"),
     /** Irreversible work that runs once, on one node, when every node runs the new release. */
-    FINALIZE("finalize");
+    FINALIZE("finalize"),
+    /** The operator's command before a node's turn, while the node still serves. */
+    BEFORE_TURN("before-turn"),
+    /** The operator's command between a node's stop and its start. */
+    WHILE_STOPPED("while-stopped"),
+    /** The operator's command once a node serves again. */
+    AFTER_TURN("after-turn"),
+    /** The command of a script's step; not part of a rollout. */
+    RUN("run");
 
     private final String label;
 
@@ -43,6 +51,11 @@ public enum Phase {
     /** Whether its steps run SQL statements of the plan. */
     public boolean runsSql() {
         return this == EXPAND || this == CONTRACT;
+    }
+
+    /** Whether its steps run a command of the host's configuration. No recipe defines such a phase. */
+    public boolean runsCommand() {
+        return this == BEFORE_TURN || this == WHILE_STOPPED || this == AFTER_TURN || this == RUN;
     }
 
     public static Optional<Phase> of(String label) {

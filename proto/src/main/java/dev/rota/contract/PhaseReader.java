@@ -44,7 +44,14 @@ final class PhaseReader {
             Phase.VERIFY,
             Phase.UNDRAIN);
 
-    private static final Set<Phase> TURN = EnumSet.complementOf(EnumSet.of(Phase.RELOAD, Phase.EXPAND, Phase.CONTRACT));
+    private static final Set<Phase> TURN = EnumSet.complementOf(EnumSet.of(
+            Phase.RELOAD,
+            Phase.EXPAND,
+            Phase.CONTRACT,
+            Phase.BEFORE_TURN,
+            Phase.WHILE_STOPPED,
+            Phase.AFTER_TURN,
+            Phase.RUN));
 
     /** The phases of a module reload, during which the product keeps running. */
     private static final Set<Phase> MODULES =
@@ -239,7 +246,7 @@ final class PhaseReader {
 
     private void unknown(YamlMap map, String key) {
         Set<Phase> known = modules ? MODULES : TURN;
-        if (Phase.of(key).isPresent()) {
+        if (Phase.of(key).filter(phase -> !phase.runsCommand()).isPresent()) {
             map.problems()
                     .add(
                             map.at(key),

@@ -1,5 +1,6 @@
 package dev.rota.contract;
 
+import dev.rota.contract.internal.RecipeExtensions;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.YamlNode;
 import java.time.Duration;
@@ -53,6 +54,7 @@ import java.util.stream.Stream;
  * @param scripts script texts by name; the agent stores them as files, see {@link Values#script}
  * @param installation how the recipe adapts to the installation on a node
  * @param availability what the cluster needs while nodes are down
+ * @param extensions the keys that were introduced after release 1.2.0; its type is not part of the public API
  */
 public record Recipe(
         String name,
@@ -87,7 +89,81 @@ public record Recipe(
         Optional<Modules> modules,
         Map<String, String> scripts,
         Installation installation,
-        Availability availability) {
+        Availability availability,
+        RecipeExtensions extensions) {
+
+    /** A recipe without the keys that were introduced after release 1.2.0. */
+    public Recipe(
+            String name,
+            String digest,
+            String source,
+            String about,
+            boolean clustered,
+            VersionScheme scheme,
+            int seriesParts,
+            Query detect,
+            PathRule path,
+            Procedure procedure,
+            Notes notes,
+            List<Hazard> hazards,
+            List<Manual> manual,
+            FullStop fullStop,
+            boolean downgradeAllowed,
+            boolean dataShared,
+            Map<String, Parameter> parameters,
+            Map<String, String> environment,
+            String user,
+            String member,
+            Optional<Query> members,
+            Optional<Query> replicas,
+            Optional<Query> master,
+            List<Condition> health,
+            String installed,
+            GateSettings gate,
+            Map<Phase, PhaseSpec> phases,
+            Map<Phase, PhaseSpec> rollback,
+            Watching watching,
+            Optional<Modules> modules,
+            Map<String, String> scripts,
+            Installation installation,
+            Availability availability) {
+        this(
+                name,
+                digest,
+                source,
+                about,
+                clustered,
+                scheme,
+                seriesParts,
+                detect,
+                path,
+                procedure,
+                notes,
+                hazards,
+                manual,
+                fullStop,
+                downgradeAllowed,
+                dataShared,
+                parameters,
+                environment,
+                user,
+                member,
+                members,
+                replicas,
+                master,
+                health,
+                installed,
+                gate,
+                phases,
+                rollback,
+                watching,
+                modules,
+                scripts,
+                installation,
+                availability,
+                RecipeExtensions.NONE);
+    }
+
     /** A recipe without the sections of {@link Installation} and {@link Availability}. */
     public Recipe(
             String name,
@@ -528,7 +604,8 @@ public record Recipe(
                 modules,
                 scripts,
                 installation,
-                needs);
+                needs,
+                extensions);
     }
 
     /** Whether a text can be the name of a recipe. */

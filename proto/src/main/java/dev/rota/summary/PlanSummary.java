@@ -1,6 +1,7 @@
 package dev.rota.summary;
 
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
 import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
@@ -12,6 +13,7 @@ import dev.rota.wire.operator.v1.PlannedGroup;
 import dev.rota.wire.operator.v1.PlannedNeighbour;
 import dev.rota.wire.operator.v1.Undo;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -292,5 +294,14 @@ public final class PlanSummary {
         return Optional.of(plan.getApproval())
                 .filter(state -> !state.getRejectedBy().isEmpty())
                 .map(state -> "rejected by " + state.getRejectedBy() + ": " + state.getRejectionReason());
+    }
+
+    /** The operator's commands in each turn, such as {@code while-stopped: compact}; empty if there are none. */
+    public static String turnCommands(Plan plan) {
+        return plan.getTurnCommandsMap().entrySet().stream()
+                .sorted(Comparator.comparing(command ->
+                        Phase.of(command.getKey()).map(Phase::ordinal).orElse(Integer.MAX_VALUE)))
+                .map(command -> command.getKey() + ": " + command.getValue())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -21,7 +21,7 @@ class ReleasedContractTest {
     /** Public classes that the next release adds on purpose. Each becomes a promise that cannot be withdrawn. */
     private static final List<String> ADDED = List.of();
 
-static List<String> releases() throws IOException {
+    static List<String> releases() throws IOException {
         return Files.readAllLines(Path.of("../deploy/lib/releases.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" ", 2)[0])

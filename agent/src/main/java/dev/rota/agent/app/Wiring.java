@@ -114,7 +114,10 @@ final class Wiring {
             earlier.add(contexts(settings, revision, source));
         }
         return new StepTargets(
-                contexts(settings, source), Optional.of(contexts(settings, settings.system(), source)), earlier);
+                contexts(settings, source),
+                Optional.of(contexts(settings, settings.system(), source)),
+                earlier,
+                settings.commands());
     }
 
     private static ContextFactory contexts(Settings settings, Settings.BoundRecipe handling, ArtifactSource source)

@@ -5,6 +5,7 @@ import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
+import dev.rota.internal.CommandDefinition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters; and all revisions of the
  *     recipe with which Rota upgrades itself
  * @param keepBackups the number of hops whose backups are kept, at least 1
+ * @param commands what scripts and plans may run on this node, by name
  * @param warnings settings that are valid but unsafe
  */
 public record Settings(
@@ -38,6 +40,7 @@ public record Settings(
         Limits limits,
         int keepBackups,
         RehearsalSettings rehearsal,
+        Map<String, CommandDefinition> commands,
         List<String> warnings) {
     /** A recipe with the values of its parameters. */
     public record BoundRecipe(Recipe recipe, Map<String, String> parameters) {}

@@ -13,6 +13,7 @@ import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.input.YamlFiles;
+import dev.rota.internal.CommandDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,7 @@ public final class SettingsLoader {
     private static final long MIN_REHEARSAL_MEMORY = 128 * MB;
     private static final long MAX_REHEARSAL_BYTES = 1L << 50;
     private static final int MAX_NICE = 19;
+    private static final Duration DEFAULT_COMMAND_TIMEOUT = Duration.ofMinutes(10);
 
     private final Path file;
     private final Path base;
@@ -85,7 +87,8 @@ public final class SettingsLoader {
                 "backups",
                 "smoke",
                 "census",
-                "rehearsal");
+                "rehearsal",
+                "commands");
         String node = node(map.require("node"));
         List<String> coordinators = coordinators(map.require("coordinators"));
         Path data = map.get("data").map(this::path).orElse(Path.of(DEFAULT_DATA));
@@ -94,6 +97,8 @@ public final class SettingsLoader {
         Limits limits = map.get("limits").map(SettingsLoader::limits).orElse(DEFAULT_LIMITS);
         int keepBackups = map.get("backups").map(SettingsLoader::keepBackups).orElse(DEFAULT_KEEP);
         RehearsalSettings rehearsal = rehearsal(map.get("rehearsal").map(YamlNode::map), tls);
+        Map<String, CommandDefinition> commands =
+                map.get("commands").map(n -> commands(n, checks)).orElse(Map.of());
         Optional<Recipes> recipes = recipes(map, others);
         ParameterValues own = new ParameterValues(map.get("parameters"), base);
         ParameterValues ofSystem = new ParameterValues(map.get("system"), base);
@@ -143,6 +148,7 @@ public final class SettingsLoader {
                 limits,
                 keepBackups,
                 rehearsal,
+                commands,
                 HostChecks.exposedSecrets(file, own.inlineSecrets(recipe.orElseThrow())));
     }
 
@@ -247,6 +253,12 @@ public final class SettingsLoader {
                         .orElse(defaults.time()),
                 key.apply("nice").map(n -> n.integer(0, MAX_NICE)).orElse(defaults.nice()),
                 List.of(tls.key(), file));
+    }
+
+    private static Map<String, CommandDefinition> commands(YamlNode node, HostChecks checks) {
+        Map<String, CommandDefinition> commands = CommandDefinition.read(node, DEFAULT_COMMAND_TIMEOUT, true);
+        commands.forEach((name, command) -> checks.user(node.map().at(name), command.user(), node.problems()));
+        return commands;
     }
 
     private static int keepBackups(YamlNode node) {

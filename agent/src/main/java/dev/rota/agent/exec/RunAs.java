@@ -67,7 +67,7 @@ public final class RunAs {
                 return new RunAs(name, List.copyOf(prefix), environment, Optional.of(ids));
             }
         }
-        throw new IOException("user " + name + " (the recipe's user) is not in " + passwd);
+        throw new IOException("user " + name + " is not in " + passwd);
     }
 
     private static List<String> runuser(String name) throws IOException {

@@ -9,6 +9,7 @@ import dev.rota.agent.exec.ElapsedClock;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.store.JobId;
+import dev.rota.agent.job.store.ScriptFiles;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Activation;
 import dev.rota.contract.NodeRole;

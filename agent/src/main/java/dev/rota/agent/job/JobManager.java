@@ -19,6 +19,7 @@ import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;
 import dev.rota.agent.job.store.RolloutHistory;
+import dev.rota.agent.job.store.ScriptFiles;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.secret.MessageRedactor;
@@ -211,8 +212,9 @@ public final class JobManager implements AutoCloseable {
             open.get(id).ifPresent(listener::ended);
             return Optional.empty();
         }
-        Optional<Verdict> refusal =
-                new StepValidator(subjects.of(order.getRecipe(), order.getRecipeDigest())).refusal(id, order);
+        Optional<Verdict> refusal = id.phase().runsCommand()
+                ? CommandJob.refusal(order, subjects.commands())
+                : new StepValidator(subjects.of(order.getRecipe(), order.getRecipeDigest())).refusal(id, order);
         if (refusal.isEmpty()) {
             refusal = inProgress(id);
         }
@@ -230,12 +232,16 @@ public final class JobManager implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Refuses a step while another one runs for the same node. No abort or timeout on the coordinator ends a running command. */
+    /**
+     * Refuses a step while another one runs for the same node. No abort or timeout on the coordinator ends a running command. A script's
+     * commands are exempt, because an undo must run even beside a stuck step.
+     */
     private Optional<Verdict> inProgress(JobId id) throws IOException {
         Optional<JobId> other = open.entrySet().stream()
                 .filter(e -> e.getValue().isEmpty())
                 .map(Map.Entry::getKey)
                 .filter(w -> w.node().equals(id.node()))
+                .filter(w -> w.phase() != Phase.RUN && id.phase() != Phase.RUN)
                 .findFirst();
         if (other.isEmpty()) {
             return Optional.empty();
@@ -305,6 +311,10 @@ public final class JobManager implements AutoCloseable {
     private JobState.Finished execute(JobId id, JobDirectory directory, RunStep order, JobReporter reporter)
             throws IOException, InterruptedException {
         ContextFactory about = subjects.of(order.getRecipe(), order.getRecipeDigest());
+        if (id.phase().runsCommand()) {
+            ContextFactory timed = about.with(directory.clock(contexts.clock().instant()));
+            return new CommandJob(directory, order, timed, actions, reporter).run(id.phase(), subjects.commands());
+        }
         Recipe recipe = about.recipe();
         Optional<Recipe.PhaseSpec> found = ContextFactory.phase(recipe, id, order);
         if (found.isEmpty() || !order.getRecipeDigest().equals(recipe.digest())) {

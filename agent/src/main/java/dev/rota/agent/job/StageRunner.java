@@ -5,6 +5,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
+import dev.rota.agent.job.store.ScriptFiles;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.step.JobState;
 import dev.rota.contract.Recipe;

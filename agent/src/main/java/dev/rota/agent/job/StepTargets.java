@@ -1,7 +1,10 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.job.store.ScriptFiles;
+import dev.rota.internal.CommandDefinition;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,8 +13,19 @@ import java.util.stream.Stream;
  *
  * @param system the contexts for operating system packages; empty if this agent does not manage them
  * @param earlier earlier revisions of both recipes
+ * @param commands the commands of the agent's configuration, by name
  */
-public record StepTargets(ContextFactory product, Optional<ContextFactory> system, List<ContextFactory> earlier) {
+public record StepTargets(
+        ContextFactory product,
+        Optional<ContextFactory> system,
+        List<ContextFactory> earlier,
+        Map<String, CommandDefinition> commands) {
+
+    /** Targets without commands. */
+    public StepTargets(ContextFactory product, Optional<ContextFactory> system, List<ContextFactory> earlier) {
+        this(product, system, earlier, Map.of());
+    }
+
     /** Targets with only the product. */
     public static StepTargets of(ContextFactory product) {
         return new StepTargets(product, Optional.empty(), List.of());
@@ -35,7 +49,7 @@ public record StepTargets(ContextFactory product, Optional<ContextFactory> syste
                 .filter(c -> names.contains(c.recipe().name())
                         && !digests.contains(c.recipe().digest()));
         return new StepTargets(
-                product, system, Stream.concat(earlier.stream(), kept).toList());
+                product, system, Stream.concat(earlier.stream(), kept).toList(), commands);
     }
 
     /** Whether the recipe name selects the operating system rather than the product. */

@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  */
 final class StoppedNodeGuard {
     private static final Logger LOG = LoggerFactory.getLogger(StoppedNodeGuard.class);
-    private static final Set<Phase> NEED_ONE = EnumSet.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE);
+    private static final Set<Phase> NEED_ONE =
+            EnumSet.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.WHILE_STOPPED);
 
     private StoppedNodeGuard() {}
 

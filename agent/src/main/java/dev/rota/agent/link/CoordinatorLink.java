@@ -216,6 +216,12 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         if (jobs != null) {
             hello.addAllRecipeRevisions(jobs.subjects().digests());
             hello.addAllOpenSteps(jobs.open()).setHistory(jobs.history());
+            jobs.subjects()
+                    .commands()
+                    .forEach((name, command) -> hello.addCommandsBuilder()
+                            .setName(name)
+                            .setTimeoutMs(Math.toIntExact(command.timeout().toMillis()))
+                            .setRepeatable(command.repeatable()));
         }
         return AgentMessage.newBuilder().setHello(hello).build();
     }

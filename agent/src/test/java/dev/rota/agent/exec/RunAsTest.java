@@ -69,7 +69,6 @@ class RunAsTest {
     @Test
     void saysWhichUserIsMissing() throws IOException {
         Path passwd = Files.writeString(dir.resolve("passwd"), "root:x:0:0:root:/root:/bin/sh\n");
-        assertThatThrownBy(() -> RunAs.resolve("shop", passwd))
-                .hasMessageContaining("user shop (the recipe's user) is not in");
+        assertThatThrownBy(() -> RunAs.resolve("shop", passwd)).hasMessageContaining("user shop is not in");
     }
 }

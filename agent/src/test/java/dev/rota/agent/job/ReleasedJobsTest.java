@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
+import dev.rota.agent.exec.ProcessTable;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -42,6 +44,11 @@ class ReleasedJobsTest {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.isDirectory()) {
                     Files.createDirectories(root.resolve(entry.getName()));
+                } else if (entry.getName().endsWith("/clock")) {
+                    // The recording's boot may be the current one, whose uptime has long passed the deadline.
+                    String clock = new String(zip.readAllBytes(), StandardCharsets.UTF_8);
+                    Files.writeString(
+                            root.resolve(entry.getName()), clock.replace(ProcessTable.bootId(), "an-earlier-boot"));
                 } else {
                     Files.copy(zip, root.resolve(entry.getName()));
                 }

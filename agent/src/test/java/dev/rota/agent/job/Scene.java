@@ -6,6 +6,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
+import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepProgress;
@@ -37,6 +38,7 @@ final class Scene implements JobListener, AutoCloseable {
         throw new ArtifactSource.UnavailableException("there is none");
     };
     long diskFloorBytes;
+    Map<String, CommandDefinition> commands = Map.of();
     Clock clock = Clock.systemUTC();
     private Optional<JobManager> jobs = Optional.empty();
 
@@ -119,7 +121,12 @@ final class Scene implements JobListener, AutoCloseable {
                 1024 * 1024,
                 diskFloorBytes,
                 clock);
-        JobManager opened = new JobManager(contexts, new TermStore(data), 10, this);
+        JobManager opened = new JobManager(
+                new StepTargets(contexts, Optional.empty(), List.of(), commands),
+                new TermStore(data),
+                10,
+                new BackupStore(contexts.places(), BackupStore.DEFAULT_KEEP),
+                this);
         jobs = Optional.of(opened);
         return opened;
     }

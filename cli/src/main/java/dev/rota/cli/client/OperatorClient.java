@@ -51,6 +51,9 @@ import java.util.function.Function;
  * makes this safe. Every call has a time limit and reports errors as {@code CommandFailure}.
  */
 public final class OperatorClient implements AutoCloseable {
+    /** How long a call may take that downloads a release. */
+    public static final Duration FETCH_LIMIT = Duration.ofHours(2);
+
     /**
      * Extra time for calls in which the coordinator waits for unresponsive agents: first for modules or packages, then for observations.
      */
@@ -122,7 +125,8 @@ public final class OperatorClient implements AutoCloseable {
         if (request.getFromBackups()) {
             OptionSupport.requireDataRecord("--from-backups", coordinators());
         }
-        return OptionSupport.require(request, call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request)));
+        return OptionSupport.require(
+                request, call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request)), this::coordinators);
     }
 
     /** Starts the finalize phase that an upgrade left pending; returns the new rollout. */
@@ -170,7 +174,9 @@ public final class OperatorClient implements AutoCloseable {
     /** Checks a script and, unless only a check was requested, runs it. */
     public ScriptAnswer runScript(RunScriptRequest request) {
         OptionSupport.require(request.getScript(), this::coordinators);
-        return call(stub -> stub.runScript(request));
+        boolean mayFetch = request.getScript().getStepsList().stream()
+                .anyMatch(step -> step.getOperation().getTo().equals("latest"));
+        return call(OperatorGrpc.getRunScriptMethod(), request, mayFetch ? FETCH_LIMIT : Duration.ZERO);
     }
 
     /** Streams a script run, like {@link #watch(GetRolloutRequest)}. */

@@ -2,12 +2,14 @@ package dev.rota.cli.client;
 
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.operator.v1.CoordinatorList;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Script;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Detects a coordinator that would ignore an option, as older versions do with unknown fields. */
 final class OptionSupport {
@@ -15,16 +17,20 @@ final class OptionSupport {
     private static final int DATA_RECORD_LEVEL = 8;
     static final int OBSERVED_DATA_LEVEL = 9;
     static final int RECONFIGURATION_LEVEL = 9;
+    private static final int COMMANDS_LEVEL = 10;
 
     private OptionSupport() {}
 
     /** Returns the plan if it honours the request. */
-    static Plan require(CreatePlanRequest request, Plan plan) {
+    static Plan require(CreatePlanRequest request, Plan plan, Supplier<CoordinatorList> coordinators) {
         boolean honoured = plan.hasScope()
                 && Set.copyOf(plan.getScope().getNodesList()).equals(Set.copyOf(request.getNodesList()))
                 && Set.copyOf(plan.getScope().getExcludeList()).equals(Set.copyOf(request.getExcludeList()));
         if (needed(request) && !honoured) {
             throw unsupported();
+        }
+        if (namesCommands(request) && plan.getTurnCommandsCount() == 0 && !supportsCommands(coordinators.get())) {
+            throw unsupported("--before-turn, --while-stopped and --after-turn", COMMANDS_LEVEL);
         }
         return plan;
     }
@@ -35,6 +41,21 @@ final class OptionSupport {
                 && coordinators.get().getFeatureLevel() < FEATURE_LEVEL) {
             throw unsupported();
         }
+        boolean usesCommands = script.getRepeat()
+                || script.getFinallyStepsCount() > 0
+                || script.getStepsList().stream().anyMatch(step -> step.hasRun() || namesCommands(step.getOperation()));
+        if (usesCommands) {
+            requireLevel("run, finally, repeat and the commands of turns", COMMANDS_LEVEL, coordinators.get());
+        }
+    }
+
+    private static boolean namesCommands(CreatePlanRequest request) {
+        return Stream.of(request.getBeforeTurn(), request.getWhileStopped(), request.getAfterTurn())
+                .anyMatch(name -> !name.isEmpty() && !name.equals(CommandDefinition.NONE));
+    }
+
+    private static boolean supportsCommands(CoordinatorList list) {
+        return list.getFeatureLevel() >= COMMANDS_LEVEL;
     }
 
     /** Refuses an option of the data record unless the leader knows it. The leader itself checks the committed level. */

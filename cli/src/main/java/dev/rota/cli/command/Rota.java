@@ -54,6 +54,7 @@ import dev.rota.cli.command.rollout.LogsCommand;
 import dev.rota.cli.command.rollout.RolloutsCommand;
 import dev.rota.cli.command.rollout.WhyCommand;
 import dev.rota.cli.command.script.RunCommand;
+import dev.rota.cli.command.script.StandingScriptCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.input.CommandLines;
 import dev.rota.internal.EmptyValues;
@@ -232,7 +233,11 @@ public final class Rota {
                         new RunCommand.Show(),
                         new RunCommand.Watch(),
                         new RunCommand.Confirm(),
-                        new RunCommand.Abort());
+                        new RunCommand.Retry(),
+                        new RunCommand.Abort(),
+                        new StandingScriptCommand.Pause(),
+                        new StandingScriptCommand.Resume(),
+                        new StandingScriptCommand.Remove());
             case "why" -> new WhyCommand();
             case "recover" -> new RecoverCommand();
             case "rollback" -> new RollbackCommand();

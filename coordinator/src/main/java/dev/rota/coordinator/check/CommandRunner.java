@@ -1,5 +1,6 @@
 package dev.rota.coordinator.check;
 
+import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.net.ProxySettings;
 import java.io.File;
@@ -19,15 +20,16 @@ import org.slf4j.LoggerFactory;
  * timeout, kills it and its descendants.
  */
 final class CommandRunner {
-    private static final int MAX_BYTES = 4096;
+    private static final int MAX_BYTES = 256 * 1024;
     private static final long LOOK_MS = 10;
     private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
 
     private CommandRunner() {}
 
     /** Runs a check without input or proxy variables; it passes when its exit status is 0. */
-    static CheckResult run(List<String> command, Duration timeout) {
-        ProcessBuilder program = new ProcessBuilder(command).redirectInput(new File("/dev/null"));
+    static CheckResult run(Check.Run check, Duration timeout) {
+        ProcessBuilder program = new ProcessBuilder(check.command()).redirectInput(new File("/dev/null"));
+        program.environment().putAll(check.environment());
         program.environment().keySet().removeIf(ProxySettings::isVariable);
         return run(program, "", timeout);
     }
@@ -87,15 +89,18 @@ final class CommandRunner {
             read(out, said);
             if (over) {
                 int status = process.exitValue();
-                return status == 0
-                        ? new CheckResult(true, said.toString())
-                        : new CheckResult(false, "exit status " + status + (said.isEmpty() ? "" : ": " + said));
+                return result(status == 0 ? "" : "exit status " + status, said.toString());
             }
             if (System.nanoTime() - end > 0) {
-                return new CheckResult(
-                        false, "timed out after " + timeout.toMillis() + " ms" + (said.isEmpty() ? "" : ": " + said));
+                return result("timed out after " + timeout.toMillis() + " ms", said.toString());
             }
         }
+    }
+
+    /** {@code failure} is empty if the command has succeeded. */
+    private static CheckResult result(String failure, String output) {
+        String separator = failure.isEmpty() || output.isEmpty() ? "" : ": ";
+        return new CheckResult(failure.isEmpty(), failure + separator + output, Map.of(), output);
     }
 
     private static void read(InputStream out, StringBuilder said) throws IOException {

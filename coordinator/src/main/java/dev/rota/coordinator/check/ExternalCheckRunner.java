@@ -36,7 +36,7 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
                 threads.execute(() -> answer.accept(TcpCheck.ask(t, timeout)));
             } else {
                 Check.Run run = (Check.Run) check;
-                threads.execute(() -> answer.accept(CommandRunner.run(run.command(), timeout)));
+                threads.execute(() -> answer.accept(CommandRunner.run(run, timeout)));
             }
         } catch (RejectedExecutionException e) {
             answer.accept(new CheckResult(false, THREADS_MAX + " checks are already in progress, which is the limit"));

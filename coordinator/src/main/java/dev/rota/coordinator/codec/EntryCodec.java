@@ -9,6 +9,7 @@ import dev.rota.coordinator.codec.domain.MonitoringPolicyCodec;
 import dev.rota.coordinator.codec.domain.ObservationCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
+import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.codec.rollout.MonitoringStateCodec;
@@ -28,6 +29,7 @@ import dev.rota.wire.journal.v1.LookedRecord;
 import dev.rota.wire.journal.v1.RecipeAdoptedRecord;
 import dev.rota.wire.journal.v1.RolloutChangedRecord;
 import dev.rota.wire.journal.v1.RolloutStartedRecord;
+import dev.rota.wire.journal.v1.StandingChangedRecord;
 import dev.rota.wire.journal.v1.TimePassedRecord;
 import dev.rota.wire.journal.v1.UndoneByHandRecord;
 import java.time.Instant;
@@ -108,6 +110,13 @@ public final class EntryCodec {
             case WINDOW_ADDED, WINDOW_REMOVED, FREEZE_ADDED, FREEZE_REMOVED, CALENDAR_CHANGED, ALL_HELD, ALL_RELEASED ->
                 CalendarCodec.decode(request, r);
             case RUN_STARTED, RUN_CHANGED -> RunCodec.decode(request, r);
+            case STANDING_CHANGED -> {
+                StandingChangedRecord c = r.getStandingChanged();
+                yield new Entry.StandingChanged(
+                        request,
+                        c.getName(),
+                        Optional.of(c.getScript()).filter(any -> c.hasScript()).map(ScriptCodec::decode));
+            }
             case ANNOUNCED ->
                 new Entry.Announced(
                         request,

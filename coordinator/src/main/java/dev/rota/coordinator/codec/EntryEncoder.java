@@ -22,6 +22,7 @@ import dev.rota.wire.journal.v1.ReleaseWithdrawnRecord;
 import dev.rota.wire.journal.v1.RemovedRecord;
 import dev.rota.wire.journal.v1.RolloutStartedRecord;
 import dev.rota.wire.journal.v1.RunStartedRecord;
+import dev.rota.wire.journal.v1.StandingChangedRecord;
 import dev.rota.wire.journal.v1.UndoneByHandRecord;
 
 /** Encodes the body of each kind of entry. */
@@ -172,6 +173,13 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
     @Override
     public EntryRecord.Builder visit(Entry.RunChanged e) {
         return EntryRecord.newBuilder().setRunChanged(RunCodec.encode(e));
+    }
+
+    @Override
+    public EntryRecord.Builder visit(Entry.StandingChanged e) {
+        StandingChangedRecord.Builder b = StandingChangedRecord.newBuilder().setName(e.name());
+        e.script().map(ScriptCodec::encode).ifPresent(b::setScript);
+        return EntryRecord.newBuilder().setStandingChanged(b);
     }
 
     @Override

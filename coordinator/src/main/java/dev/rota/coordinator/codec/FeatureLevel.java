@@ -53,8 +53,14 @@ public final class FeatureLevel {
     /** The first level whose coordinators know the recipes {@code compose.NAME}. */
     public static final int COMPOSE_PRODUCTS = 9;
 
+    /** The first level that stores commands in scripts and turns, {@code finally}, {@code to: latest} and standing scripts. */
+    public static final int COMMANDS = 10;
+
+    /** The first level at which a rollout can run while another one of its cluster waits for a window. */
+    public static final int URGENT_WORK = 10;
+
     /** The highest level that this version supports. */
-    public static final int SUPPORTED = GUARDED_RESTORES;
+    public static final int SUPPORTED = COMMANDS;
 
     private FeatureLevel() {}
 

@@ -9,6 +9,7 @@ import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.legacy.LegacyState;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.wire.journal.v1.EntryRecord;
@@ -120,6 +121,13 @@ public final class JournalState {
                 && legacy.isEmpty()
                 && state.release(e.product(), e.version()).isEmpty()) {
             return needs(FeatureLevel.RELEASE_RECORDS);
+        }
+        boolean overtakes = entry instanceof Entry.RolloutStarted e
+                && Optional.ofNullable(state.plans().get(e.planId()))
+                        .flatMap(plan -> UrgentWork.overtaken(state, plan))
+                        .isPresent();
+        if (overtakes && featureLevel < FeatureLevel.URGENT_WORK) {
+            return needs(FeatureLevel.URGENT_WORK);
         }
         if (legacy.isPresent()) {
             return decideLegacy(entry);

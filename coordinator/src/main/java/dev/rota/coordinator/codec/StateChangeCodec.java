@@ -6,6 +6,7 @@ import dev.rota.coordinator.codec.domain.ClusterDataCodec;
 import dev.rota.coordinator.codec.domain.InventoryCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
+import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.rollout.CompensationCodec;
 import dev.rota.coordinator.codec.rollout.RunCodec;
 import dev.rota.coordinator.domain.Compensation;
@@ -41,6 +42,11 @@ public final class StateChangeCodec {
             b.addRollouts(before.rollout(id)
                     .map(was -> RolloutChangeCodec.diff(was, now))
                     .orElseGet(() -> RolloutChangeCodec.created(now)));
+        }
+        List<String> appended = Deltas.order(
+                before.rolloutOrder(), Deltas.ordered(after.rolloutOrder(), rollouts), b.getRemovedRolloutsList());
+        if (!appended.equals(after.rolloutOrder())) {
+            b.addAllRolloutOrder(after.rolloutOrder());
         }
         StateRecord.Builder put = b.getPutBuilder();
         if (!Deltas.same(before.inventory(), after.inventory())) {
@@ -79,6 +85,9 @@ public final class StateChangeCodec {
                     .filter(r -> runs.containsKey(r.id()))
                     .forEach(r -> put.addRuns(RunCodec.encode(r)));
             put.setRunsBegun(after.runs().begun());
+            if (!before.runs().standing().equals(after.runs().standing())) {
+                put.setStanding(ScriptCodec.encode(after.runs().standing()));
+            }
         }
         if (!Deltas.same(before.registry(), after.registry())) {
             b.setRegistry(RegistryCodec.diff(before.registry(), after.registry()));
@@ -110,14 +119,17 @@ public final class StateChangeCodec {
                 Deltas.apply(s.plans(), put.plans(), change.getRemovedPlansList()),
                 Deltas.apply(s.rollouts(), rollouts, change.getRemovedRolloutsList()),
                 Deltas.order(s.planOrder(), put.planOrder(), change.getRemovedPlansList()),
-                Deltas.order(s.rolloutOrder(), List.copyOf(rollouts.keySet()), change.getRemovedRolloutsList()),
+                change.getRolloutOrderCount() > 0
+                        ? change.getRolloutOrderList()
+                        : Deltas.order(
+                                s.rolloutOrder(), List.copyOf(rollouts.keySet()), change.getRemovedRolloutsList()),
                 Deltas.apply(s.requests(), put.requests(), change.getRemovedRequestsList()),
                 Deltas.order(s.requestOrder(), put.requestOrder(), change.getRemovedRequestsList()),
                 Deltas.apply(s.notes(), put.notes(), change.getRemovedNotesList()),
                 Deltas.apply(s.coordinators(), put.coordinators(), change.getRemovedCoordinatorsList()),
                 apply(s.clusterFacts(), put.clusterFacts(), change),
                 change.getPut().hasCalendar() ? put.calendar() : s.calendar(),
-                apply(s.runs(), put.runs(), change.getRemovedRunsList()),
+                apply(s.runs(), put.runs(), change),
                 RegistryCodec.apply(s.registry(), change.getRegistry()));
     }
 
@@ -135,8 +147,10 @@ public final class StateChangeCodec {
                 : new ClusterFacts(leftOver, recorded, data);
     }
 
-    private static Runs apply(Runs before, Runs put, List<String> removed) {
-        if (put.equals(NOTHING.runs()) && removed.isEmpty()) {
+    private static Runs apply(Runs before, Runs put, StateChangeRecord change) {
+        List<String> removed = change.getRemovedRunsList();
+        boolean standingChanged = change.getPut().hasStanding();
+        if (put.equals(NOTHING.runs()) && removed.isEmpty() && !standingChanged) {
             return before;
         }
         SortedMap<String, Run> runs = Deltas.apply(byId(before), byId(put), removed);
@@ -144,7 +158,8 @@ public final class StateChangeCodec {
                 Deltas.order(ids(before), ids(put), removed).stream()
                         .map(id -> Objects.requireNonNull(runs.get(id)))
                         .toList(),
-                put.begun());
+                put.begun(),
+                (standingChanged ? put : before).standing());
     }
 
     private static List<String> ids(Runs runs) {

@@ -7,6 +7,7 @@ import dev.rota.coordinator.codec.domain.ClusterDataCodec;
 import dev.rota.coordinator.codec.domain.InventoryCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
+import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.codec.rollout.CompensationCodec;
 import dev.rota.coordinator.codec.rollout.RolloutCodec;
@@ -98,6 +99,9 @@ final class StateCodec {
             part().addRuns(RunCodec.encode(run)).build().writeTo(out);
         }
         part().setRunsBegun(s.runs().begun()).build().writeTo(out);
+        if (!s.runs().standing().isEmpty()) {
+            part().setStanding(ScriptCodec.encode(s.runs().standing())).build().writeTo(out);
+        }
         if (!s.registry().equals(Registry.EMPTY)) {
             part().setRegistry(RegistryCodec.diff(Registry.EMPTY, s.registry()))
                     .build()
@@ -174,7 +178,10 @@ final class StateCodec {
                         recorded,
                         ClusterDataCodec.decode(r.getDataList())),
                 CalendarCodec.decode(r.getCalendar()),
-                new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()),
+                new Runs(
+                        r.getRunsList().stream().map(RunCodec::decode).toList(),
+                        r.getRunsBegun(),
+                        ScriptCodec.decode(r.getStanding())),
                 RegistryCodec.apply(Registry.EMPTY, r.getRegistry()));
     }
 

@@ -7,6 +7,7 @@ import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ClusterChecks.Blocker;
 import dev.rota.coordinator.port.check.ClusterChecks.Probe;
 import dev.rota.coordinator.security.Names;
+import dev.rota.internal.CommandDefinition;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.regex.PatternSyntaxException;
 /** Reads a cluster's {@code probe} and {@code blockers} settings. */
 final class ChecksReader {
     private static final int MAX_BLOCKERS = 20;
-    private static final int MAX_WORDS = 100;
+
     private static final Duration MIN_EVERY = Duration.ofMillis(200);
     private static final Duration MAX_EVERY = Duration.ofMinutes(10);
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(50);
@@ -160,16 +161,7 @@ final class ChecksReader {
     }
 
     static Check.Run run(YamlNode node) {
-        return new Check.Run(command(node));
-    }
-
-    /** Reads a local program and its arguments. */
-    static List<String> command(YamlNode node) {
-        List<String> words = node.list(YamlNode::string);
-        if (node.isList() && (words.isEmpty() || words.get(0).isBlank() || words.size() > MAX_WORDS)) {
-            node.problem("expected a program and its arguments, at most " + MAX_WORDS + " words");
-        }
-        return words;
+        return new Check.Run(CommandDefinition.words(node));
     }
 
     private static Duration time(YamlMap map, String key, long seconds, Duration min, Duration max) {

@@ -4,11 +4,13 @@ import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.RolloutOptions.GateOverrides;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
+import dev.rota.internal.CommandDefinition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,10 @@ final class DefaultsReader {
             "on-failure",
             "retries",
             "retry-backoff",
-            "defer-finalize");
+            "defer-finalize",
+            "before-turn",
+            "while-stopped",
+            "after-turn");
     private static final Pattern BOUND = Pattern.compile("(\\d{1,6})(%?)");
     private static final int MAX_CANARIES = 50;
     private static final Duration LONGEST = Duration.ofHours(24);
@@ -61,7 +66,11 @@ final class DefaultsReader {
                 get("on-failure").flatMap(n -> FailurePolicy.Then.of(n.oneOf("hold", "rollback-node", "rollback-all"))),
                 get("retries").map(n -> n.integer(0, FailurePolicy.MAX_RETRIES)),
                 time("retry-backoff", Duration.ofMillis(1), FailurePolicy.MAX_PAUSE),
-                get("defer-finalize").map(YamlNode::bool).orElse(false));
+                get("defer-finalize").map(YamlNode::bool).orElse(false),
+                TurnCommands.of(phase -> get(phase.label())
+                        .map(ConfigReader::name)
+                        .filter(name -> !name.equals(CommandDefinition.NONE))
+                        .orElse("")));
     }
 
     private String spelling(String key) {

@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.security.Names;
+import dev.rota.internal.CommandDefinition;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class NotificationsReader {
         }
         return new NotificationTarget(
                 name,
-                runs ? new NotificationTarget.Run(ChecksReader.command(map.require("run"))) : web(map),
+                runs ? new NotificationTarget.Run(CommandDefinition.words(map.require("run"))) : web(map),
                 map.get("events").map(NotificationsReader::events).orElseGet(NotificationTarget::everything),
                 map.get("clusters").map(this::clusters).orElseGet(TreeSet::new),
                 map.get("timeout")

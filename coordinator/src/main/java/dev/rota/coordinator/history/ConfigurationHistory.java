@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -16,7 +17,9 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.internal.ConfigurationFacts;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +46,7 @@ public final class ConfigurationHistory {
                     .findFirst()
                     .orElse(node);
             if (r.nodes().containsKey(turn) && !r.status().ended()) {
-                return Optional.empty();
+                return UrgentWork.yields(r) ? verifiedMeanwhile(all, r, turn) : Optional.empty();
             } else if (activated(r, turn)
                     && r.plan().reload().isEmpty()
                     && r.plan().operation().operatesProduct()) {
@@ -51,6 +54,26 @@ public final class ConfigurationHistory {
             }
         }
         return Optional.of("");
+    }
+
+    /** The same for the reconfigurations that have run since a rollout last worked. Each needs the previous one's files as its last good copy. */
+    private static Optional<String> verifiedMeanwhile(List<RolloutState> all, RolloutState waiting, String node) {
+        Instant lastWorked = waiting.historyOf(node).stream()
+                .map(StepRecord::finishedAt)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        List<RolloutState> urgent = all.stream()
+                .filter(r -> waiting.overtakenBy(r.id())
+                        && r.plan().reconfiguration().isPresent()
+                        && r.startedAt().isAfter(lastWorked))
+                .toList();
+        if (urgent.stream().anyMatch(r -> !r.status().ended())) {
+            return Optional.empty();
+        }
+        return Lists.reverse(urgent).stream()
+                .filter(r -> activated(r, node))
+                .findFirst()
+                .map(r -> verified(r, node) ? r.id() : "");
     }
 
     /** The nodes whose configuration an ended rollout was to activate, or has restored. */

@@ -20,6 +20,7 @@ import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackPaths;
+import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.List;
@@ -129,7 +130,8 @@ public final class MissedHazards {
                 && (!r.digest().equals(plan.recipeDigest())
                         || state.rollouts().values().stream()
                                 .anyMatch(s -> s.plan().id().equals(plan.id())
-                                        && !s.amendments().isEmpty())));
+                                        && s.amendments().stream()
+                                                .anyMatch(a -> a.kind() != Amendment.Kind.OVERTAKEN))));
     }
 
     private boolean noLongerSoft(Plan plan, PlannedHop hop) {

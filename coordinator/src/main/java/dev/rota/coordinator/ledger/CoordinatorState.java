@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.ImmutableSorted;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Runs;
 import java.util.Comparator;
 import java.util.List;
@@ -140,10 +141,20 @@ public record CoordinatorState(
                 .toList();
     }
 
-    /** The rollout of a cluster that has not ended. */
+    /** The rollout of a cluster that has not ended. Of two, it is the {@linkplain UrgentWork urgent} one. */
     public Optional<RolloutState> active(String cluster) {
         return rollouts.values().stream()
                 .filter(r -> r.plan().cluster().equals(cluster) && !r.status().ended())
+                .reduce((one, other) -> one.overtakenBy(other.id()) ? other : one);
+    }
+
+    /** The run whose current step has started this rollout. */
+    public Optional<Run> runOf(String rolloutId) {
+        return runs.all().stream()
+                .filter(run -> run.attempt().map(requests::get).equals(Optional.of(rolloutId))
+                        || run.work()
+                                .filter(work -> work.rollout().equals(rolloutId))
+                                .isPresent())
                 .findFirst();
     }
 

@@ -156,6 +156,11 @@ public final class CoordinatorStateMachine {
         }
 
         @Override
+        public Outcome visit(Entry.StandingChanged e) {
+            return accepted(s.with(s.runs().withStanding(e.name(), e.script())), e.requestId(), e.name());
+        }
+
+        @Override
         public Outcome visit(Entry.Announced e) {
             return accepted(s, e.requestId(), e.cluster());
         }
@@ -256,7 +261,8 @@ public final class CoordinatorStateMachine {
             return withdrawn.get();
         }
         Optional<RolloutState> active = s.active(plan.cluster());
-        if (active.isPresent()) {
+        Optional<RolloutState> overtaken = UrgentWork.overtaken(s, plan);
+        if (active.isPresent() && overtaken.isEmpty()) {
             return new Outcome.Rejected(
                     RefusalCode.CLUSTER_BUSY,
                     "rollout " + active.get().id() + " of cluster " + plan.cluster() + " is "
@@ -281,16 +287,19 @@ public final class CoordinatorStateMachine {
                 first.withMixedSince(MixedVersions.atStart(s, first)),
                 s.clusterFacts().leftOver(plan.cluster()));
         Transition t = Engine.next(fresh, new Event.Began(e.at()));
-        return t instanceof Transition.Accepted a
-                ? accepted(
-                        withRollout(
-                                s.withClusterFacts(s.clusterFacts().withLeftOver(plan.cluster(), List.of())),
-                                a.state()),
-                        e.requestId(),
-                        e.rolloutId())
-                : new Outcome.Rejected(
-                        RefusalCode.NOT_STARTED,
-                        "plan " + plan.shortId() + " cannot start: " + ((Transition.Rejected) t).reason());
+        if (!(t instanceof Transition.Accepted a)) {
+            return new Outcome.Rejected(
+                    RefusalCode.NOT_STARTED,
+                    "plan " + plan.shortId() + " cannot start: " + ((Transition.Rejected) t).reason());
+        }
+        CoordinatorState started =
+                withRollout(s.withClusterFacts(s.clusterFacts().withLeftOver(plan.cluster(), List.of())), a.state());
+        return accepted(
+                overtaken
+                        .map(waiting -> UrgentWork.started(started, waiting, a.state()))
+                        .orElse(started),
+                e.requestId(),
+                e.rolloutId());
     }
 
     /** Whether the inventory still has exactly the plan's nodes, product and zones. */

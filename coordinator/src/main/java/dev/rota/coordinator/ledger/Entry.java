@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.script.RunEvent;
 import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.StandingScript;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -66,6 +67,8 @@ public sealed interface Entry {
         R visit(RunStarted e);
 
         R visit(RunChanged e);
+
+        R visit(StandingChanged e);
 
         R visit(Announced e);
 
@@ -332,11 +335,22 @@ public sealed interface Entry {
         /** The request id prefix of the notification that a service is down, followed by the rollout's id. */
         public static final String SERVICE_DOWN = "service-down/";
 
+        /** The request id prefix of notifications about a script that is not running, followed by {@code EVENT/CODE/NAME/UNIQUE}. */
+        public static final String SCRIPT = "script/";
+
         /** An announcement by an operator or a script. */
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());
         }
 
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
+
+    /** Adds or replaces a standing script, or removes it if {@code script} is empty. */
+    record StandingChanged(String requestId, String name, Optional<StandingScript> script) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.visit(this);

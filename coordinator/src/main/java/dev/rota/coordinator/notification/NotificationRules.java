@@ -95,9 +95,9 @@ public final class NotificationRules {
             return List.copyOf(told.all);
         } else if (entry instanceof Entry.RunStarted e) {
             return RunNotifications.of(
-                    index, e.at(), before.runs().nextId(e.script().name()), after);
+                    index, e.at(), before.runs().nextId(e.script().name()), before, after);
         } else if (entry instanceof Entry.RunChanged e) {
-            return RunNotifications.of(index, e.event().at(), e.runId(), after);
+            return RunNotifications.of(index, e.event().at(), e.runId(), before, after);
         }
         return calendar(index, entry, before);
     }
@@ -175,6 +175,19 @@ public final class NotificationRules {
                         e.text(),
                         e.at(),
                         "rota rehearse show " + parts[1]));
+            }
+            if (e.requestId().startsWith(Entry.Announced.SCRIPT)) {
+                String[] parts = e.requestId().split("/", -1);
+                return List.of(new Notification(
+                        new NotificationId(index, 1),
+                        NotificationKind.of(parts[1]).orElse(NotificationKind.HELD),
+                        parts[2],
+                        clusters,
+                        "",
+                        "",
+                        e.text(),
+                        e.at(),
+                        "rota run list " + parts[3]));
             }
             if (e.requestId().startsWith(Entry.Announced.RELEASE)) {
                 return List.of(new Notification(

@@ -5,22 +5,55 @@ import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationId;
 import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Derives notifications from changes to a script run. Its rollouts produce their own. */
 final class RunNotifications {
     private RunNotifications() {}
 
-    static List<Notification> of(long index, Instant at, String runId, CoordinatorState after) {
-        return after.runs().find(runId).map(r -> of(index, at, r)).orElse(List.of());
+    static List<Notification> of(
+            long index, Instant at, String runId, CoordinatorState before, CoordinatorState after) {
+        Optional<Run> was = before.runs().find(runId);
+        Optional<Run> run = after.runs().find(runId);
+        if (run.isEmpty()) {
+            return List.of();
+        }
+        List<Notification> all = new ArrayList<>();
+        boolean moved = was.filter(old -> old.status().equals(run.get().status())
+                        && old.number() == run.get().number())
+                .isEmpty();
+        if (moved && was.filter(Run::ended).isEmpty()) {
+            all.addAll(of(index, at, run.get()));
+        }
+        for (CommandRun failed : run.get().commands().in(CommandRun.State.UNDO_FAILED)) {
+            if (was.filter(old -> old.commands().all().contains(failed)).isEmpty()) {
+                String sentence = "run " + runId + " could not undo step " + failed.step() + " ("
+                        + failed.task().name() + "): " + failed.failure();
+                all.add(new Notification(
+                        new NotificationId(index, all.size() + 1),
+                        NotificationKind.HELD,
+                        DiagnosticCode.UNDO_FAILED.name(),
+                        run.get().script().clusters(),
+                        "",
+                        failed.node(),
+                        sentence,
+                        at,
+                        "rota why " + runId));
+            }
+        }
+        return all;
     }
 
     private static List<Notification> of(long index, Instant at, Run run) {
         String name = run.script().name();
+        String failures = String.join("; ", run.failures());
         String step = "step " + run.number()
                 + run.step().map(Script.Step::name).map(n -> " (" + n + ")").orElse("");
         if (run.status() instanceof RunStatus.Stopped s) {
@@ -38,10 +71,14 @@ final class RunNotifications {
                     sentence,
                     "rota run confirm " + name);
         } else if (run.status() instanceof RunStatus.Succeeded) {
-            String sentence = "script " + name + " succeeded";
+            String sentence = "script " + name + " succeeded" + (failures.isEmpty() ? "" : ", but " + failures);
             return one(index, at, run, NotificationKind.FINISHED, "succeeded", sentence, "rota run show " + run.id());
+        } else if (run.status() instanceof RunStatus.Failed) {
+            String sentence = "script " + name + " has finished its steps, but " + failures;
+            return one(index, at, run, NotificationKind.FINISHED, "failed", sentence, "rota why " + run.id());
         } else if (run.status() instanceof RunStatus.Aborted a) {
-            String sentence = "script " + name + " was aborted by " + a.by();
+            String sentence =
+                    "script " + name + " was aborted by " + a.by() + (failures.isEmpty() ? "" : "; " + failures);
             return one(index, at, run, NotificationKind.FINISHED, "aborted", sentence, "rota run show " + run.id());
         }
         return List.of();

@@ -11,6 +11,7 @@ import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
 import dev.rota.coordinator.runtime.inventory.AgentRoster;
 import dev.rota.coordinator.runtime.loop.Replica;
 import dev.rota.coordinator.runtime.rehearsal.RehearsalDispatcher;
+import dev.rota.coordinator.runtime.script.CommandExecutor;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
@@ -36,6 +37,7 @@ final class AgentInbox implements AgentEvents {
     private final AgentQueries agentQueries;
     private final StepResultReceiver results;
     private final Dispatcher dispatcher;
+    private final CommandExecutor commands;
     private final RehearsalDispatcher rehearsals;
     private final Runnable reconcile;
     private final Executor loop;
@@ -48,6 +50,7 @@ final class AgentInbox implements AgentEvents {
             AgentQueries agentQueries,
             StepResultReceiver results,
             Dispatcher dispatcher,
+            CommandExecutor commands,
             RehearsalDispatcher rehearsals,
             Runnable reconcile,
             Executor loop) {
@@ -58,6 +61,7 @@ final class AgentInbox implements AgentEvents {
         this.agentQueries = agentQueries;
         this.results = results;
         this.dispatcher = dispatcher;
+        this.commands = commands;
         this.rehearsals = rehearsals;
         this.reconcile = reconcile;
         this.loop = loop;
@@ -81,6 +85,7 @@ final class AgentInbox implements AgentEvents {
     @Override
     public void connected(String node, Hello hello) {
         dispatcher.greeted(node, hello);
+        commands.greeted(node, hello);
         nodes.connected(node, hello);
         LOG.info("agent of {} connected", node);
         loop.execute(() -> {
@@ -116,7 +121,11 @@ final class AgentInbox implements AgentEvents {
     @Override
     public void progress(String node, StepProgress p) {
         nodes.seen(node);
-        results.progress(node, p);
+        if (CommandExecutor.owns(p.getId())) {
+            commands.progress(node, p);
+        } else {
+            results.progress(node, p);
+        }
     }
 
     @Override
@@ -133,6 +142,11 @@ final class AgentInbox implements AgentEvents {
 
     @Override
     public void result(String node, StepResult r) {
+        if (CommandExecutor.owns(r.getId())) {
+            nodes.seen(node);
+            loop.execute(() -> commands.result(node, r));
+            return;
+        }
         nodes.reported(node, r);
         loop.execute(() -> {
             dispatcher.answered(node, r.getId());

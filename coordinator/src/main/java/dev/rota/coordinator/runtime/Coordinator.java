@@ -33,6 +33,7 @@ import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.calendar.CalendarChanges;
 import dev.rota.coordinator.runtime.calendar.CalendarImports;
@@ -100,9 +101,17 @@ import dev.rota.coordinator.runtime.release.ReleaseFetcher;
 import dev.rota.coordinator.runtime.release.ReleaseFinder;
 import dev.rota.coordinator.runtime.release.ReleaseMonitor;
 import dev.rota.coordinator.runtime.release.ReleaseWatches;
+import dev.rota.coordinator.runtime.script.AdvanceChecks;
+import dev.rota.coordinator.runtime.script.CommandExecutor;
+import dev.rota.coordinator.runtime.script.CommandSteps;
+import dev.rota.coordinator.runtime.script.LatestReleases;
 import dev.rota.coordinator.runtime.script.ScriptChecks;
 import dev.rota.coordinator.runtime.script.ScriptControl;
+import dev.rota.coordinator.runtime.script.ScriptInspector;
 import dev.rota.coordinator.runtime.script.ScriptRunner;
+import dev.rota.coordinator.runtime.script.ScriptedSteps;
+import dev.rota.coordinator.runtime.script.StandingScheduler;
+import dev.rota.coordinator.runtime.script.StandingScripts;
 import dev.rota.coordinator.runtime.script.StepPlanner;
 import java.time.Duration;
 import java.util.List;
@@ -160,6 +169,10 @@ public final class Coordinator implements AutoCloseable {
     private final RehearsalDispatcher rehearsals;
     private final AdmissionScheduler admissions;
     private final ScriptChecks questions;
+    private final CommandExecutor commands;
+    private final LatestReleases latestReleases;
+    private final StandingScripts standingScripts;
+    private final AdvanceChecks advanceChecks;
     private final LeaderDuties duties;
     private final List<Consumer<Measurements>> measured;
     private final Trigger ticks = new Trigger();
@@ -291,13 +304,24 @@ public final class Coordinator implements AutoCloseable {
                         .find(plan.product(), plan.recipeDigest())
                         .or(() -> config.recipes().find(plan.product())),
                 rota::observeGate,
-                rechecks);
+                new ScriptedSteps(rechecks, proposer, changes, clock));
+        this.commands = new CommandExecutor(config, agents, links, checks, logs, replica, watchers, clock);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
         this.measured = List.of(replica::measure, prober::measure, results::measure);
         this.rehearsals = new RehearsalDispatcher(replica, proposer, links, clock);
         this.agentEvents = new AgentInbox(
-                replica, nodes, roster, looks, agentQueries, results, dispatcher, rehearsals, reconcile, post);
+                replica,
+                nodes,
+                roster,
+                looks,
+                agentQueries,
+                results,
+                dispatcher,
+                commands,
+                rehearsals,
+                reconcile,
+                post);
         this.silentAgents = new SilentAgentMonitor(state, agents, proposer, clock);
         this.waits = new WaitMonitor(state, agents, looks, proposer, watchers, clock);
         this.moduleWatch = new ModuleMonitor(config::inventory, replica::state, agents::node, agentQueries, clock);
@@ -306,6 +330,10 @@ public final class Coordinator implements AutoCloseable {
         this.forecasts = new Forecasts(state, clock);
         this.preconditions = new PlanPreconditions(state, config, revisions, agents);
         this.policies = new PolicyConditions(state, config, agents, clock);
+        this.latestReleases = new LatestReleases(state, config, policies, clock);
+        this.standingScripts = new StandingScripts(state, config, proposer, clock);
+        this.advanceChecks =
+                new AdvanceChecks(state, config, agents, proposer, standingScripts, dispatcher::announce, post, clock);
         Trigger surveyed = new Trigger();
         PlanSurveys surveys =
                 new PlanSurveys(agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));
@@ -361,6 +389,8 @@ public final class Coordinator implements AutoCloseable {
                 loop);
         proposer.subscribe(duties);
         reconcile.subscribe(duties::reconcileAll);
+        elected.subscribe(() -> post(commands::leadershipChanged));
+        elected.subscribe(() -> post(advanceChecks::leadershipChanged));
         elected.subscribe(() -> EventLoops.execute(loop, duties::leadershipChanged));
         elected.subscribe(waits::reset);
         ticks.subscribe(waits::check);
@@ -431,16 +461,28 @@ public final class Coordinator implements AutoCloseable {
     }
 
     public ScriptControl newScripts(PlanCreation operations) {
-        return new ScriptControl(
+        return new ScriptControl(state, config, proposer, newInspector(operations), admissions, clock);
+    }
+
+    private ScriptInspector newInspector(PlanCreation operations) {
+        return new ScriptInspector(
                 state,
                 config,
                 revisions,
-                proposer,
-                new StepPlanner(config, operations, observer),
+                new StepPlanner(config, operations, observer, latestReleases),
                 questions,
                 preconditions,
-                admissions,
-                clock);
+                admission);
+    }
+
+    /** Adds, pauses and removes standing scripts. */
+    public StandingScripts standingScripts() {
+        return standingScripts;
+    }
+
+    /** Inspects the scripts that wait for a window. */
+    public AdvanceChecks advanceChecks() {
+        return advanceChecks;
     }
 
     /** Builds the import of calendar files, which are compared on {@code executor}. */
@@ -482,11 +524,16 @@ public final class Coordinator implements AutoCloseable {
                 proposer,
                 post,
                 rollouts,
-                new StepPlanner(config, operations, observer),
+                new StepPlanner(config, operations, observer, latestReleases),
                 questions,
+                new CommandSteps(state, config, preconditions, commands, clock),
+                new ApprovalPolicy(state, config),
                 announcements,
                 clock,
                 clocks);
+        ScriptInspector inspector = newInspector(operations);
+        ticks.subscribe(new StandingScheduler(state, proposer, standingScripts, clocks, clock)::tick);
+        ticks.subscribe(() -> advanceChecks.tick(inspector));
         ticks.subscribe(runner::look);
         var unused = watchers.watch(id -> runner.changed());
     }
@@ -520,6 +567,7 @@ public final class Coordinator implements AutoCloseable {
                 rollouts,
                 post,
                 clock)::tick);
+        latestReleases.use(watches, fetcher);
         return new Releases(watches, fetcher);
     }
 

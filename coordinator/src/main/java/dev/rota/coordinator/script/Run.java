@@ -1,12 +1,17 @@
 package dev.rota.coordinator.script;
 
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.script.RunStatus.Succeeded;
 import dev.rota.coordinator.script.RunStatus.Waiting;
 import dev.rota.coordinator.script.RunStatus.Working;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * One execution of a script.
@@ -14,7 +19,10 @@ import java.util.Optional;
  * @param by the operator who started or last resumed it
  * @param revision counts its changes
  * @param ends the results of the finished steps, in order
+ * @param ending during the clean-up, which runs the undo commands and then {@code finally}: the status that follows it
+ * @param finallyEnds the results of the steps under {@code finally}, from the last clean-up
  */
+@Value.Builder
 public record Run(
         String id,
         Script script,
@@ -22,9 +30,27 @@ public record Run(
         Instant startedAt,
         long revision,
         List<ScriptStepResult> ends,
-        RunStatus status) {
+        RunStatus status,
+        CommandRuns commands,
+        Optional<RunStatus> ending,
+        List<ScriptStepResult> finallyEnds)
+        implements WithRun {
+
     public Run {
         ends = List.copyOf(ends);
+        finallyEnds = List.copyOf(finallyEnds);
+    }
+
+    /** A run that has started no command. */
+    public Run(
+            String id,
+            Script script,
+            String by,
+            Instant startedAt,
+            long revision,
+            List<ScriptStepResult> ends,
+            RunStatus status) {
+        this(id, script, by, startedAt, revision, ends, status, CommandRuns.NONE, Optional.empty(), List.of());
     }
 
     /** A new run at its first step. */
@@ -33,14 +59,12 @@ public record Run(
     }
 
     private static RunStatus begin(Script script, int over, int attempt, Instant now) {
-        if (over == script.steps().size()) {
-            return new Succeeded(now);
-        }
+
         return script.waitsAt(over) ? new Waiting(attempt, now) : working(script, over, attempt, now);
     }
 
     private static Working working(Script script, int over, int attempt, Instant now) {
-        return new Working(attempt, script.steps().get(over).onlyIf().isPresent(), "", now);
+        return new Working(attempt, script.allSteps().get(over).onlyIf().isPresent(), "", now);
     }
 
     /** Whether the run has reached a final status. */
@@ -48,19 +72,139 @@ public record Run(
         return status.endedAt().isPresent();
     }
 
-    /** The current step; empty once all have finished. */
+    /** Whether the leader has anything left to do for it. An ended run may be repeating its undo commands. */
+    public boolean active() {
+        return !ended() || !commands.settled();
+    }
+
+    public boolean cleansUp() {
+        return ending.isPresent();
+    }
+
+    /** The current step; empty once all have finished, and while the undo commands of the clean-up run. */
     public Optional<Script.Step> step() {
+        if (cleansUp()) {
+            return work().map(any -> script.finallySteps().get(finallyEnds.size()));
+        }
         return ends.size() < script.steps().size() ? Optional.of(script.steps().get(ends.size())) : Optional.empty();
     }
 
     /** The number of the current step, counted from 1. */
     public int number() {
-        return ends.size() + 1;
+        return (cleansUp() ? script.steps().size() + finallyEnds.size() : ends.size()) + 1;
     }
 
     /** The current attempt's id, unique across all runs; empty unless a step is executing. */
     public Optional<String> attempt() {
-        return work().map(w -> "run/" + id + "/" + number() + "/" + w.attempt());
+        // The steps under finally run again with each clean-up.
+        return work().map(w ->
+                "run/" + id + "/" + number() + "/" + (cleansUp() ? w.since().toString() : String.valueOf(w.attempt())));
+    }
+
+    /** The commands of completed steps that have an undo. They must be in effect whenever the run works. */
+    private Stream<CommandRun> effects() {
+        return commands.all().stream()
+                .filter(c -> c.step() <= ends.size()
+                        && ends.get(c.step() - 1).outcome() == ScriptStepResult.Outcome.DONE
+                        && script.steps().get(c.step() - 1).task().equals(c.task()));
+    }
+
+    /** The first command of a completed step that was undone for a wait, and must run again before the run continues. */
+    public Optional<CommandRun> nextRedo() {
+        return effects().filter(c -> c.state() == CommandRun.State.UNDONE).findFirst();
+    }
+
+    /**
+     * Such a command that has been run again without success, or one whose undo has failed. Nobody knows whether the latter is in effect,
+     * so it can be neither repeated nor relied on.
+     */
+    public Optional<CommandRun> failedRedo() {
+        Stream<CommandRun> ofCurrentStep = commands.all().stream().filter(c -> c.step() == number());
+        return effects()
+                .filter(CommandRun::broke)
+                .findFirst()
+                .or(() -> Stream.concat(effects(), ofCurrentStep)
+                        .filter(c -> c.state() == CommandRun.State.UNDO_FAILED)
+                        .findFirst());
+    }
+
+    /** Why the run cannot continue after a wait, for a {@link #failedRedo}. */
+    public String obstacle(CommandRun failed) {
+        return failed.broke()
+                ? "step " + failed.step() + " of run " + id + " could not be repeated after the wait: "
+                        + failed.failure()
+                : "the undo of step " + failed.step() + " of run " + id + " has failed: " + failed.failure()
+                        + "; first repeat it with 'rota run retry " + id
+                        + "', or undo it manually and run 'rota run confirm " + id + "'";
+    }
+
+    /** The command at which the run has stopped because its outcome is unknown, unless it has been undone since. */
+    public Optional<CommandRun> unknownCommand() {
+        return commands.in(CommandRun.State.UNKNOWN).stream()
+                .filter(c -> status instanceof RunStatus.Stopped
+                        && c.step() == number()
+                        && step().flatMap(Script.Step::command).equals(Optional.of(c.task())))
+                .findFirst();
+    }
+
+    /** The failures that have not stopped the run, as sentences. */
+    public List<String> failures() {
+        List<String> all = new ArrayList<>();
+        for (int i = 0; i < ends.size(); i++) {
+            ScriptStepResult end = ends.get(i);
+            boolean aborted = DiagnosticCode.ABORTED.name().equals(end.code());
+            if (end.outcome() == ScriptStepResult.Outcome.FAILED
+                    && script.steps().get(i).continues()
+                    && !aborted) {
+                all.add(failure(i, end));
+            }
+        }
+        commands.in(CommandRun.State.UNDO_FAILED)
+                .forEach(c -> all.add("the undo of step " + c.step() + " failed: " + c.failure()));
+        for (int i = 0; i < finallyEnds.size(); i++) {
+            if (finallyEnds.get(i).outcome() == ScriptStepResult.Outcome.FAILED) {
+                all.add(failure(script.steps().size() + i, finallyEnds.get(i)));
+            }
+        }
+        return all;
+    }
+
+    private String failure(int index, ScriptStepResult end) {
+        return "step " + (index + 1) + " (" + script.allSteps().get(index).name() + ") failed: " + end.said();
+    }
+
+    /** Whether it has a failure that an operator must answer. A failure under {@code finally} needs that only before a next run. */
+    public boolean awaitsAnswer() {
+        return status instanceof RunStatus.Stopped
+                || (script.repeats()
+                        && status instanceof RunStatus.Failed failed
+                        && failed.acknowledgedBy().isEmpty())
+                || hasFailedUndo();
+    }
+
+    public boolean hasFailedUndo() {
+        return !commands.in(CommandRun.State.UNDO_FAILED).isEmpty();
+    }
+
+    /** What the steps under {@code finally} learn: succeeded, failed or aborted. Empty outside the clean-up. */
+    public String outcome() {
+        return ending.map(end -> {
+                    if (end instanceof RunStatus.Aborted) {
+                        return "aborted";
+                    }
+                    return end instanceof Succeeded && failures().isEmpty() ? "succeeded" : "failed";
+                })
+                .orElse("");
+    }
+
+    /** When its operator last submitted or resumed it. */
+    public Instant authorizedAt() {
+        Stream<Instant> resumed = Stream.of(
+                        ends.stream().filter(end -> end.attempt() > 1).map(ScriptStepResult::from),
+                        work().filter(w -> w.attempt() > 1).map(Working::since).stream(),
+                        status instanceof Waiting w && w.attempt() > 1 ? Stream.of(w.since()) : Stream.<Instant>empty())
+                .flatMap(times -> times);
+        return resumed.max(Comparator.naturalOrder()).orElse(startedAt);
     }
 
     /** The executing step, including during an abort. */
@@ -86,35 +230,70 @@ public record Run(
                 : Optional.empty();
     }
 
-    /** The next revision, with another status. */
-    Run with(RunStatus changed) {
-        return new Run(id, script, by, startedAt, revision + 1, ends, changed);
-    }
-
     /** Starts the step that was waiting for the window. */
     Run opened(Waiting waited, Instant at) {
-        return with(working(script, ends.size(), waited.attempt(), at));
+        return withStatus(working(script, ends.size(), waited.attempt(), at));
     }
 
     /** Retries the failed step, possibly with an edited script. */
     Run resumed(Script now, int attempt, String who, Instant at) {
-        return new Run(id, now, who, startedAt, revision + 1, ends, begin(now, ends.size(), attempt, at));
+        Run next = withScript(now).withBy(who).withFinallyEnds(List.of());
+        // The operator may have deleted the failed step and all after it.
+        return ends.size() == now.steps().size()
+                ? next.cleanUp(new Succeeded(at), at)
+                : next.withStatus(begin(now, ends.size(), attempt, at));
     }
 
-    /** Records the step's result and starts the next step. */
+    /** Records the step's result and starts the next step, or the clean-up. */
     Run after(ScriptStepResult end) {
-        List<ScriptStepResult> all = with(end);
-        return new Run(id, script, by, startedAt, revision + 1, all, begin(script, all.size(), 1, end.to()));
+        Run next = finished(end);
+        if (cleansUp()) {
+            return next.nextFinally(end.to());
+        }
+        return next.ends.size() == script.steps().size()
+                ? next.cleanUp(new Succeeded(end.to()), end.to())
+                : next.withStatus(begin(script, next.ends.size(), 1, end.to()));
     }
 
-    /** Records the step's result and ends the run as aborted. */
-    Run last(ScriptStepResult end, RunStatus.Aborted aborted) {
-        return new Run(id, script, by, startedAt, revision + 1, with(end), aborted);
+    /** Records the step's result. */
+    Run finished(ScriptStepResult end) {
+        Run next = withCommands(commands.finished(number()));
+        return cleansUp() ? next.withFinallyEnds(plus(finallyEnds, end)) : next.withEnds(plus(ends, end));
     }
 
-    private List<ScriptStepResult> with(ScriptStepResult end) {
-        List<ScriptStepResult> all = new ArrayList<>(ends);
-        all.add(end);
-        return all;
+    /** Runs the undo commands and {@code finally}, and then takes that status. Without either, it does so at once. */
+    Run cleanUp(RunStatus then, Instant at) {
+        return withEnding(Optional.of(then))
+                .withStatus(new RunStatus.Undoing(at))
+                .afterUndo(at);
+    }
+
+    /** Continues the clean-up if no undo command is left. */
+    Run afterUndo(Instant at) {
+        return status instanceof RunStatus.Undoing && commands.settled() ? nextFinally(at) : this;
+    }
+
+    private Run nextFinally(Instant at) {
+        if (finallyEnds.size() < script.finallySteps().size()) {
+            return withStatus(working(script, number() - 1, 1, at));
+        }
+        RunStatus end = ending.orElseThrow();
+        if (end instanceof RunStatus.Aborted aborted) {
+            end = new RunStatus.Aborted(aborted.by(), at);
+        } else if (end instanceof Succeeded) {
+            end = cleanUpFailed() ? new RunStatus.Failed(at, "") : new Succeeded(at);
+        }
+        return withEnding(Optional.empty()).withStatus(end);
+    }
+
+    private boolean cleanUpFailed() {
+        return hasFailedUndo()
+                || IntStream.range(0, finallyEnds.size())
+                        .anyMatch(i -> finallyEnds.get(i).outcome() == ScriptStepResult.Outcome.FAILED
+                                && !script.finallySteps().get(i).continues());
+    }
+
+    private static List<ScriptStepResult> plus(List<ScriptStepResult> results, ScriptStepResult end) {
+        return Stream.concat(results.stream(), Stream.of(end)).toList();
     }
 }

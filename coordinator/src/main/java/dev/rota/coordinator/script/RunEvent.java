@@ -10,6 +10,18 @@ public sealed interface RunEvent {
     /** The window is open. */
     record Opened(Instant at) implements RunEvent {}
 
+    /** The calendar no longer allows the step's command to start. */
+    record Closed(Instant at) implements RunEvent {}
+
+    /** A command or an undo is about to start, or has ended. */
+    record CommandChanged(CommandRun command, Instant at) implements RunEvent {}
+
+    /** The run must stop at its step, even if that tolerates failures. */
+    record Halted(String code, String said, Instant at) implements RunEvent {}
+
+    /** An operator asks for the failed undo commands to be repeated. */
+    record UndoRetried(String by, Instant at) implements RunEvent {}
+
     /** The condition of the step holds. */
     record ConditionHeld(Instant at) implements RunEvent {}
 
@@ -26,7 +38,7 @@ public sealed interface RunEvent {
     /** An operator reruns the script, which may be edited from the failed step on. */
     record Resumed(Script script, String by, Instant at) implements RunEvent {}
 
-    /** An operator has confirmed a manual task. */
+    /** An operator has confirmed a manual task, a command with an unknown outcome, or the repair of a failed clean-up. */
     record Confirmed(String by, Instant at) implements RunEvent {}
 
     /** An operator aborts the run. */

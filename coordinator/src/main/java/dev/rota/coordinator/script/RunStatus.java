@@ -33,6 +33,21 @@ public sealed interface RunStatus {
     /** An operator has aborted the run, but the step's rollout has not ended or may still start. */
     record Aborting(Working work, String by, Instant at) implements RunStatus {}
 
+    /** The run is about to end or stop, and first runs its undo commands. */
+    record Undoing(Instant since) implements RunStatus {}
+
+    /**
+     * All steps have finished, but an undo command or a step under {@code finally} has failed.
+     *
+     * @param acknowledgedBy the operator who has dealt with that; empty until then
+     */
+    record Failed(Instant at, String acknowledgedBy) implements RunStatus {
+        @Override
+        public Optional<Instant> endedAt() {
+            return Optional.of(at);
+        }
+    }
+
     /** All steps have finished. */
     record Succeeded(Instant at) implements RunStatus {
         @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A named sequence of maintenance steps.
@@ -11,8 +12,18 @@ import java.util.TreeSet;
  * @param digest distinguishes scripts of the same name; empty until computed
  * @param once an optional key, such as a date, for which the script runs once; not part of the digest
  * @param window the window name or {@value #ANY_WINDOW}; empty to start immediately
+ * @param finallySteps what runs when the run has succeeded, has failed or is aborted; no operation and no manual step
+ * @param repeats whether it runs once in each opening of its window
  */
-public record Script(String name, String digest, String once, String window, List<Step> steps) {
+public record Script(
+        String name,
+        String digest,
+        String once,
+        String window,
+        List<Step> steps,
+        List<Step> finallySteps,
+        boolean repeats) {
+
     /** The maximum number of steps in a script. */
     public static final int MAX_STEPS = 100;
 
@@ -21,6 +32,12 @@ public record Script(String name, String digest, String once, String window, Lis
 
     public Script {
         steps = List.copyOf(steps);
+        finallySteps = List.copyOf(finallySteps);
+    }
+
+    /** A script that runs once and has no {@code finally}. */
+    public Script(String name, String digest, String once, String window, List<Step> steps) {
+        this(name, digest, once, window, steps, List.of(), false);
     }
 
     /**
@@ -41,6 +58,18 @@ public record Script(String name, String digest, String once, String window, Lis
             return task instanceof Task.Operation o ? Optional.of(o) : Optional.empty();
         }
 
+        /** The command, if it is one. */
+        public Optional<Task.Command> command() {
+            return task instanceof Task.Command c ? Optional.of(c) : Optional.empty();
+        }
+
+        /** The cluster it works on, if any. */
+        public Optional<String> cluster() {
+            return operation()
+                    .map(Task.Operation::cluster)
+                    .or(() -> command().filter(Task.Command::onNodes).map(Task.Command::cluster));
+        }
+
         /** A copy without a window. */
         public Step unbound() {
             return operation()
@@ -50,18 +79,38 @@ public record Script(String name, String digest, String once, String window, Lis
     }
 
     public Script withDigest(String sha256) {
-        return new Script(name, sha256, once, window, steps);
+        return new Script(name, sha256, once, window, steps, finallySteps, repeats);
     }
 
     /** A copy with the given {@code once} key. */
     public Script once(String occasion) {
-        return new Script(name, digest, occasion, window, steps);
+        return new Script(name, digest, occasion, window, steps, finallySteps, repeats);
+    }
+
+    public Script withSteps(List<Step> others) {
+        return new Script(name, digest, once, window, others, finallySteps, repeats);
+    }
+
+    /** The steps in the order of their numbers: those under {@code finally} come last. */
+    public List<Step> allSteps() {
+        return Stream.concat(steps.stream(), finallySteps.stream()).toList();
+    }
+
+    /** Whether it uses what only journal format 10 can store. */
+    public boolean usesCommands() {
+        boolean inOperation = steps.stream()
+                .flatMap(step -> step.operation().stream())
+                .anyMatch(o -> o.toLatest() || !o.request().options().commands().isEmpty());
+        return repeats
+                || !finallySteps.isEmpty()
+                || inOperation
+                || steps.stream().anyMatch(step -> step.command().isPresent());
     }
 
     /** The clusters it works on. */
     public SortedSet<String> clusters() {
         SortedSet<String> clusters = new TreeSet<>();
-        steps.forEach(s -> s.operation().ifPresent(o -> clusters.add(o.cluster())));
+        allSteps().forEach(step -> step.cluster().ifPresent(clusters::add));
         return clusters;
     }
 
@@ -71,7 +120,7 @@ public record Script(String name, String digest, String once, String window, Lis
     }
 
     /** Whether the first {@code count} steps equal those of another script, ignoring windows. */
-    boolean beginsAs(Script other, int count) {
+    public boolean beginsAs(Script other, int count) {
         return steps.size() >= count && tasks(count).equals(other.tasks(count));
     }
 
@@ -81,7 +130,7 @@ public record Script(String name, String digest, String once, String window, Lis
 
     /**
      * Whether the step, counted from 0, must wait for the window. All steps before the first operation do. An unconditional operation waits
-     * in its rollout, which prepares meanwhile. Steps after an operation do not wait.
+     * in its rollout, which prepares meanwhile. After an operation, only commands wait, and only if the window has closed.
      */
     public boolean waitsAt(int step) {
         Step s = steps.get(step);

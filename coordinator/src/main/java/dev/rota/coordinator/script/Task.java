@@ -2,12 +2,13 @@ package dev.rota.coordinator.script;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The work of a script step: an operation, manual task, check, announcement or pause. */
+/** The work of a script step: an operation, command, manual task, check, announcement or pause. */
 public sealed interface Task {
     /** The maximum length of the text used in a step's name, in characters. */
     int MAX_NAME = 60;
@@ -18,8 +19,20 @@ public sealed interface Task {
     /** A short description. */
     String name();
 
-    /** Makes a plan and applies it. */
-    record Operation(PlanRequest request) implements Task {
+    /**
+     * Makes a plan and applies it.
+     *
+     * @param toLatest it is an upgrade whose version is chosen when the step starts, so that the request's version means nothing
+     */
+    record Operation(PlanRequest request, boolean toLatest) implements Task {
+
+        /** The word for that choice in scripts. */
+        public static final String LATEST = "latest";
+
+        public Operation(PlanRequest request) {
+            this(request, false);
+        }
+
         /** Rejects operations that scripts cannot run. */
         public Operation {
             if (!request.operation().kind().scriptable()) {
@@ -38,12 +51,22 @@ public sealed interface Task {
 
         /** The catalogue release it needs. */
         public Optional<Version> release() {
-            return request.operation().release();
+            return request.operation().release().filter(version -> !toLatest);
+        }
+
+        /** The upgrade to the version that {@code latest} has turned out to be. */
+        public Operation to(Version version) {
+            OperationRequest.Upgrade u = (OperationRequest.Upgrade) request.operation();
+            return new Operation(new PlanRequest(
+                    cluster(),
+                    new OperationRequest.Upgrade(version, u.allowDowngrade(), u.assume(), u.overrideNotes(), u.again()),
+                    request.options(),
+                    request.dryRun()));
         }
 
         /** A copy without a window. */
         Operation unbound() {
-            return new Operation(request.with(request.options().unbound()));
+            return new Operation(request.with(request.options().unbound()), toLatest);
         }
 
         @Override
@@ -57,7 +80,7 @@ public sealed interface Task {
                     + request.operation().accept(new OperationRequest.Visitor<String, RuntimeException>() {
                         @Override
                         public String upgrade(OperationRequest.Upgrade r) {
-                            return cluster() + " to " + r.to();
+                            return cluster() + " to " + (toLatest ? LATEST : r.to());
                         }
 
                         @Override
@@ -92,6 +115,33 @@ public sealed interface Task {
                             return cluster() + (r.securityOnly() ? ", security updates only" : "");
                         }
                     });
+        }
+    }
+
+    /**
+     * Runs a command of a host's configuration.
+     *
+     * @param undo the command that reverts it whenever the run ends or waits; empty for none
+     * @param cluster the cluster whose selected nodes run it in turn; empty if the leader does
+     */
+    record Command(String command, String undo, String cluster, NodeSelection selection) implements Task {
+
+        public boolean hasUndo() {
+            return !undo.isEmpty();
+        }
+
+        public boolean onNodes() {
+            return !cluster.isEmpty();
+        }
+
+        @Override
+        public String label() {
+            return "run";
+        }
+
+        @Override
+        public String name() {
+            return "run " + command + (onNodes() ? " on " + cluster : "");
         }
     }
 

@@ -21,7 +21,6 @@ import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.view.CoordinatorViews;
@@ -39,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Diagnoses and repairs clusters. See {@link OperatorApi} for the contract. */
 public final class DoctorService {
@@ -48,13 +46,14 @@ public final class DoctorService {
     private static final int MAX_REASON = 500;
     private final RequestGate gate;
     private final RecoveryService recovery;
-    private final StateReader state;
+
     private final ClusterConfig config;
     private final AgentRegistry agents;
     private final Repairs repairs;
     private final Doctor doctor;
     private final ServiceDoctor service;
     private final CalendarDoctor calendar;
+    private final RunDoctor runs;
     private final CertificateExpiry certificates;
     private final DriftAcceptance acceptance;
     private final ManualRepairs manualRepairs;
@@ -66,13 +65,13 @@ public final class DoctorService {
     DoctorService(
             RequestGate gate,
             RecoveryService recovery,
-            StateReader state,
             ClusterConfig config,
             AgentRegistry agents,
             Repairs repairs,
             Doctor doctor,
             ServiceDoctor service,
             CalendarDoctor calendar,
+            RunDoctor runs,
             CertificateExpiry certificates,
             DriftAcceptance acceptance,
             ManualRepairs manualRepairs,
@@ -82,13 +81,14 @@ public final class DoctorService {
             Clock clock) {
         this.gate = gate;
         this.recovery = recovery;
-        this.state = state;
+
         this.config = config;
         this.agents = agents;
         this.repairs = repairs;
         this.doctor = doctor;
         this.service = service;
         this.calendar = calendar;
+        this.runs = runs;
         this.certificates = certificates;
         this.acceptance = acceptance;
         this.manualRepairs = manualRepairs;
@@ -142,7 +142,8 @@ public final class DoctorService {
             doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
             calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
         });
-        Stream.concat(RunDoctor.findings(state.get().runs().unfinished()).stream(), certificates.findings().stream())
+        runs.findings(cluster).forEach(f -> b.addProblems(problem(f)));
+        certificates.findings().stream()
                 .filter(f -> cluster.isEmpty() || f.cluster().equals(cluster))
                 .forEach(f -> b.addProblems(problem(f)));
         b.addAllProblems(status.releases().problems(cluster));

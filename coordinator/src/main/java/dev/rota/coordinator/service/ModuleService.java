@@ -17,7 +17,6 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.stream.Upload;
-import dev.rota.coordinator.service.view.ModuleListView;
 import dev.rota.wire.operator.v1.ListModulesRequest;
 import dev.rota.wire.operator.v1.NodeModuleList;
 import dev.rota.wire.operator.v1.UploadModulesRequest;

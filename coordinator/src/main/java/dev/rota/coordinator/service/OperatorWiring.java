@@ -5,6 +5,7 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.doctor.RunDoctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
@@ -20,6 +21,7 @@ import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.coordinator.service.view.ExplanationViews;
 import dev.rota.coordinator.service.view.LiveRolloutViews;
 import dev.rota.coordinator.service.view.RunViews;
+import dev.rota.coordinator.service.view.StandingScriptViews;
 import dev.rota.coordinator.service.view.StatusViews;
 import dev.rota.coordinator.service.view.WindowPreviews;
 import java.time.Duration;
@@ -57,6 +59,7 @@ public final class OperatorWiring {
                 new RollbackOutlook(trials, c.agents())::checked,
                 clock);
         RunViews runs = new RunViews(state, c.agents(), rollouts, clock);
+        StandingScriptViews standing = new StandingScriptViews(c.standingScripts(), c.advanceChecks());
         StatusViews status = new StatusViews(
                 state,
                 config,
@@ -75,7 +78,16 @@ public final class OperatorWiring {
                 c.members().own(),
                 version);
         ExplanationViews explanations = new ExplanationViews(
-                state, config, c.agents(), c.moduleWatch(), c.admission(), status, rollouts, runs, c.forecasts());
+                state,
+                config,
+                c.agents(),
+                c.moduleWatch(),
+                c.admission(),
+                status,
+                rollouts,
+                runs,
+                standing,
+                c.forecasts());
         ModuleService modules =
                 new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
@@ -118,7 +130,16 @@ public final class OperatorWiring {
                 new RolloutStreamService(gate, state, c.agents(), rollouts, c.logs(), c.forecasts(), streams, clock),
                 new BackupService(gate, config, c.agentQueries()),
                 modules,
-                new ScriptService(gate, state, config, c.newScripts(operations), runs, streams, executor),
+                new ScriptService(
+                        gate,
+                        state,
+                        config,
+                        c.newScripts(operations),
+                        c.standingScripts(),
+                        runs,
+                        standing,
+                        streams,
+                        executor),
                 new MembershipService(gate, c.memberChanges(), coordinators),
                 new InventoryService(gate, c.nodeChanges()),
                 new CalendarService(gate, state, config, c.calendar(), new WindowPreviews(state, c.forecasts()), clock),
@@ -127,13 +148,13 @@ public final class OperatorWiring {
                 new DoctorService(
                         gate,
                         recovery,
-                        state,
                         config,
                         c.agents(),
                         c.repairs(),
                         c.newDoctor(),
                         c.newServiceDoctor(),
                         c.newCalendarDoctor(),
+                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()),
                         new CertificateExpiry(state, c.members(), c.announcements(), clock),
                         c.newAcceptance(),
                         c.newManualRepairs(),

@@ -58,6 +58,9 @@ public final class RequestGate {
         if (!options.selection().equals(NodeSelection.ALL) || options.deferFinalize()) {
             requireLevel(FeatureLevel.OUTCOMES, "each of --nodes, --exclude and --defer-finalize");
         }
+        if (!options.commands().isEmpty()) {
+            requireLevel(FeatureLevel.COMMANDS, "each of --before-turn, --while-stopped and --after-turn");
+        }
     }
 
     /** Serves a caller who has the role; any refusal fails the future. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.port.Clock;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 
 /** Streams the progress of rollouts and the output of their steps. See {@link OperatorApi} for the contract. */
 public final class RolloutStreamService {
@@ -101,8 +103,18 @@ public final class RolloutStreamService {
             throw Requests.usage("there is no phase '" + q.getPhase() + "'");
         }
         AtomicInteger sent = new AtomicInteger();
-
-        if (q.getFollow()) {
+        if (!q.getRun().isEmpty()) {
+            return q.getFollow()
+                    ? streams.start(
+                            ScriptService.RUN,
+                            () -> state.run(q.getRun()).id(),
+                            r -> send(q, r.id(), key -> 1, sent, to, to::ready),
+                            to)
+                    : new Subscription(
+                            gate.read(
+                                    caller, () -> send(q, state.run(q.getRun()).id(), key -> 1, sent, to, () -> true)),
+                            () -> {});
+        } else if (q.getFollow()) {
             return streams.start(StateStreams.ROLLOUT, () -> subject(q).id(), s -> send(q, s, sent, to, to::ready), to);
         }
         return new Subscription(gate.read(caller, () -> send(q, subject(q), sent, to, () -> true)), () -> {});
@@ -122,7 +134,17 @@ public final class RolloutStreamService {
 
     private boolean send(
             ReadLogsRequest q, RolloutState s, AtomicInteger sent, Subscriber<LogChunk> to, BooleanSupplier ready) {
-        List<StepLogs.Chunk> chunks = logs.read(s.id());
+        return send(q, s.id(), key -> s.tryOf(key.node(), key.phase(), key.attempt()), sent, to, ready);
+    }
+
+    private boolean send(
+            ReadLogsRequest q,
+            String subject,
+            ToIntFunction<StepKey> attempt,
+            AtomicInteger sent,
+            Subscriber<LogChunk> to,
+            BooleanSupplier ready) {
+        List<StepLogs.Chunk> chunks = logs.read(subject);
         while (sent.get() < chunks.size() && ready.getAsBoolean()) {
             StepLogs.Chunk c = chunks.get(sent.getAndIncrement());
             boolean wanted = (q.getNode().isEmpty() || c.key().node().equals(q.getNode()))
@@ -131,8 +153,7 @@ public final class RolloutStreamService {
                 to.send(LogChunk.newBuilder()
                         .setNode(c.key().node())
                         .setPhase(c.key().phase().label())
-                        .setAttempt(
-                                s.tryOf(c.key().node(), c.key().phase(), c.key().attempt()))
+                        .setAttempt(attempt.applyAsInt(c.key()))
                         .setAt(TimeCodec.timestamp(c.at()))
                         .setText(c.text())
                         .build());

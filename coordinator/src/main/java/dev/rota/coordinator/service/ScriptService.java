@@ -17,6 +17,7 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptControl.Checkup;
 import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
+import dev.rota.coordinator.runtime.script.StandingScripts;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
@@ -28,10 +29,11 @@ import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.stream.Subscriber;
 import dev.rota.coordinator.service.stream.Subscription;
 import dev.rota.coordinator.service.view.RunViews;
+import dev.rota.coordinator.service.view.StandingScriptViews;
 import dev.rota.wire.operator.v1.ControlRunRequest;
+import dev.rota.wire.operator.v1.ControlStandingScriptRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.ListRunsRequest;
-import dev.rota.wire.operator.v1.RunControl;
 import dev.rota.wire.operator.v1.RunList;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
@@ -50,7 +52,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs scripts and controls their runs. See {@link OperatorApi} for the contract. */
 public final class ScriptService {
-    private static final StateStreams.Followed<Run> RUN = new StateStreams.Followed<>() {
+    static final StateStreams.Followed<Run> RUN = new StateStreams.Followed<>() {
         @Override
         public Optional<Run> now(CoordinatorState state, String id) {
             return state.runs().find(id);
@@ -73,7 +75,9 @@ public final class ScriptService {
     private final StateReader state;
     private final ClusterConfig config;
     private final ScriptControl scripts;
+    private final StandingScripts standing;
     private final RunViews views;
+    private final StandingScriptViews standingViews;
     private final StateStreams streams;
     private final Executor executor;
 
@@ -82,25 +86,33 @@ public final class ScriptService {
             StateReader state,
             ClusterConfig config,
             ScriptControl scripts,
+            StandingScripts standing,
             RunViews views,
+            StandingScriptViews standingViews,
             StateStreams streams,
             Executor executor) {
         this.gate = gate;
         this.state = state;
         this.config = config;
         this.scripts = scripts;
+        this.standing = standing;
         this.views = views;
+        this.standingViews = standingViews;
         this.streams = streams;
         this.executor = executor;
     }
 
-    /** Checks a script and starts or resumes its run; a viewer may only check. */
+    /** Checks a script, and then starts or resumes its run, or makes it a standing script. A viewer may only check. */
     public CompletableFuture<ScriptAnswer> run(Identity caller, RunScriptRequest q) {
         return gate.call(caller, q.getCheck() ? Role.VIEWER : Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             gate.requireLeader();
             if (q.getOnce().length() > MAX_ONCE) {
                 throw usage("the --once value must be at most " + MAX_ONCE + " characters, such as a date");
+            }
+            if (q.getScript().getRepeat() && (q.getNoWait() || !q.getOnce().isEmpty())) {
+                throw usage(
+                        "a script that repeats runs once in each opening, so it takes neither --once nor --no-wait");
             }
             ScriptRequests written = ScriptRequests.read(q.getScript());
             ScriptRequests read = written.withDefaults(cluster -> config.defaults(cluster));
@@ -112,6 +124,9 @@ public final class ScriptService {
                     }
                 }
             }
+            if (read.script().usesCommands()) {
+                gate.requireLevel(FeatureLevel.COMMANDS, "a script with commands, 'finally', 'repeat' or 'to: latest'");
+            }
             // The digest covers the script as written, so that a change of the defaults does not make it another
             // script.
             String digest = ScriptCodec.address(written.script()).digest();
@@ -121,7 +136,9 @@ public final class ScriptService {
             if (repeated.isPresent() && !q.getCheck()) {
                 return CompletableFuture.completedFuture(begun(repeated.get()));
             }
-            return run(q, read, script, by);
+            // Looking for the latest release adds it to the catalogue, which a viewer may not change.
+            boolean fetches = caller instanceof Identity.Operator operator && operator.role() != Role.VIEWER;
+            return run(q, read, script, fetches, by);
         });
     }
 
@@ -131,16 +148,17 @@ public final class ScriptService {
         state.get()
                 .runs()
                 .unfinished(script.name())
-                .filter(run -> run.script().digest().equals(script.digest()))
+                .filter(run -> !script.repeats() && run.script().digest().equals(script.digest()))
                 .ifPresent(run -> {
                     for (int i = 0; i < run.ends().size(); i++) {
                         steps.set(i, run.script().steps().get(i));
                     }
                 });
-        return new Script(script.name(), script.digest(), script.once(), script.window(), steps);
+        return script.withSteps(steps);
     }
 
-    private CompletableFuture<ScriptAnswer> run(RunScriptRequest q, ScriptRequests read, Script script, String by) {
+    private CompletableFuture<ScriptAnswer> run(
+            RunScriptRequest q, ScriptRequests read, Script script, boolean fetches, String by) {
         List<Problem> problems = new ArrayList<>(read.problems());
         SortedMap<Integer, Script.Step> steps = new TreeMap<>(read.steps());
         Optional<Run> before = Optional.empty();
@@ -167,7 +185,7 @@ public final class ScriptService {
                             .build());
         }
         int from = before.map(Run::number).orElse(1);
-        return scripts.check(steps.tailMap(from), by)
+        return scripts.check(steps.tailMap(from), fetches, by)
                 .thenComposeAsync(
                         found -> {
                             problems.addAll(found.problems());
@@ -208,6 +226,13 @@ public final class ScriptService {
     }
 
     private CompletableFuture<ScriptAnswer> begin(RunScriptRequest q, Script script, String by) {
+        if (script.repeats()) {
+            return gate.respond(
+                    standing.submit(q.getRequestId(), script, by),
+                    stored -> ScriptAnswer.newBuilder()
+                            .setStanding(standingViews.of(stored))
+                            .build());
+        }
         return gate.respond(scripts.run(q.getRequestId(), script, by), this::begun);
     }
 
@@ -218,6 +243,7 @@ public final class ScriptService {
     private static ScriptAnswer answer(ScriptRequests read, int from, List<Problem> problems, Checkup found) {
         ScriptAnswer.Builder b = ScriptAnswer.newBuilder();
         problems.forEach(p -> b.addProblems(view(p)));
+        found.warnings().forEach(p -> b.addWarnings(view(p)));
         read.steps().forEach((number, step) -> {
             String sentence = number < from
                     ? "already finished"
@@ -242,20 +268,23 @@ public final class ScriptService {
                 .build();
     }
 
-    /** Lists the runs of one script or of all. */
+    /** Lists the runs and the standing scripts with one name, or all. */
     public CompletableFuture<RunList> list(Identity caller, ListRunsRequest q) {
         return gate.read(caller, () -> {
             RunList.Builder b = RunList.newBuilder();
             state.get().runs().all().stream()
                     .filter(r -> q.getName().isEmpty() || r.script().name().equals(q.getName()))
                     .forEach(r -> b.addRuns(views.brief(r)));
+            state.get().runs().standing().values().stream()
+                    .filter(s -> q.getName().isEmpty() || s.name().equals(q.getName()))
+                    .forEach(s -> b.addStanding(standingViews.of(s)));
             return b.build();
         });
     }
 
     /** Shows a run, given its id or the script's name. */
     public CompletableFuture<dev.rota.wire.operator.v1.Run> get(Identity caller, GetRunRequest q) {
-        return gate.read(caller, () -> views.run(scripts.run(q.getRun())));
+        return gate.read(caller, () -> views.run(state.run(q.getRun())));
     }
 
     /** Follows a run until it ends. */
@@ -265,7 +294,7 @@ public final class ScriptService {
         AtomicReference<Optional<Seen>> last = new AtomicReference<>(Optional.empty());
         return streams.start(
                 RUN,
-                () -> scripts.run(q.getRun()).id(),
+                () -> state.run(q.getRun()).id(),
                 r -> {
                     Optional<RolloutState> rollout =
                             r.work().flatMap(w -> state.get().rollout(w.rollout()));
@@ -286,19 +315,39 @@ public final class ScriptService {
             Map<String, TransferProgress> transfers,
             Optional<LiveCauses> causes) {}
 
-    /** Confirms a manual step or aborts a run. */
+    /** Answers a run that waits for an operator, or aborts a run. */
     public CompletableFuture<dev.rota.wire.operator.v1.Run> control(Identity caller, ControlRunRequest q) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
-            if (q.getControl() != RunControl.RUN_CONTROL_CONFIRM && q.getControl() != RunControl.RUN_CONTROL_ABORT) {
-                throw usage("a control must be given: confirm or abort");
-            }
-            boolean confirm = q.getControl() == RunControl.RUN_CONTROL_CONFIRM;
             return gate.respond(
-                    confirm
-                            ? scripts.confirm(q.getRequestId(), q.getRun(), by)
-                            : scripts.abort(q.getRequestId(), q.getRun(), by),
+                    switch (q.getControl()) {
+                        case RUN_CONTROL_CONFIRM -> scripts.confirm(q.getRequestId(), q.getRun(), by);
+                        case RUN_CONTROL_ABORT -> scripts.abort(q.getRequestId(), q.getRun(), by);
+                        case RUN_CONTROL_RETRY -> scripts.retry(q.getRequestId(), q.getRun(), by);
+                        case RUN_CONTROL_UNSPECIFIED, UNRECOGNIZED ->
+                            throw usage("a control must be given: confirm, retry or abort");
+                    },
                     views::run);
+        });
+    }
+
+    /** Pauses, resumes or removes a standing script. */
+    public CompletableFuture<dev.rota.wire.operator.v1.StandingScript> controlStanding(
+            Identity caller, ControlStandingScriptRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            return switch (q.getControl()) {
+                case STANDING_CONTROL_PAUSE ->
+                    gate.respond(standing.pause(q.getRequestId(), q.getName(), by), standingViews::of);
+                case STANDING_CONTROL_RESUME ->
+                    gate.respond(standing.resume(q.getRequestId(), q.getName()), standingViews::of);
+                case STANDING_CONTROL_REMOVE ->
+                    gate.respond(
+                            standing.remove(q.getRequestId(), q.getName()),
+                            done -> StandingScriptViews.removed(q.getName()));
+                case STANDING_CONTROL_UNSPECIFIED, UNRECOGNIZED ->
+                    throw usage("a control must be given: pause, resume or remove");
+            };
         });
     }
 }

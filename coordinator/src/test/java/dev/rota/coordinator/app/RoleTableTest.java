@@ -67,6 +67,7 @@ final class RoleTableTest {
             Operator/ApplyPlan               - x x - - -  audited
             Operator/ControlRollout          - x x - - -  audited
             Operator/ControlRun              - x x - - -  audited
+            Operator/ControlStandingScript   - x x - - -  audited
             Operator/CreatePlan              - x x - - -  audited
             Operator/Diagnose                x x x - - -
             Operator/Explain                 x x x - - -

@@ -231,9 +231,10 @@ class ExternalCheckRunnerTest {
 
     @Test
     void aCommandIsWellWhenItEndsWithZero() {
-        assertThat(ask(run("echo", "2 alerts"), PATIENCE)).isEqualTo(new CheckResult(true, "2 alerts"));
+        assertThat(ask(run("echo", "2 alerts"), PATIENCE))
+                .isEqualTo(new CheckResult(true, "2 alerts", Map.of(), "2 alerts\n"));
         assertThat(ask(run("sh", "-c", "echo no; echo not now >&2; exit 3"), PATIENCE))
-                .isEqualTo(new CheckResult(false, "exit status 3: no not now"));
+                .isEqualTo(new CheckResult(false, "exit status 3: no not now", Map.of(), "no\nnot now\n"));
         assertThat(ask(run("false"), PATIENCE)).isEqualTo(new CheckResult(false, "exit status 1"));
         assertThat(ask(run("/no/such/program"), PATIENCE).said()).startsWith("cannot run the command: ");
         assertThat(ask(run("cat"), PATIENCE)).isEqualTo(new CheckResult(true, ""));

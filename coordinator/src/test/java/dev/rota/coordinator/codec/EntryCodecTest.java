@@ -31,6 +31,7 @@ import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Plans;
+import dev.rota.coordinator.fixture.Scripts;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -43,6 +44,7 @@ import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.script.RunEvent;
 import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.StandingScript;
 import dev.rota.coordinator.script.Task;
 import dev.rota.wire.journal.v1.EntryRecord;
 import java.io.IOException;
@@ -296,6 +298,7 @@ class EntryCodecTest {
     void everyKindOfEntryAndEventHasASample() {
         Set<Class<?>> entries =
                 samples().values().stream().map(Object::getClass).collect(Collectors.toSet());
+        entries.add(Entry.StandingChanged.class);
         entries.add(Entry.RegistryChanged.class); // never stored as an entry
         assertThat(entries).containsExactlyInAnyOrder(Entry.class.getPermittedSubclasses());
         Set<Class<?>> events = samples().values().stream()
@@ -306,6 +309,28 @@ class EntryCodecTest {
         events.add(Event.RecipeAdopted.class);
         events.add(Event.Rechecked.class);
         assertThat(events).containsExactlyInAnyOrder(Event.class.getPermittedSubclasses());
+    }
+
+    @Test
+    void aStandingScriptIsStoredOnlyFromLevelTen() {
+        var standing = new StandingScript(
+                Scripts.script("sunday", Scripts.announce("hello")),
+                "ann",
+                Situation.T0,
+                Situation.T0,
+                "bob",
+                "missed");
+        Entry added = new Entry.StandingChanged("q", "sunday", Optional.of(standing));
+        Entry removed = new Entry.StandingChanged("q", "sunday", Optional.empty());
+
+        assertThat(EntryCodec.decode(EntryCodec.record(added))).isEqualTo(added);
+        assertThat(EntryCodec.decode(EntryCodec.record(removed))).isEqualTo(removed);
+        assertThat(JournalState.empty()
+                        .decide(added, CoordinatorStateMachine::apply)
+                        .outcome())
+                .isInstanceOfSatisfying(
+                        CoordinatorStateMachine.Outcome.Rejected.class,
+                        r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
     }
 
     @Test
@@ -370,10 +395,10 @@ class EntryCodecTest {
 
     @Test
     void whatThisVersionCannotReadStopsIt() {
-        byte[] newer = EntryRecord.newBuilder().setFormat(10).build().toByteArray();
+        byte[] newer = EntryRecord.newBuilder().setFormat(11).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(newer))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("journal entry of format 10, this version reads up to 9");
+                .hasMessage("journal entry of format 11, this version reads up to 10");
         byte[] nothing = EntryRecord.newBuilder().setFormat(1).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(nothing))
                 .isInstanceOf(IllegalArgumentException.class)

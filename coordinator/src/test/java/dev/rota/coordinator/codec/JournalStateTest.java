@@ -112,9 +112,9 @@ class JournalStateTest {
     void anOlderCoordinatorSeesTheFormatNumber() throws IOException {
         assertThat(EntryRecord.parseFrom(JournalState.activation(FeatureLevel.SUPPORTED))
                         .getFormat())
-                .isEqualTo(9);
-        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(9);
-        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(9);
+                .isEqualTo(10);
+        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(10);
+        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(10);
     }
 
     @Test
@@ -133,8 +133,8 @@ class JournalStateTest {
         assertThatThrownBy(() -> initial.apply(record(raised, C1)))
                 .hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 5");
         assertThatThrownBy(() -> raised.apply(
-                        OutcomeRecord.newBuilder().setFormat(10).build().toByteArray()))
-                .hasMessage("journal entry of format 10, this version reads up to 9");
+                        OutcomeRecord.newBuilder().setFormat(11).build().toByteArray()))
+                .hasMessage("journal entry of format 11, this version reads up to 10");
     }
 
     @Test

@@ -192,13 +192,13 @@ class SnapshotCodecTest {
 
     @Test
     void aLaterFormatIsRefusedByItsNumber() {
-        byte[] later = SnapshotRecord.newBuilder().setFormat(10).build().toByteArray();
+        byte[] later = SnapshotRecord.newBuilder().setFormat(11).build().toByteArray();
         assertThatThrownBy(() -> SnapshotCodec.decode(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 10, this version reads up to 9");
+                .hasMessage("snapshot of format 11, this version reads up to 10");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 0, this version reads up to 9");
+                .hasMessage("snapshot of format 0, this version reads up to 10");
     }
 
     @Test

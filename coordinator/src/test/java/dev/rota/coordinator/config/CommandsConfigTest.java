@@ -52,7 +52,7 @@ class CommandsConfigTest {
         assertThatThrownBy(() -> load("""
                         commands:
                           Back up: {run: [/bin/true]}
-                          snapshot: {run: [/bin/true], timeout: 1h, every: 5s}
+                          snapshot: {run: [/bin/true], timeout: 25h, every: 5s}
                         """))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(":6:3: 'Back up' is not a valid name")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -76,7 +77,8 @@ final class DefaultsConfigTest {
                         Optional.of(FailurePolicy.Then.ROLLBACK_NODE),
                         Optional.of(2),
                         seconds(5),
-                        true));
+                        true,
+                        TurnCommands.NONE));
     }
 
     @ParameterizedTest

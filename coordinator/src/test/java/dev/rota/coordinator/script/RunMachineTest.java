@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How a run gets from step to step, and what does not fit where. */
@@ -82,7 +83,13 @@ class RunMachineTest {
 
     @Test
     void everyEventHasASampleHere() {
-        assertThat(EVENTS.values().stream().map(Object::getClass).distinct().toList())
+        // ScriptCommandsTest has the events of commands, which depend on the run's earlier ones.
+        Stream<Class<?>> ofCommands = Stream.of(
+                RunEvent.CommandChanged.class,
+                RunEvent.Closed.class,
+                RunEvent.Halted.class,
+                RunEvent.UndoRetried.class);
+        assertThat(Stream.concat(EVENTS.values().stream().map(Object::getClass).distinct(), ofCommands))
                 .containsExactlyInAnyOrder(RunEvent.class.getPermittedSubclasses());
     }
 

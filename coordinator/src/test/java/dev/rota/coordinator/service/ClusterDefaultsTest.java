@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
@@ -48,7 +49,8 @@ final class ClusterDefaultsTest {
             Optional.of(Then.ROLLBACK_NODE),
             Optional.of(3),
             Optional.empty(),
-            true);
+            true,
+            TurnCommands.NONE);
 
     private Shop shop;
     private OperatorApi api;

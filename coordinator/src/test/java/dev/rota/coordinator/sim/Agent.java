@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -224,7 +225,9 @@ public final class Agent {
             return;
         }
         model.begins(order);
-        remember(order);
+        if (key.phase() != Phase.RUN) {
+            remember(order);
+        }
         Job job = new Job(key, order, site.schedule().nowMs());
         jobs.put(key.toString(), job);
         site.trace(() -> node + " begins " + key + (fault == Fault.NONE ? "" : " " + fault));

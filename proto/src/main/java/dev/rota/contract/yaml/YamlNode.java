@@ -123,9 +123,9 @@ public final class YamlNode {
                 .orElse(min);
     }
 
-    /** {@code true} or {@code false}; default {@code false}. */
+    /** {@code true} or {@code false}, in any case; default {@code false}. */
     public boolean bool() {
-        return plain().filter(t -> t.equals("true") || t.equals("false"))
+        return plain().filter(t -> t.equalsIgnoreCase("true") || t.equalsIgnoreCase("false"))
                 .map(Boolean::valueOf)
                 .or(() -> expected("true or false"))
                 .orElse(false);

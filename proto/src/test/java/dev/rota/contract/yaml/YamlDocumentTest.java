@@ -105,7 +105,13 @@ class YamlDocumentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yes", "True", "on", "\"true\"", "1"})
+    @ValueSource(strings = {"true", "True", "TRUE", "false", "False", "FALSE"})
+    void aSwitchHasAnyCase(String text) {
+        assertThat(parse("n: " + text).map().require("n").bool()).isEqualTo(Boolean.parseBoolean(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "on", "\"true\"", "1"})
     void onlyTrueAndFalseAreSwitches(String text) {
         assertThat(problemsOf(
                         "n: " + text, map -> assertThat(map.require("n").bool()).isFalse()))

@@ -18,7 +18,7 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
     private static final Pattern ROLLOUT = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,63}");
     private static final Pattern HOP = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,79}");
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_@-][A-Za-z0-9._@-]{0,127}");
-    private static final Pattern NAME = Pattern.compile("(?<node>.+)\\.(?<phase>[a-z]+)\\.(?<attempt>\\d{1,4})");
+    private static final Pattern NAME = Pattern.compile("(?<node>.+)\\.(?<phase>[a-z-]+)\\.(?<attempt>\\d{1,4})");
     private static final int MAX_ATTEMPT = 9_999;
 
     /** Rejects names that could escape their directory. */

@@ -3,6 +3,7 @@ package dev.rota.agent.job.store;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.RunStep;
@@ -52,6 +53,7 @@ public final class RolloutHistory {
         stored = Long.parseLong(text);
         jobsChanged = Files.getLastModifiedTime(places.jobs()).toInstant();
         Map<JobId, JobDirectory> jobs = store.all();
+        jobs.keySet().removeIf(id -> id.phase() == Phase.RUN);
         highest = jobs.keySet().stream()
                 .mapToLong(id -> RolloutNumbers.of(id.rollout()))
                 .reduce(Math.max(stored, highestBackup(places.backups())), Math::max);
@@ -84,8 +86,11 @@ public final class RolloutHistory {
         }
     }
 
-    /** Adds a step whose job directory has been created. */
+    /** Adds a step whose job directory has been created. A script's command belongs to no rollout. */
     public void add(RunStep order, Instant now) {
+        if (order.getId().getPhase().equals(Phase.RUN.label())) {
+            return;
+        }
         long number = RolloutNumbers.of(order.getId().getRolloutId());
         if (number > highest) {
             highest = number;

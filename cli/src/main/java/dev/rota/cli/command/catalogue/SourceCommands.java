@@ -33,7 +33,6 @@ public final class SourceCommands {
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
     private static final Duration AGENT_LIMIT = Duration.ofSeconds(30);
     private static final Duration AGENT_POLL = Duration.ofMillis(500);
-    private static final Duration FETCH_LIMIT = Duration.ofHours(2);
 
     private SourceCommands() {}
 
@@ -160,6 +159,6 @@ public final class SourceCommands {
                         .setCluster(cluster)
                         .setVersion(version)
                         .build(),
-                FETCH_LIMIT);
+                OperatorClient.FETCH_LIMIT);
     }
 }

@@ -4,6 +4,7 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.OptionValidator;
+import dev.rota.cli.command.option.TurnCommandOptions;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -80,6 +81,9 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
     Choices.@Nullable OnFailure onFailure;
 
     @Mixin
+    TurnCommandOptions commands = new TurnCommandOptions();
+
+    @Mixin
     WindowOptions binding = new WindowOptions();
 
     @Mixin
@@ -111,6 +115,7 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
         selection.into(request);
         canaries.into(request);
         gate.into(request);
+        commands.into(request);
         binding.into(request);
         if (onFailure != null) {
             request.setFailure(FailurePolicy.newBuilder().setThen(Choices.word(onFailure)));

@@ -3,6 +3,7 @@ package dev.rota.cli.command.plan;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.OptionValidator;
+import dev.rota.cli.command.option.TurnCommandOptions;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import picocli.CommandLine.Command;
@@ -44,6 +45,9 @@ public final class RestoreCommand extends RemoteCommand {
     GateOptions gate = new GateOptions();
 
     @Mixin
+    TurnCommandOptions.WithStop commands = new TurnCommandOptions.WithStop();
+
+    @Mixin
     WindowOptions binding = new WindowOptions();
 
     @Mixin
@@ -67,6 +71,7 @@ public final class RestoreCommand extends RemoteCommand {
                 .setNoBackup(loss.noBackup)
                 .setDryRun(dryRun);
         gate.into(request);
+        commands.into(request);
         binding.into(request);
         return context().show(client, client.createPlan(request.build()), explain::text);
     }

@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
 import dev.rota.cli.command.option.OptionValidator;
+import dev.rota.cli.command.option.TurnCommandOptions;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
     MonitoringOptions monitoringOptions = new MonitoringOptions();
 
     @Mixin
+    TurnCommandOptions.WithStop commands = new TurnCommandOptions.WithStop();
+
+    @Mixin
     WindowOptions binding = new WindowOptions();
 
     @Mixin
@@ -67,6 +71,7 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
         failure.into(request);
         gate.into(request);
         monitoringOptions.into(request);
+        commands.into(request);
         binding.into(request);
         return request;
     }

@@ -4,6 +4,7 @@ import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
 import dev.rota.cli.command.option.MixedVersionOption;
 import dev.rota.cli.command.option.OptionValidator;
+import dev.rota.cli.command.option.TurnCommandOptions;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -74,6 +75,9 @@ final class UpgradeOptions {
     MonitoringOptions monitoringOptions = new MonitoringOptions();
 
     @Mixin
+    TurnCommandOptions.WithStop commands = new TurnCommandOptions.WithStop();
+
+    @Mixin
     WindowOptions binding = new WindowOptions();
 
     void validate(OptionValidator options) {
@@ -107,6 +111,7 @@ final class UpgradeOptions {
         gate.into(request);
         GateOptions.ifGiven(mixed.limit, request::setMixedLimitMs);
         monitoringOptions.into(request);
+        commands.into(request);
         binding.into(request);
         return request;
     }

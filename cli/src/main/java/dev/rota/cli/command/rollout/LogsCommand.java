@@ -6,32 +6,42 @@ import dev.rota.cli.client.Subscription.Completed;
 import dev.rota.cli.client.Subscription.Message;
 import dev.rota.cli.client.Subscription.Received;
 import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.Json;
 import dev.rota.cli.view.rollout.LogView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.LogChunk;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.ReadLogsRequest;
 import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.Run;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code rota logs}: prints the step output of a rollout. */
+/** {@code rota logs}: prints the step output of a rollout, or the output of a run's commands. */
 @Command(
         name = "logs",
         header = "Show the output of a rollout's steps.",
         description =
-                "Show the output of a rollout's steps, oldest first. Each line starts with its time, node and phase.",
-        footer = {"  rota logs chat", "  rota logs chat --node n2 --phase leave", "  rota logs 7c1d90 --follow"})
+                "Show the output of a rollout's steps or of a script run's commands, oldest first. Each line starts with its time, node and phase.",
+        footer = {
+            "  rota logs chat",
+            "  rota logs chat --node n2 --phase leave",
+            "  rota logs 7c1d90 --follow",
+            "  rota logs sunday"
+        })
 public final class LogsCommand extends RemoteCommand {
     private static final Duration CHECK = Duration.ofSeconds(1);
 
     @Parameters(
             paramLabel = "ROLLOUT",
-            description = "A rollout id or id prefix, or a cluster (its active rollout, otherwise its newest).")
+            description =
+                    "A rollout id or id prefix, or a cluster (its active rollout, otherwise its newest). Otherwise a run id or a script name.")
     String name = "";
 
     @Option(names = "--node", paramLabel = "NODE", defaultValue = "", description = "Only this node.")
@@ -40,21 +50,36 @@ public final class LogsCommand extends RemoteCommand {
     @Option(names = "--phase", paramLabel = "PHASE", defaultValue = "", description = "Only this phase.")
     String phase = "";
 
-    @Option(names = "--follow", description = "Print new lines until the rollout ends.")
+    @Option(names = "--follow", description = "Print new lines until the rollout or the run ends.")
     boolean follow;
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        Rollout rollout = client.call(
-                OperatorGrpc.getGetRolloutMethod(),
-                GetRolloutRequest.newBuilder().setRollout(name).build());
-        ReadLogsRequest request = ReadLogsRequest.newBuilder()
-                .setRollout(rollout.getId())
-                .setNode(node)
-                .setPhase(phase)
-                .setFollow(follow)
-                .build();
+        ReadLogsRequest request =
+                subject(client).setNode(node).setPhase(phase).setFollow(follow).build();
         return context().session().interrupts().guard(() -> print(client, request));
+    }
+
+    private ReadLogsRequest.Builder subject(OperatorClient client) {
+        try {
+            Rollout rollout = client.call(
+                    OperatorGrpc.getGetRolloutMethod(),
+                    GetRolloutRequest.newBuilder().setRollout(name).build());
+            return ReadLogsRequest.newBuilder().setRollout(rollout.getId());
+        } catch (CommandFailure noRollout) {
+            if (!RefusalCode.NO_ROLLOUT.matches(noRollout.rotaCode())) {
+                throw noRollout;
+            }
+            try {
+                Run run = client.call(
+                        OperatorGrpc.getGetRunMethod(),
+                        GetRunRequest.newBuilder().setRun(name).build());
+                return ReadLogsRequest.newBuilder().setRun(run.getId());
+            } catch (CommandFailure noRun) {
+                noRollout.addSuppressed(noRun);
+                throw noRollout;
+            }
+        }
     }
 
     private ExitCode print(OperatorClient client, ReadLogsRequest request) {

@@ -6,6 +6,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.script.RunView;
 import dev.rota.cli.view.script.ScriptView;
+import dev.rota.cli.view.script.StandingScriptView;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
@@ -31,14 +32,16 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {
             "rota run [--check | --wait] [--no-wait] [--once WHAT] FILE",
             "       rota run list [NAME]",
-            "       rota run show|watch|confirm|abort RUN",
+            "       rota run show|watch|confirm|retry|abort RUN",
+            "       rota run pause|resume|remove NAME",
         },
         description = "Run the steps of a YAML script on the coordinators, in order: upgrades, reloads, restarts,"
-                + " patches, checks, announcements, waits and manual steps. The whole file is validated first; if"
+                + " patches, commands, checks, announcements, waits and manual steps. The whole file is validated first; if"
                 + " it has errors, all are reported and nothing starts. The run stops at a failed step, and the"
                 + " same command resumes it there. A script has at most one run at a time: a run in progress is"
-                + " left alone.%n%nWith --wait, follow the run. Exits with 7 if it needs an operator, and with 6"
-                + " if it ended early.",
+                + " left alone.%n%nA script with 'repeat: true' becomes a standing script, which runs once in each opening of its window. It replaces the standing script of the same name."
+                + "%n%nWith --wait, follow the run. Exits with 7 if it needs an operator, and with 6"
+                + " if it ended early or its clean-up failed.",
         footer = {
             "  rota run sunday.yaml --check",
             "  rota run sunday.yaml --wait",
@@ -86,6 +89,13 @@ public final class RunCommand extends RemoteCommand {
             throw CommandFailure.of(ExitCode.USAGE, "--check and --wait cannot be combined: --check starts nothing");
         }
         script = file == null ? null : ScriptFile.read(file, new OperationReader(context()));
+        if (wait && script != null && script.script().getRepeat()) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    "a script that repeats never ends, so --wait cannot follow it",
+                    "submit it without --wait, and follow one of its runs with: rota run watch "
+                            + script.script().getName());
+        }
     }
 
     @Override
@@ -97,10 +107,16 @@ public final class RunCommand extends RemoteCommand {
                             RunView::list);
         }
         ScriptAnswer answer = ask(client, script);
+        if (!check || !context().json()) {
+            answer.getWarningsList()
+                    .forEach(p -> context().console().note(ScriptView.warning(String.valueOf(file), p)));
+        }
         if (answer.getProblemsCount() > 0) {
             return refused(answer);
         } else if (check) {
             return context().show(answer, ScriptView::outlook);
+        } else if (answer.hasStanding()) {
+            return context().show(answer.getStanding(), StandingScriptView::acknowledged);
         }
         return wait
                 ? context().follow(client, answer.getRun())
@@ -120,6 +136,9 @@ public final class RunCommand extends RemoteCommand {
         return answer.toBuilder()
                 .clearProblems()
                 .addAllProblems(read.placed(answer.getProblemsList()))
+                .clearWarnings()
+                .addAllWarnings(
+                        answer.getWarningsList().stream().map(read::placed).toList())
                 .build();
     }
 
@@ -141,8 +160,9 @@ public final class RunCommand extends RemoteCommand {
 
     @Command(
             name = "list",
-            header = "List script runs.",
-            description = "List the stored runs, oldest first, and what the unfinished ones are waiting for.",
+            header = "List script runs and standing scripts.",
+            description =
+                    "List the stored runs, oldest first, and what the unfinished ones are waiting for. Then list the standing scripts and their next openings.",
             footer = {"  rota run list", "  rota run list sunday"})
     public static final class Runs extends RemoteCommand {
         @Parameters(
@@ -192,9 +212,10 @@ public final class RunCommand extends RemoteCommand {
 
     @Command(
             name = "confirm",
-            header = "Confirm a run's manual step.",
+            header = "Confirm a run's manual step or command.",
             description =
-                    "Confirm that the script's manual step is done, so that the run continues. For the manual steps"
+                    "Confirm that the script's manual step is done, or that a command with an unknown outcome has done its work, so that the run continues."
+                            + " After a failed undo or a failed step under 'finally', confirm that you have dealt with it manually. For the manual steps"
                             + " of its rollouts, use 'rota rollouts confirm'.",
             footer = "  rota run confirm sunday")
     public static final class Confirm extends Control {
@@ -204,10 +225,23 @@ public final class RunCommand extends RemoteCommand {
     }
 
     @Command(
+            name = "retry",
+            header = "Retry a run's failed step or undo.",
+            description =
+                    "Resume a stopped run at its failed step, which runs again. A command skips the nodes on which it has succeeded. If an undo command has failed, run only that again.",
+            footer = "  rota run retry sunday")
+    public static final class Retry extends Control {
+        public Retry() {
+            super(RunControl.RUN_CONTROL_RETRY);
+        }
+    }
+
+    @Command(
             name = "abort",
             header = "Abort a run.",
-            description = "End a run: no further step starts, and the rollout in progress ends at its next safe point."
-                    + " Completed work is kept. A held rollout stays held until an operator resolves it.",
+            description =
+                    "End a run: no further step starts, and the rollout in progress ends at its next safe point."
+                            + " Completed work is kept, but undo commands and the steps under 'finally' run. A held rollout stays held until an operator resolves it.",
             footer = "  rota run abort sunday")
     public static final class Abort extends Control {
         public Abort() {

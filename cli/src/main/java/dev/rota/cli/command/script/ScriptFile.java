@@ -11,6 +11,7 @@ import dev.rota.input.YamlFiles;
 import dev.rota.wire.operator.v1.HttpCheck;
 import dev.rota.wire.operator.v1.Script;
 import dev.rota.wire.operator.v1.ScriptCheck;
+import dev.rota.wire.operator.v1.ScriptCommand;
 import dev.rota.wire.operator.v1.ScriptProblem;
 import dev.rota.wire.operator.v1.ScriptStep;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
     private static final int MAX_STEPS = 100;
     private static final Duration LONGEST = Duration.ofHours(24);
     private static final List<String> TASKS = Stream.concat(
-                    Stream.of("announce", "check", "manual", "wait"), OperationReader.OPERATIONS.stream())
+                    Stream.of("announce", "check", "manual", "run", "wait"), OperationReader.OPERATIONS.stream())
             .sorted()
             .toList();
     private static final String[] KEYS = Stream.concat(TASKS.stream(), Stream.of("on-failure", "only-if", "title"))
@@ -59,23 +60,30 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
 
     private static ScriptFile read(YamlNode root, OperationReader operations) {
         YamlMap file = root.map();
-        file.allowOnly("name", "in-window", "at-close", "steps");
+        file.allowOnly("name", "in-window", "at-close", "repeat", "steps", "finally");
         Script.Builder script = Script.newBuilder().setName(file.require("name").word());
         file.get("in-window").ifPresent(window -> script.setInWindow(window.word()));
         file.get("at-close").ifPresent(what -> script.setAtClose(what.oneOf("finish", "rollback", "hold")));
-        List<YamlNode> steps = file.require("steps").list();
+        file.get("repeat").ifPresent(repeat -> script.setRepeat(repeat.bool()));
+        List<YamlNode> steps = new ArrayList<>(file.require("steps").list());
+        int beforeFinally = steps.size();
+        file.get("finally").ifPresent(last -> steps.addAll(last.list()));
         if (steps.size() > MAX_STEPS) {
             file.require("steps").problem("a script may contain at most " + MAX_STEPS + " steps, not " + steps.size());
         }
         Set<Integer> unread = new HashSet<>();
         Problems problems = root.problems();
-        for (YamlNode step : steps.subList(0, Math.min(MAX_STEPS, steps.size()))) {
+        for (int number = 1; number <= Math.min(MAX_STEPS, steps.size()); number++) {
             int before = problems.lines().size();
-            ScriptStep read = step(step, operations);
-            boolean sound = problems.lines().size() == before;
-            script.addSteps(sound ? read : ScriptStep.getDefaultInstance());
-            if (!sound) {
-                unread.add(script.getStepsCount());
+            ScriptStep read = step(steps.get(number - 1), operations);
+            if (problems.lines().size() > before) {
+                unread.add(number);
+                read = ScriptStep.getDefaultInstance();
+            }
+            if (number <= beforeFinally) {
+                script.addSteps(read);
+            } else {
+                script.addFinallySteps(read);
             }
         }
         return new ScriptFile(
@@ -105,11 +113,35 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
             case "announce" -> step.setAnnounce(value.word());
             case "check" -> step.setCheck(check(value));
             case "manual" -> step.setManual(value.word());
+            case "run" -> step.setRun(command(value));
             case "wait" ->
                 step.setWaitMs(value.duration(Duration.ofSeconds(1), LONGEST).toMillis());
             default -> step.setOperation(operations.read(OperationKind.of(task).orElseThrow(), value));
         }
         return step.build();
+    }
+
+    private static ScriptCommand command(YamlNode node) {
+        YamlMap map = node.map();
+        map.allowOnly("command", "undo", "cluster", "nodes", "exclude");
+        ScriptCommand.Builder command =
+                ScriptCommand.newBuilder().setCommand(map.require("command").word());
+        map.get("undo").ifPresent(undo -> command.setUndo(undo.word()));
+        map.get("cluster").ifPresent(cluster -> command.setCluster(cluster.word()));
+        map.get("exclude").ifPresent(nodes -> command.addAllExclude(names(nodes)));
+        map.get("nodes").ifPresent(nodes -> {
+            if (command.addAllNodes(names(nodes)).getNodesCount() == 0) {
+                nodes.problem("nodes needs at least one name; omit it to work on all nodes");
+            }
+        });
+        return command.build();
+    }
+
+    /** Accepts the same forms as an operation's options: a list, or names separated by commas. */
+    private static List<String> names(YamlNode node) {
+        return node.isList()
+                ? node.list(YamlNode::word)
+                : Stream.of(node.word().split(",", -1)).map(String::strip).toList();
     }
 
     private static ScriptCheck check(YamlNode node) {
@@ -142,15 +174,23 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
         List<ScriptProblem> all = new ArrayList<>(problems);
         found.stream()
                 .filter(p -> !unread.contains(p.getStep()))
-                .map(p -> at(place(p)).toBuilder().mergeFrom(p).build())
+                .map(this::placed)
                 .forEach(all::add);
         all.sort((a, b) -> a.getLine() != b.getLine() ? a.getLine() - b.getLine() : a.getColumn() - b.getColumn());
         return all;
     }
 
+    /** Adds the source position. */
+    ScriptProblem placed(ScriptProblem found) {
+        return at(place(found)).toBuilder().mergeFrom(found).build();
+    }
+
     private String place(ScriptProblem problem) {
-        List<YamlNode> steps =
-                file.get("steps").filter(YamlNode::isList).map(YamlNode::list).orElse(List.of());
+        List<YamlNode> steps = Stream.of("steps", "finally")
+                .flatMap(key -> file.get(key).stream())
+                .filter(YamlNode::isList)
+                .flatMap(list -> list.list().stream())
+                .toList();
         YamlMap map = problem.getStep() == 0 || problem.getStep() > steps.size()
                 ? file
                 : steps.get(problem.getStep() - 1).map();

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders upcoming openings, the freezes that overlap them and the work scheduled in them. */
 public final class PreviewView {
@@ -50,21 +51,21 @@ public final class PreviewView {
             cells.add(Cell.of(
                     (previewed.getFrozen() ? "fully: " : "") + String.join(", ", previewed.getFreezesList()),
                     Tone.WARN));
-            cells.add(Cell.of(work(previewed.getWorkList())));
+            Stream<String> scripts = previewed.getScriptsList().stream().map(name -> "script " + name);
+            cells.add(Cell.of(
+                    Stream.concat(scripts, work(previewed.getWorkList())).collect(Collectors.joining("; "))));
             table.row(cells);
         }
         return table;
     }
 
     /** {@code chat-7: turn of n1, turn of n2}. */
-    private static String work(List<Forecast> work) {
+    private static Stream<String> work(List<Forecast> work) {
         Map<String, List<String>> titles = new LinkedHashMap<>();
         for (Forecast part : work) {
             String of = part.getRollout().isEmpty() ? part.getPlanId() : part.getRollout();
             titles.computeIfAbsent(IdFormat.shown(of), w -> new ArrayList<>()).add(part.getTitle());
         }
-        return titles.entrySet().stream()
-                .map(e -> e.getKey() + ": " + String.join(", ", e.getValue()))
-                .collect(Collectors.joining("; "));
+        return titles.entrySet().stream().map(e -> e.getKey() + ": " + String.join(", ", e.getValue()));
     }
 }

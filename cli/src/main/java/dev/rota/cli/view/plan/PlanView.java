@@ -66,7 +66,8 @@ public final class PlanView {
         text.field("migrations", String.join(" ", plan.getMigrationsList()))
                 .field("nodes", TurnsView.order(plan, complete))
                 .field("left out", SafeguardsView.leftOut(plan.getScope(), complete))
-                .field("pauses", TurnsView.pauses(plan));
+                .field("pauses", TurnsView.pauses(plan))
+                .field("commands", PlanSummary.turnCommands(plan));
         modes(plan, text);
         text.field("quorum", SafeguardsView.quorum(plan))
                 .field("defaults", String.join(", ", plan.getFromDefaultsList()))

@@ -22,6 +22,7 @@ public final class RunChangeTracker {
     private final ZoneId zone;
     private final Map<String, RolloutChangeTracker> rollouts = new HashMap<>();
     private final Map<Integer, String> steps = new HashMap<>();
+    private final Map<Integer, String> undone = new HashMap<>();
     private String state = "";
     private int width = 1;
     private long revision;
@@ -44,6 +45,7 @@ public final class RunChangeTracker {
                     .take(run.getRollout()));
         }
         changes.sort(Comparator.comparing(RolloutChange::at));
+        run.getStepsList().forEach(step -> takeUndo(run, step, changes));
         String waits = run.hasBarred() && !run.hasRollout() ? RolloutChangeTracker.barred(run.getBarred(), zone) : "";
         String now = run.getState() + waits;
         if (!now.equals(state) && !run.getState().equals("running")) {
@@ -71,6 +73,18 @@ public final class RunChangeTracker {
                 "step " + step.getNumber(),
                 step.getState(),
                 TextWidth.printable(step.getTitle()) + took + said));
+    }
+
+    private void takeUndo(Run run, RunProgress step, List<RolloutChange> changes) {
+        boolean over = step.getUndo().equals("done") || step.getUndo().equals("failed");
+        if (!step.getUndo().equals(undone.put(step.getNumber(), step.getUndo())) && over) {
+            changes.add(new RolloutChange(
+                    latest(run, changes),
+                    "-",
+                    "undo " + step.getNumber(),
+                    step.getUndo(),
+                    TextWidth.printable(step.getTitle())));
+        }
     }
 
     /** The best available time for a change that has no timestamp. */

@@ -27,9 +27,20 @@ public final class RunView {
     private RunView() {}
 
     public static String list(RunList runs, Page page) {
-        if (runs.getRunsCount() == 0) {
+        if (runs.getRunsCount() + runs.getStandingCount() == 0) {
             return "No runs. To start one: rota run FILE\n";
         }
+        Text text = new Text(page);
+        if (runs.getRunsCount() > 0) {
+            list(runs, text, page);
+        }
+        if (runs.getStandingCount() > 0) {
+            StandingScriptView.list(runs.getStandingList(), runs.getRunsCount() > 0 ? text.line("") : text, page);
+        }
+        return text.toString();
+    }
+
+    private static void list(RunList runs, Text text, Page page) {
         Table table = Table.of(
                 Column.left("RUN"),
                 Column.left("STATE"),
@@ -47,9 +58,7 @@ public final class RunView {
                         Cell.of(TimeFormat.full(run.getStartedAt())),
                         Cell.of(took(run, page)),
                         Cell.of(run.getBy())));
-        Text text = new Text(page).table(0, table);
-        unfinished(runs.getRunsList(), text);
-        return text.toString();
+        unfinished(runs.getRunsList(), text.table(0, table));
     }
 
     /** Adds a notice for each waiting run, with the command that explains it. */
@@ -72,7 +81,7 @@ public final class RunView {
     public static String text(Run run, Page page) {
         Text text = new Text(page)
                 .line(page.paint(Tone.STRONG, "run " + TextWidth.orDash(run.getId())) + " "
-                        + page.paint(tone(run), TextWidth.orDash(run.getState())))
+                        + page.paint(tone(run), outcome(run)))
                 .field("window", run.getInWindow())
                 .field("once for", run.getOnce())
                 .field("by", run.getBy())
@@ -89,6 +98,11 @@ public final class RunView {
                                     : "");
         }
         text.line("").table(0, steps(run.getStepsList(), page));
+        if (run.getFailuresCount() > 0) {
+            text.line("");
+            run.getFailuresList().forEach(failure -> text.paragraph(0, TextWidth.printable(failure)));
+            text.line("  rota why " + run.getId());
+        }
         if (run.hasHold()) {
             text.line("");
             HoldView.add(run.getHold(), text);
@@ -98,7 +112,7 @@ public final class RunView {
 
     /** The state after a command, and how to follow the run. */
     public static String acknowledged(Run run, Page page) {
-        return "run " + run.getId() + ": " + page.paint(tone(run), TextWidth.orDash(run.getState())) + ", "
+        return "run " + run.getId() + ": " + page.paint(tone(run), outcome(run)) + ", "
                 + run.getStepsDone() + " of " + run.getStepsTotal() + " steps finished\n"
                 + (run.hasBarred() ? "it " + waits(run, page) + "\n" : "")
                 + "follow it with: rota run watch " + run.getId() + "\n";
@@ -149,9 +163,22 @@ public final class RunView {
                 Cell.state(step.getState()),
                 Cell.of(took(step, page)),
                 Cell.of(step.getRollout()),
-                Cell.of(step.getTitle()),
-                Cell.of(step.getSaid() + (step.getAttempt() > 1 ? " (attempt " + step.getAttempt() + ")" : ""))));
+                Cell.of((step.getInFinally() ? "finally: " : "") + step.getTitle()),
+                Cell.of(result(step))));
         return table;
+    }
+
+    private static String result(RunProgress step) {
+        String said = step.getSaid() + (step.getAttempt() > 1 ? " (attempt " + step.getAttempt() + ")" : "");
+        return step.getUndo().isEmpty() ? said : (said.isEmpty() ? "" : said.strip() + "; ") + "undo " + step.getUndo();
+    }
+
+    /** The state, which must not read as a plain success if a step has failed. */
+    private static String outcome(Run run) {
+        int failures = run.getFailuresCount();
+        boolean tolerated = failures > 0 && run.getState().equals("succeeded");
+        return TextWidth.orDash(run.getState())
+                + (tolerated ? " with " + failures + (failures == 1 ? " failure" : " failures") : "");
     }
 
     private static String took(RunProgress step, Page page) {
@@ -170,10 +197,13 @@ public final class RunView {
     }
 
     private static Cell state(Run run) {
-        return Cell.of(run.getState(), tone(run));
+        return Cell.of(outcome(run), tone(run));
     }
 
     private static Tone tone(Run run) {
+        if (run.getState().equals("succeeded") && run.getFailuresCount() > 0) {
+            return Tone.WARN;
+        }
         return run.getState().equals("stopped") ? Tone.BAD : Tone.of(run.getState());
     }
 }

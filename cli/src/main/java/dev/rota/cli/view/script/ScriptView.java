@@ -31,4 +31,13 @@ public final class ScriptView {
                         ? ""
                         : " [" + problem.getCode() + "]");
     }
+
+    /** Like {@link #line}, for what does not prevent the start. */
+    public static String warning(String file, ScriptProblem warning) {
+        return line(
+                file,
+                warning.toBuilder()
+                        .setSentence("warning: " + warning.getSentence())
+                        .build());
+    }
 }

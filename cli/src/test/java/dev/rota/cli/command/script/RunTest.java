@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.Golden;
 import dev.rota.cli.RunSamples;
+import dev.rota.cli.Samples;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
 import dev.rota.cli.command.base.CommandContext;
@@ -21,6 +22,7 @@ import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.Script;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptCheck;
+import dev.rota.wire.operator.v1.ScriptCommand;
 import dev.rota.wire.operator.v1.ScriptStep;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,7 +133,7 @@ class RunTest {
     @Test
     void theExampleOfTheDocumentationCanBeRead() throws IOException {
         String page = Files.readString(Path.of("../deploy/doc/how-to/scripts.md"));
-        int begin = page.indexOf("```yaml\n") + 8;
+        int begin = page.lastIndexOf("# script\n");
 
         Result result = run(page.substring(begin, page.indexOf("```", begin)), "--once", "2026-03-01");
 
@@ -139,6 +141,38 @@ class RunTest {
         assertThat(rota.operator.request(RunScriptRequest.class).getScript().getStepsCount())
                 .isEqualTo(8);
         assertThat(rota.operator.request(RunScriptRequest.class).getOnce()).isEqualTo("2026-03-01");
+    }
+
+    @Test
+    void commandsAndFinallyAreRead() throws IOException {
+        rota.operator.coordinators(
+                Samples.coordinators().toBuilder().setFeatureLevel(10).build());
+        Result result = run("""
+        name: sunday
+        in-window: sunday
+        repeat: TRUE
+        steps:
+          - run: {command: vacuum, undo: back, cluster: chat, nodes: "n1, n2", exclude: [n3]}
+          - upgrade: {cluster: chat, to: latest, defer-finalize: FALSE}
+        finally:
+          - run: {command: report}
+        """, "--check");
+
+        assertThat(result.err()).isEmpty();
+        var script = rota.operator.request(RunScriptRequest.class).getScript();
+        assertThat(script.getRepeat()).isTrue();
+        assertThat(script.getSteps(0).getRun())
+                .isEqualTo(ScriptCommand.newBuilder()
+                        .setCommand("vacuum")
+                        .setUndo("back")
+                        .setCluster("chat")
+                        .addNodes("n1")
+                        .addNodes("n2")
+                        .addExclude("n3")
+                        .build());
+        assertThat(script.getSteps(1).getOperation().hasDeferFinalize()).isTrue();
+        assertThat(script.getSteps(1).getOperation().getDeferFinalize()).isFalse();
+        assertThat(script.getFinallySteps(0).getRun().getCommand()).isEqualTo("report");
     }
 
     @Test

@@ -38,6 +38,12 @@ final class NextSteps {
                 .forEach(run -> out.println("  script " + run.script().name() + " would continue at step "
                         + run.number() + ": if it got further, run 'rota run abort "
                         + run.script().name() + "'"));
+        state.runs()
+                .standing()
+                .keySet()
+                .forEach(name -> out.println("  script " + name
+                        + " runs in each opening: if it has already run in the current one, run 'rota run pause " + name
+                        + "'"));
         out.println();
         out.println("Next:");
         out.println("  - Start the coordinator, and wait until 'rota status' shows every agent as connected.");

@@ -9,6 +9,12 @@ import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.port.release.ReleaseSources;
+import dev.rota.coordinator.port.release.ReleaseSources.Artifact;
+import dev.rota.coordinator.port.release.ReleaseSources.FormatCheck;
+import dev.rota.coordinator.port.release.ReleaseSources.Installation;
+import dev.rota.coordinator.port.release.ReleaseSources.Listing;
+import dev.rota.coordinator.port.release.ReleaseSources.Offer;
+import dev.rota.coordinator.port.release.ReleaseSources.Stored;
 import dev.rota.internal.release.ImageRegistry;
 import dev.rota.internal.release.ReleaseBundle;
 import dev.rota.net.ProxySettings;
@@ -85,7 +91,7 @@ public final class PublishedReleases implements ReleaseSources {
                 .skip(Integer.toUnsignedLong(origin.getSource()))
                 .filter(s -> origin.hasSource())
                 .findFirst()
-                .orElseThrow(() -> new IOException("recipe " + recipe.name()
+                .orElseThrow(() -> new NoSourceException("recipe " + recipe.name()
                         + " names no source for this installation, and releases.mirror is not configured"));
         List<Offer> offers = new ArrayList<>();
         for (GitHubReleases.Entry e : github.list(settings, source.github())) {

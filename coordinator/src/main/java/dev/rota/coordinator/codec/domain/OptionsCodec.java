@@ -1,6 +1,8 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
@@ -98,6 +100,9 @@ final class OptionsCodec {
                 .setImage(p.image())
                 .addAllExcludedNodes(p.selection().excluded())
                 .setDeferFinalize(p.deferFinalize())
+                .setBeforeTurn(p.commands().name(Phase.BEFORE_TURN))
+                .setWhileStopped(p.commands().name(Phase.WHILE_STOPPED))
+                .setAfterTurn(p.commands().name(Phase.AFTER_TURN))
                 .setRestorePolicy(p.restores().guarded() ? p.restores().name() : "");
     }
 
@@ -131,7 +136,8 @@ final class OptionsCodec {
                 p.getImage(),
                 new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
                 p.getDeferFinalize(),
-                p.getRestorePolicy().isEmpty() ? RestorePolicy.UNGUARDED : RestorePolicy.valueOf(p.getRestorePolicy()));
+                p.getRestorePolicy().isEmpty() ? RestorePolicy.UNGUARDED : RestorePolicy.valueOf(p.getRestorePolicy()),
+                TurnCommands.named(p.getBeforeTurn(), p.getWhileStopped(), p.getAfterTurn()));
     }
 
     static Turns decode(TurnsRecord r) {

@@ -71,7 +71,8 @@ public final class RolloutCodec {
                         .setBatch(a.batch())
                         .setBy(a.by())
                         .setAtUs(TimeCodec.micros(a.at()))
-                        .setSentence(a.sentence())));
+                        .setSentence(a.sentence())
+                        .setRollout(a.rollout())));
         s.compensations().forEach(c -> b.addCompensations(CompensationCodec.encode(c)));
         if (!s.admission().equals(CalendarAdmission.FREE)) {
             b.setAdmission(CalendarCodec.encode(s.admission()));
@@ -135,7 +136,8 @@ public final class RolloutCodec {
                 r.getBatch(),
                 r.getBy(),
                 TimeCodec.instant(r.getAtUs()),
-                r.getSentence());
+                r.getSentence(),
+                r.getRollout());
     }
 
     public static FactsRecord encode(NodeFacts f) {

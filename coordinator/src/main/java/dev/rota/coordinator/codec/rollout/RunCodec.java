@@ -4,15 +4,20 @@ import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.script.CommandRun;
+import dev.rota.coordinator.script.CommandRuns;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunEvent;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.ScriptStepResult;
 import dev.rota.wire.journal.v1.AbortedRecord;
+import dev.rota.wire.journal.v1.CommandRunRecord;
 import dev.rota.wire.journal.v1.ConditionHeldRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.RunAbortingRecord;
 import dev.rota.wire.journal.v1.RunChangedRecord;
+import dev.rota.wire.journal.v1.RunClosedRecord;
+import dev.rota.wire.journal.v1.RunFailedRecord;
 import dev.rota.wire.journal.v1.RunOpenedRecord;
 import dev.rota.wire.journal.v1.RunRecord;
 import dev.rota.wire.journal.v1.RunResumedRecord;
@@ -23,6 +28,7 @@ import dev.rota.wire.journal.v1.StepEndRecord;
 import dev.rota.wire.journal.v1.SucceededRecord;
 import dev.rota.wire.journal.v1.TaskEndedRecord;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Encodes and decodes script runs and their events. */
 public final class RunCodec {
@@ -60,6 +66,14 @@ public final class RunCodec {
                     .setBy(x.by()));
         } else if (e.event() instanceof RunEvent.Confirmed x) {
             b.setConfirmed(x.by());
+        } else if (e.event() instanceof RunEvent.CommandChanged x) {
+            b.setCommandChanged(encode(x.command()));
+        } else if (e.event() instanceof RunEvent.Halted x) {
+            b.setHalted(TaskEndedRecord.newBuilder().setCode(x.code()).setSaid(x.said()));
+        } else if (e.event() instanceof RunEvent.Closed) {
+            b.setClosed(RunClosedRecord.getDefaultInstance());
+        } else if (e.event() instanceof RunEvent.UndoRetried x) {
+            b.setRetried(x.by());
         } else {
             b.setAborted(((RunEvent.Aborted) e.event()).by());
         }
@@ -83,40 +97,60 @@ public final class RunCodec {
                         at);
             case CONFIRMED -> new RunEvent.Confirmed(r.getConfirmed(), at);
             case ABORTED -> new RunEvent.Aborted(r.getAborted(), at);
+            case COMMAND_CHANGED -> new RunEvent.CommandChanged(decode(r.getCommandChanged()), at);
+            case HALTED ->
+                new RunEvent.Halted(r.getHalted().getCode(), r.getHalted().getSaid(), at);
+            case CLOSED -> new RunEvent.Closed(at);
+            case RETRIED -> new RunEvent.UndoRetried(r.getRetried(), at);
             case EVENT_NOT_SET -> throw new IllegalArgumentException("event of a run of an unknown kind");
         };
     }
 
     public static RunRecord encode(Run r) {
-        RunRecord.Builder b = RunRecord.newBuilder()
+        RunRecord.Builder b = encode(r.status())
+                .setCommandsStarted(r.commands().started())
                 .setId(r.id())
                 .setScript(ScriptCodec.encode(r.script()))
                 .setBy(r.by())
                 .setStartedAtUs(TimeCodec.micros(r.startedAt()))
                 .setRevision(r.revision());
         r.ends().forEach(e -> b.addEnds(encode(e)));
-        if (r.status() instanceof RunStatus.Waiting s) {
+        r.finallyEnds().forEach(e -> b.addFinallyEnds(encode(e)));
+        r.commands().all().forEach(c -> b.addCommands(encode(c)));
+        r.ending().ifPresent(status -> b.setEnding(encode(status)));
+        return b.build();
+    }
+
+    private static RunRecord.Builder encode(RunStatus status) {
+        RunRecord.Builder b = RunRecord.newBuilder();
+        if (status instanceof RunStatus.Waiting s) {
             b.setWaiting(RunWaitingRecord.newBuilder().setAttempt(s.attempt()).setSinceUs(TimeCodec.micros(s.since())));
-        } else if (r.status() instanceof RunStatus.Working s) {
+        } else if (status instanceof RunStatus.Working s) {
             b.setWorking(encode(s));
-        } else if (r.status() instanceof RunStatus.Stopped s) {
+        } else if (status instanceof RunStatus.Stopped s) {
             b.setStopped(encode(s.end()));
-        } else if (r.status() instanceof RunStatus.Aborting s) {
+        } else if (status instanceof RunStatus.Aborting s) {
             b.setAborting(RunAbortingRecord.newBuilder()
                     .setAtWork(encode(s.work()))
                     .setBy(s.by())
                     .setAtUs(TimeCodec.micros(s.at())));
-        } else if (r.status() instanceof RunStatus.Succeeded s) {
+        } else if (status instanceof RunStatus.Succeeded s) {
             b.setSucceeded(SucceededRecord.newBuilder().setAtUs(TimeCodec.micros(s.at())));
+        } else if (status instanceof RunStatus.Undoing s) {
+            b.setUndoingSinceUs(TimeCodec.micros(s.since()));
+        } else if (status instanceof RunStatus.Failed s) {
+            b.setFailed(RunFailedRecord.newBuilder()
+                    .setAtUs(TimeCodec.micros(s.at()))
+                    .setAcknowledgedBy(s.acknowledgedBy()));
         } else {
-            RunStatus.Aborted s = (RunStatus.Aborted) r.status();
+            RunStatus.Aborted s = (RunStatus.Aborted) status;
             b.setAborted(AbortedRecord.newBuilder().setBy(s.by()).setAtUs(TimeCodec.micros(s.at())));
         }
-        return b.build();
+        return b;
     }
 
-    public static Run decode(RunRecord r) {
-        RunStatus status = switch (r.getStatusCase()) {
+    private static RunStatus status(RunRecord r) {
+        return switch (r.getStatusCase()) {
             case WAITING ->
                 new RunStatus.Waiting(
                         r.getWaiting().getAttempt(),
@@ -133,8 +167,16 @@ public final class RunCodec {
             case ABORTED ->
                 new RunStatus.Aborted(
                         r.getAborted().getBy(), TimeCodec.instant(r.getAborted().getAtUs()));
+            case UNDOING_SINCE_US -> new RunStatus.Undoing(TimeCodec.instant(r.getUndoingSinceUs()));
+            case FAILED ->
+                new RunStatus.Failed(
+                        TimeCodec.instant(r.getFailed().getAtUs()),
+                        r.getFailed().getAcknowledgedBy());
             case STATUS_NOT_SET -> throw new IllegalArgumentException("a run has a status of an unknown kind");
         };
+    }
+
+    public static Run decode(RunRecord r) {
         return new Run(
                 r.getId(),
                 ScriptCodec.decode(r.getScript()),
@@ -142,7 +184,36 @@ public final class RunCodec {
                 TimeCodec.instant(r.getStartedAtUs()),
                 r.getRevision(),
                 r.getEndsList().stream().map(RunCodec::decode).toList(),
-                status);
+                status(r),
+                new CommandRuns(
+                        r.getCommandsList().stream().map(RunCodec::decode).toList(), r.getCommandsStarted()),
+                r.hasEnding() ? Optional.of(status(r.getEnding())) : Optional.empty(),
+                r.getFinallyEndsList().stream().map(RunCodec::decode).toList());
+    }
+
+    private static CommandRunRecord encode(CommandRun c) {
+        return CommandRunRecord.newBuilder()
+                .setStep(c.step())
+                .setTask(ScriptCodec.encode(c.task()))
+                .setNode(c.node())
+                .setState(c.state().name())
+                .setNumber(c.number())
+                .setSinceUs(TimeCodec.micros(c.since()))
+                .setDeadlineUs(TimeCodec.micros(c.deadline()))
+                .setDetail(c.detail())
+                .build();
+    }
+
+    private static CommandRun decode(CommandRunRecord r) {
+        return new CommandRun(
+                r.getStep(),
+                ScriptCodec.decode(r.getTask()),
+                r.getNode(),
+                CommandRun.State.valueOf(r.getState()),
+                r.getNumber(),
+                TimeCodec.instant(r.getSinceUs()),
+                TimeCodec.instant(r.getDeadlineUs()),
+                r.getDetail());
     }
 
     private static RunWorkingRecord encode(RunStatus.Working w) {

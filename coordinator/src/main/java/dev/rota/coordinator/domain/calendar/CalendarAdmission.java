@@ -32,6 +32,9 @@ public record CalendarAdmission(Optional<Instant> until, String code, String sen
     /** The last known end has passed, and the leader has not evaluated the calendar since. */
     public static final String WINDOW_CLOSED = "WINDOW_CLOSED";
 
+    /** Urgent work or a script's command is in progress on the cluster. */
+    public static final String BUSY = "CLUSTER_BUSY";
+
     /** Admits turns without a time limit. */
     public static final CalendarAdmission FREE = new CalendarAdmission(Optional.empty(), "", "", Optional.empty());
 

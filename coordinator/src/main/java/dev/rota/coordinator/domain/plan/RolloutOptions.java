@@ -2,6 +2,7 @@ package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.immutables.value.Value;
  * @param selection the nodes to work on
  * @param deferFinalize leave the last finalize phase to {@code rota rollouts finalize}
  * @param restores set at planning
+ * @param commands the operator's commands in each turn
  */
 @Value.Builder
 public record RolloutOptions(
@@ -39,7 +41,8 @@ public record RolloutOptions(
         String image,
         NodeSelection selection,
         boolean deferFinalize,
-        RestorePolicy restores)
+        RestorePolicy restores,
+        TurnCommands commands)
         implements WithRolloutOptions {
     /** The default, and longest, mixed-version limit. */
     public static final Duration DEFAULT_MIXED_LIMIT = Duration.ofHours(24);
@@ -61,7 +64,8 @@ public record RolloutOptions(
             "",
             NodeSelection.ALL,
             false,
-            RestorePolicy.UNGUARDED);
+            RestorePolicy.UNGUARDED,
+            TurnCommands.NONE);
 
     /** Health gate settings that replace the recipe's where present. */
     public record GateOverrides(

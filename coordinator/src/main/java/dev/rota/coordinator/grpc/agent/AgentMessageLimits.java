@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
+import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.ConfigurationReport;
@@ -64,6 +65,8 @@ final class AgentMessageLimits {
         text("hello.recipe_digest", hello.getRecipeDigest(), WORD);
         count("hello.recipe_revisions", hello.getRecipeRevisionsCount(), 64);
         hello.getRecipeRevisionsList().forEach(digest -> text("hello.recipe_revisions", digest, WORD));
+        count("hello.commands", hello.getCommandsCount(), CommandDefinition.MAX_COMMANDS);
+        hello.getCommandsList().forEach(command -> text("hello.commands.name", command.getName(), WORD));
         text("hello.boot_id", hello.getBootId(), WORD);
         text("hello.instance", hello.getInstance(), WORD);
         count("hello.open_steps", hello.getOpenStepsCount(), 64);

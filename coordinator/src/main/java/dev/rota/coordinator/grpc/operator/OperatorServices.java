@@ -65,6 +65,7 @@ public final class OperatorServices {
                         .unary(OperatorGrpc.getGetRunMethod(), api.scripts()::get)
                         .stream(OperatorGrpc.getWatchRunMethod(), api.scripts()::watch)
                         .unary(OperatorGrpc.getControlRunMethod(), api.scripts()::control)
+                        .unary(OperatorGrpc.getControlStandingScriptMethod(), api.scripts()::controlStanding)
                         .unary(OperatorGrpc.getListCoordinatorsMethod(), api.coordinators()::list)
                         .unary(OperatorGrpc.getAddCoordinatorMethod(), api.coordinators()::add)
                         .unary(OperatorGrpc.getRemoveCoordinatorMethod(), api.coordinators()::remove)

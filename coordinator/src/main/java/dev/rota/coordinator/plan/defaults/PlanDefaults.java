@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan.defaults;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -20,7 +21,8 @@ public record PlanDefaults(
         Optional<FailurePolicy.Then> onFailure,
         Optional<Integer> retries,
         Optional<Duration> retryBackoff,
-        boolean deferFinalize) {
+        boolean deferFinalize,
+        TurnCommands commands) {
     /** No defaults. */
     public static final PlanDefaults NONE = new PlanDefaults(
             Optional.empty(),
@@ -31,7 +33,8 @@ public record PlanDefaults(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            false);
+            false,
+            TurnCommands.NONE);
 
     /** Sets the failure policy, unless these defaults already have one. */
     public PlanDefaults orOnFailure(FailurePolicy.Then then) {
@@ -44,7 +47,8 @@ public record PlanDefaults(
                 onFailure.or(() -> Optional.of(then)),
                 retries,
                 retryBackoff,
-                deferFinalize);
+                deferFinalize,
+                commands);
     }
 
     /** The options with every value that is present here replaced. */
@@ -69,7 +73,8 @@ public record PlanDefaults(
                 o.image(),
                 o.selection(),
                 deferFinalize || o.deferFinalize(),
-                o.restores());
+                o.restores(),
+                commands.or(o.commands()));
     }
 
     /**
@@ -78,20 +83,7 @@ public record PlanDefaults(
      */
     public Optional<RolloutOptions> withoutInapplicable(RolloutOptions o, String refusalCode) {
         if (RefusalCode.CANARY.matches(refusalCode) && canaries.equals(Optional.of(o.canaries()))) {
-            return Optional.of(new RolloutOptions(
-                    o.mode(),
-                    o.gate(),
-                    o.maxUnavailable(),
-                    o.minServing(),
-                    Canaries.NONE,
-                    o.failure(),
-                    o.mixedLimit(),
-                    o.monitoring(),
-                    o.binding(),
-                    o.image(),
-                    o.selection(),
-                    o.deferFinalize(),
-                    o.restores()));
+            return Optional.of(o.withCanaries(Canaries.NONE));
         }
         FailurePolicy failure = o.failure();
         if (RefusalCode.NO_WAY_BACK.matches(refusalCode)

@@ -50,6 +50,10 @@ public final class PhaseAllowance {
     }
 
     private Duration work(PlannedStep step) {
+        if (step.phase().runsCommand()) {
+            // The measurements of this phase may be those of another command.
+            return step.within();
+        }
         Duration most = Optional.ofNullable(longest.phases().get(step.phase()))
                 .or(() -> spec(step).flatMap(PhaseSpec::estimate).map(e -> e.multipliedBy(MARGIN_OF_RECIPES)))
                 .orElse(step.within());

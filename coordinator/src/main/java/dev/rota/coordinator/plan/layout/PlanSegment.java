@@ -92,9 +92,9 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
         return steps(plan.batches().get(batch)).allMatch(PlanSegment::leads);
     }
 
-    /** Whether the step announces or backs up. */
+    /** Whether the step announces, backs up or runs the command before a turn. */
     public static boolean leads(PlannedStep s) {
-        return LEADS.contains(s.phase()) && !s.undo();
+        return (LEADS.contains(s.phase()) || s.phase() == Phase.BEFORE_TURN) && !s.undo();
     }
 
     /** The time needed to finish a node's turn from this step, plus the time to roll the whole turn back. */

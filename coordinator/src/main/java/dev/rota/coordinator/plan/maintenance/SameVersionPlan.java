@@ -13,7 +13,7 @@ import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.layout.TurnOrder;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The checks and plan construction shared by operations that keep the installed release. */
@@ -34,15 +34,21 @@ final class SameVersionPlan {
     }
 
     private Optional<Refused> mixed() {
-        TreeSet<Version> versions =
-                nodes().stream().map(n -> in.version(n)).collect(Collectors.toCollection(TreeSet::new));
-        return versions.size() > 1
-                ? Optional.of(new Refused(
-                        RefusalCode.MIXED_VERSIONS,
-                        "the nodes of " + in.cluster().name() + " run different versions " + versions
-                                + "; upgrade them to one version first ('rota plan "
-                                + in.cluster().name() + " --to " + versions.last() + "'), then plan again"))
-                : Optional.empty();
+        TreeMap<Version, String> byVersion = nodes().stream()
+                .collect(Collectors.groupingBy(
+                        n -> in.version(n),
+                        TreeMap::new,
+                        Collectors.mapping(Inventory.Node::name, Collectors.joining(","))));
+        if (byVersion.size() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of(new Refused(
+                RefusalCode.MIXED_VERSIONS,
+                "the nodes of " + in.cluster().name() + " run different versions " + byVersion.keySet()
+                        + "; upgrade them to one version first ('rota plan "
+                        + in.cluster().name() + " --to " + byVersion.lastKey()
+                        + "'), or plan for one version at a time: --nodes "
+                        + String.join(", then --nodes ", byVersion.values())));
     }
 
     /** Refuses invalid canaries. */

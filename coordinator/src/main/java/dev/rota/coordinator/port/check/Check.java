@@ -126,9 +126,14 @@ public sealed interface Check {
     }
 
     /** A command on the coordinator's host. It passes if its exit status is 0. */
-    record Run(List<String> command) implements Check {
+    record Run(List<String> command, Map<String, String> environment) implements Check {
         public Run {
             command = List.copyOf(command);
+            environment = Map.copyOf(environment);
+        }
+
+        public Run(List<String> command) {
+            this(command, Map.of());
         }
 
         @Override

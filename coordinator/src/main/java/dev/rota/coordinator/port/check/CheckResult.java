@@ -8,8 +8,9 @@ import java.util.Map;
  * @param ok whether the check passed
  * @param said the failure or command output, as one line of at most {@value #MAX_SAID} characters
  * @param series the result of a {@link Check.Query}: values by their labels
+ * @param output what a {@link Check.Run} has printed
  */
-public record CheckResult(boolean ok, String said, Map<String, Double> series) {
+public record CheckResult(boolean ok, String said, Map<String, Double> series, String output) {
     /** Longer messages are truncated. */
     public static final int MAX_SAID = 300;
 
@@ -22,5 +23,9 @@ public record CheckResult(boolean ok, String said, Map<String, Double> series) {
 
     public CheckResult(boolean ok, String said) {
         this(ok, said, Map.of());
+    }
+
+    public CheckResult(boolean ok, String said, Map<String, Double> series) {
+        this(ok, said, series, "");
     }
 }

@@ -92,4 +92,11 @@ public interface ReleaseSources {
             super(message, cause);
         }
     }
+
+    /** The installation has no source at all, so its releases come only from operators. */
+    final class NoSourceException extends IOException {
+        public NoSourceException(String message) {
+            super(message);
+        }
+    }
 }

@@ -42,6 +42,7 @@ final class CalendarGate {
             CalendarAdmission.ALL_HELD,
             CalendarAdmission.STALE_PLAN,
             CalendarAdmission.NOT_CHECKED,
+            CalendarAdmission.BUSY,
             CalendarAdmission.WINDOW_CLOSED);
 
     private CalendarGate() {}

@@ -48,6 +48,7 @@ final class FailureText {
             case EXPAND -> "run the expand SQL";
             case CONTRACT -> "run the contract SQL";
             case FINALIZE -> "finalize the upgrade";
+            case BEFORE_TURN, WHILE_STOPPED, AFTER_TURN, RUN -> "run its " + phase.label() + " command";
         };
     }
 }

@@ -146,7 +146,7 @@ public final class NodeRollbackSteps {
         }
         boolean inService =
                 facts.upgraded().contains(node) && !facts.outOfService().contains(node);
-        boolean judged = TurnGates.holds(state.node(node)) || TurnGates.rejected(state, node);
+        boolean judged = TurnGates.holds(state.node(node)) || TurnGates.rejected(state, node) || isAtAfterTurn();
         if (inService
                 && !judged
                 && !finalizing()
@@ -235,7 +235,25 @@ public final class NodeRollbackSteps {
                 || (now instanceof NodeState.Stuck st && PendingEffects.undoes(state, node, st.step()));
     }
 
+    /** The turn is not over before its last command has succeeded. */
+    private boolean isAtAfterTurn() {
+        NodeState now = state.node(node);
+        return (now instanceof NodeState.Working w && w.phase() == Phase.AFTER_TURN)
+                || (now instanceof NodeState.Stuck stuck
+                        && stuck.gate().isEmpty()
+                        && stuck.phase() == Phase.AFTER_TURN);
+    }
+
+    /** A rollback completes the commands around an open turn, and repeats both if the turn was over. */
     private List<PlannedStep> steps() {
+        List<PlannedStep> way = new ArrayList<>();
+        add(way, begun(Phase.AFTER_TURN), step(Phase.BEFORE_TURN));
+        way.addAll(reversal());
+        add(way, begun(Phase.BEFORE_TURN) || state.changed(node), step(Phase.AFTER_TURN));
+        return way;
+    }
+
+    private List<PlannedStep> reversal() {
         if (!state.changed(node)) {
             return List.of();
         }

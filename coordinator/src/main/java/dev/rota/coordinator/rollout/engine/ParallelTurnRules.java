@@ -148,7 +148,11 @@ public final class ParallelTurnRules {
 
     private static RolloutState besideRollback(RolloutState s, String node, Ready r, Instant now) {
         if (!s.changed(node)) {
-            return s.with(node, r.laneDone());
+            int last = s.lane(node).size() - 1;
+            boolean owesAfterTurn = s.begun(node, Phase.BEFORE_TURN)
+                    && !s.begun(node, Phase.AFTER_TURN)
+                    && s.lane(node).get(last).phase() == Phase.AFTER_TURN;
+            return s.with(node, owesAfterTurn ? new Ready(last) : r.laneDone());
         }
         boolean all = s.rollbacks().values().stream().anyMatch(NodeRollback::all);
         boolean over = !out(s, node);

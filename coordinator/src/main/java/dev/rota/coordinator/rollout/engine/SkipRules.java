@@ -27,13 +27,14 @@ import java.util.Set;
  * gate that fails because of other nodes is answered by skipping those. A manual undrain needs only a retry. Skipping a failed SQL step confirms that the operator has run its statements.
  */
 public final class SkipRules {
-    private static final Set<Phase> WITHOUT_BEARING = EnumSet.of(Phase.ANNOUNCE, Phase.FINALIZE, Phase.CLEANUP);
+    private static final Set<Phase> WITHOUT_BEARING = EnumSet.of(
+            Phase.ANNOUNCE, Phase.FINALIZE, Phase.CLEANUP, Phase.BEFORE_TURN, Phase.WHILE_STOPPED, Phase.AFTER_TURN);
 
     private SkipRules() {}
 
     /** Why skipping the node's step or turn is unsafe; empty if it is safe. */
     public static Optional<String> obstacle(RolloutState s, String node, Stuck stuck) {
-        if (s.rollbacks().containsKey(node)) {
+        if (s.rollbacks().containsKey(node) && !stuck.phase().runsCommand()) {
             return Optional.of(node + " is rolling back, and rollback steps cannot be skipped");
         }
         if (TurnGates.holds(stuck) && s.status() instanceof Held h && h.is(HoldCode.VERSION_WRONG)) {

@@ -347,6 +347,13 @@ public record RolloutState(
         return withPlan(changed).withAmendments(plus(amendments, amendment));
     }
 
+    /** Whether that rollout has run while this one waited for its window. */
+    public boolean overtakenBy(String rolloutId) {
+        return amendments.stream()
+                .anyMatch(
+                        a -> a.kind() == Amendment.Kind.OVERTAKEN && a.rollout().equals(rolloutId));
+    }
+
     public Stream<String> batchNodes() {
         return currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node);
     }

@@ -27,7 +27,7 @@ public final class OutsideChanges {
 
     private static final Set<Phase> DATA = EnumSet.of(Phase.MIGRATE, Phase.RESTORE);
     private static final Set<Phase> STOPS =
-            EnumSet.of(Phase.STOP, Phase.BACKUP, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE);
+            EnumSet.of(Phase.STOP, Phase.BACKUP, Phase.WHILE_STOPPED, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE);
 
     private static final int MAX_EVIDENCE = 50;
 
@@ -159,7 +159,8 @@ public final class OutsideChanges {
     /** The hold for a {@link #withdrawn} step. A pending abort ends it, unless a retry can still bring the nodes back. */
     public static RolloutStatus.Held hold(RolloutState s, Event.Rechecked e) {
         GateProblem first = e.problems().get(0);
-        List<String> evidence = new ArrayList<>(first.code() == HoldCode.AGENT_SILENT ? List.of() : List.of(MARK));
+        boolean changed = first.code() != HoldCode.AGENT_SILENT && first.code() != HoldCode.STEP_REFUSED;
+        List<String> evidence = new ArrayList<>(changed ? List.of(MARK) : List.of());
         e.problems().stream().skip(1).limit(MAX_EVIDENCE).forEach(p -> evidence.add(p.sentence()));
         if (s.status().asked().filter(RolloutStatus.Stopping::abort).isPresent()
                 && (first.code() == HoldCode.VERSION_WRONG || first.code() == HoldCode.DATA_CHANGED)) {

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.wire.agent.v1.HostCommand;
 import dev.rota.wire.agent.v1.StepHistory;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepProgress;
@@ -28,6 +29,7 @@ public record LiveNode(
         String recipe,
         String recipeDigest,
         List<String> recipeRevisions,
+        List<HostCommand> commands,
         Optional<NodeObservation> observation,
         List<String> staleModules,
         Optional<StepHistory> history,
@@ -37,6 +39,7 @@ public record LiveNode(
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
         staleModules = List.copyOf(staleModules);
+        commands = List.copyOf(commands);
     }
 
     public static LiveNode unknown() {
@@ -46,6 +49,7 @@ public record LiveNode(
                 "",
                 "",
                 "",
+                List.of(),
                 List.of(),
                 Optional.empty(),
                 List.of(),
@@ -62,6 +66,7 @@ public record LiveNode(
                 newRecipe,
                 digest,
                 revisions,
+                commands,
                 observation,
                 staleModules,
                 history,
@@ -78,6 +83,17 @@ public record LiveNode(
                 .flatMap(h -> h.getStepsList().stream())
                 .anyMatch(s -> s.getId().equals(step));
         return listed ? this : withHistoryAt(Optional.empty());
+    }
+
+    LiveNode offers(List<HostCommand> configured) {
+        return withCommands(configured);
+    }
+
+    /** The command of that name in the agent's configuration. */
+    public Optional<HostCommand> command(String name) {
+        return commands.stream()
+                .filter(command -> command.getName().equals(name))
+                .findFirst();
     }
 
     LiveNode disconnected() {

@@ -84,6 +84,7 @@ public final class LiveNodes {
                 node,
                 (k, old) -> (old == null ? LiveNode.unknown() : old)
                         .reported(hello.getHistory())
+                        .offers(hello.getCommandsList())
                         .connected(
                                 hello.getAgentVersion(),
                                 hello.getRecipe(),

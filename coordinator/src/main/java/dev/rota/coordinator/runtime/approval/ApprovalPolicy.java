@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -98,6 +99,22 @@ public final class ApprovalPolicy {
             throw refusal("cluster " + cluster + " requires approval, so a script cannot change it; run 'rota "
                     + command + "', have another operator run 'rota plan approve PLAN', then run 'rota apply PLAN'");
         }
+    }
+
+    /** Refuses a script's command on the nodes of such a cluster, because no second operator would see it. */
+    public void checkCommand(String cluster) throws Refusal {
+        if (config.requiresApproval(cluster)) {
+            throw refusal(
+                    "cluster " + cluster
+                            + " requires approval, so a script cannot run commands on its nodes; add the command to an approved plan with --before-turn, --while-stopped or --after-turn");
+        }
+    }
+
+    /** Describes the revocation of an operator since they submitted something. It counts even if the name is enrolled again. */
+    public Optional<String> revokedSince(String operator, Instant submitted) {
+        return revocationOf(operator)
+                .filter(revocation -> !revocation.at().isBefore(submitted))
+                .map(revocation -> "operator " + operator + " was revoked by " + revocation.by());
     }
 
     static Refusal refusal(String sentence) {

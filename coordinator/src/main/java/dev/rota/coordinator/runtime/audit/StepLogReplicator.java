@@ -7,6 +7,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.script.Run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,24 +60,34 @@ public final class StepLogReplicator {
     public void replicate() {
         tick++;
         Map<String, RolloutState> rollouts = state.get().rollouts();
-        long sum = rollouts.values().stream().mapToLong(RolloutState::revision).sum();
+        List<Run> runs = state.get().runs().all();
+        long sum = rollouts.values().stream().mapToLong(RolloutState::revision).sum()
+                + runs.stream().mapToLong(Run::revision).sum();
         if (sum != revisions) {
             revisions = sum;
             lastActivity = tick;
         }
         try {
             storeReplies();
-            if (!rollouts.isEmpty() && (tick - lastActivity < SLOW_TICKS || tick % SLOW_TICKS == 0)) {
-                ask(rollouts.keySet());
+            if ((!rollouts.isEmpty() || !runs.isEmpty())
+                    && (tick - lastActivity < SLOW_TICKS || tick % SLOW_TICKS == 0)) {
+                ask(subjects());
             }
             ticksWithLeader = members.leaderName().isEmpty() ? 0 : ticksWithLeader + 1;
             if (ticksWithLeader == PRUNE_TICKS) {
                 ticksWithLeader = 0;
-                files.retain(state.get().rollouts().keySet());
+                files.retain(subjects());
             }
         } catch (IOException e) {
             LOG.warn("cannot copy or delete step logs: {}", e.toString());
         }
+    }
+
+    /** The ids of the rollouts and runs in the history. */
+    private Set<String> subjects() {
+        Set<String> ids = new TreeSet<>(state.get().rollouts().keySet());
+        state.get().runs().all().forEach(run -> ids.add(run.id()));
+        return ids;
     }
 
     private void ask(Set<String> rollouts) throws IOException {

@@ -75,7 +75,8 @@ public final class AdmissionScheduler {
 
     /** A further condition for rollouts that the calendar admits. */
     public interface Restriction {
-        CalendarAdmission admission(RolloutState rollout, CalendarAdmission calendar, Instant now);
+        CalendarAdmission admission(
+                CoordinatorState tip, RolloutState rollout, CalendarAdmission calendar, Instant now);
     }
 
     private record Alarm(Instant at, ScheduledFuture<?> timer) {}
@@ -104,7 +105,7 @@ public final class AdmissionScheduler {
                     (id, last) ->
                             last != null && last.holds(calendar, now) ? last : Reading.of(calendar, r.plan(), now));
             CalendarAdmission admission = waiting.admission(
-                    r, judged(reading.admission(), r.admission().next()), now);
+                    tip.get(), r, judged(reading.admission(), r.admission().next()), now);
             // A pending calendar change stops rollouts at once, but releases them only when it is committed.
             boolean premature = admission.open(now)
                     && !r.admission().open(now)

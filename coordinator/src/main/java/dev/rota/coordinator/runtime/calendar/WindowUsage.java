@@ -8,6 +8,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.StandingScript;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -60,6 +61,13 @@ final class WindowUsage {
         if (run.isPresent()) {
             throw refusal("script run " + run.get().id() + " has steps left in window " + name
                     + "; abort it first, or replace the window (rota windows add " + name + " --replace)");
+        }
+        for (StandingScript standing : state.runs().standing().values()) {
+            if (standing.script().window().equals(name) && !after.containsKey(name)) {
+                throw refusal("standing script " + standing.name() + " runs in window " + name
+                        + "; remove it first (rota run remove " + standing.name()
+                        + "), or replace the window (rota windows add " + name + " --replace)");
+            }
         }
     }
 

@@ -47,6 +47,7 @@ import dev.rota.coordinator.runtime.loop.EventLoops;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
+import dev.rota.coordinator.script.Run;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.EndWait;
@@ -501,6 +502,12 @@ public final class Dispatcher {
             b.setBackupHop(hopId(rollout));
         }
         RollbackStepRequests.complete(b, state.get(), rollout, step);
+        if (step.key().phase().runsCommand()) {
+            b.getCommandBuilder()
+                    .setName(plan.options().commands().name(step.key().phase()))
+                    .setCluster(plan.cluster())
+                    .setRun(state.get().runOf(rollout.id()).map(Run::id).orElse(""));
+        }
         HostSteps.neighbours(rollout, step.key()).stream()
                 .filter(n -> n.node().equals(step.executor()))
                 .forEach(n -> HostSteps.address(b, n));

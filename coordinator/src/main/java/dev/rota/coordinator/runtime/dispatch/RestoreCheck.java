@@ -98,6 +98,7 @@ public final class RestoreCheck {
         if (!id.equals(rollout.id())) {
             // Another cluster's patch also sends steps to the agents on its hosts, under the name of its own node.
             return rollout.nodes().containsKey(step.getId().getNode())
+                    && !rollout.overtakenBy(id)
                     && RolloutNumbers.of(id) > RolloutNumbers.of(rollout.id())
                     && isLater(rollout, step);
         }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import com.google.common.collect.Streams;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.domain.data.ClusterData;
@@ -34,7 +35,10 @@ final class RollbackStepRequests {
                 .map(RollbackSource::rollout);
         Stream<String> needed =
                 phase == Phase.CLEANUP ? DataRecords.neededAfter(state, rollout).stream() : Stream.empty();
-        Stream.concat(undone, needed).distinct().forEach(order::addKeepBackups);
+        Stream<String> overtaken = state.rollouts().values().stream()
+                .filter(waiting -> waiting.overtakenBy(rollout.id()))
+                .map(RolloutState::id);
+        Streams.concat(undone, needed, overtaken).distinct().forEach(order::addKeepBackups);
         rollout.hop().rollbackOf().ifPresent(source -> complete(order, rollout, source, step, data));
         String node = step.key().node();
         order.setDiscardReplaced(rollout.restores(node) == RestorePolicy.DISCARD);

@@ -2,20 +2,91 @@ package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.script.AdvanceChecks;
+import dev.rota.coordinator.runtime.script.StandingScripts;
+import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
+import dev.rota.coordinator.script.Runs;
 import dev.rota.coordinator.script.Script;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Finds script runs that wait for an operator. Held rollouts are diagnosed separately. */
+/** Finds the runs and the standing scripts that need an operator. Held rollouts are diagnosed separately. */
 public final class RunDoctor {
-    private RunDoctor() {}
+    private final StateReader state;
+    private final StandingScripts standing;
+    private final AdvanceChecks checks;
 
-    /** The findings for the unfinished runs, oldest first. */
-    public static List<Finding> findings(List<Run> unfinished) {
-        return unfinished.stream().flatMap(r -> finding(r).stream()).toList();
+    public RunDoctor(StateReader state, StandingScripts standing, AdvanceChecks checks) {
+        this.state = state;
+        this.standing = standing;
+        this.checks = checks;
+    }
+
+    /** The findings about the scripts that work on that cluster, or about all if it is empty. */
+    public List<Finding> findings(String cluster) {
+        Predicate<Script> wanted =
+                script -> cluster.isEmpty() || script.clusters().contains(cluster);
+        Runs runs = state.get().runs();
+        List<Finding> all = new ArrayList<>();
+        runs.all().stream().filter(run -> wanted.test(run.script())).forEach(run -> {
+            finding(run).ifPresent(all::add);
+            all.addAll(cleanUp(run));
+        });
+        // A run that blocks its script has a finding of its own.
+        runs.standing().values().stream()
+                .filter(s -> wanted.test(s.script())
+                        && !s.paused()
+                        && runs.blocking(s.name()).filter(Run::awaitsAnswer).isEmpty())
+                .forEach(s -> standing.obstacle(s)
+                        .ifPresent(why -> all.add(finding(
+                                s.script(),
+                                DiagnosticCode.SCRIPT_BLOCKED.name(),
+                                "script " + s.name() + " cannot run: " + why,
+                                Optional.empty(),
+                                "rota why " + s.name()))));
+        checks.findings().stream()
+                .filter(found -> wanted.test(found.script()))
+                .forEach(found -> all.add(finding(
+                        found.script(),
+                        DiagnosticCode.SCRIPT_WOULD_STOP.name(),
+                        found.sentence() + " (checked at " + found.checkedAt().truncatedTo(ChronoUnit.SECONDS) + ")",
+                        Optional.empty(),
+                        "fix the cause before the window opens; to check again: rota run FILE --check")));
+        return all;
+    }
+
+    private List<Finding> cleanUp(Run r) {
+        if (r.hasFailedUndo()) {
+            return r.commands().in(CommandRun.State.UNDO_FAILED).stream()
+                    .map(undo -> finding(
+                            r,
+                            DiagnosticCode.UNDO_FAILED.name(),
+                            "run " + r.id() + " could not undo command "
+                                    + undo.task().command() + ": " + undo.failure(),
+                            undo.since(),
+                            "run the undo again: rota run retry " + r.id()
+                                    + "; if you have undone it manually: rota run confirm " + r.id()))
+                    .toList();
+        }
+        boolean blocksScript = r.ended()
+                && r.awaitsAnswer()
+                && state.get().runs().standing().containsKey(r.script().name());
+        return blocksScript
+                ? List.of(finding(
+                        r,
+                        DiagnosticCode.RUN_FAILED.name(),
+                        "script " + r.script().name() + " will not run again, because run " + r.id() + " has failed: "
+                                + String.join("; ", r.failures()),
+                        r.status().endedAt().orElseThrow(),
+                        "when you have dealt with it: rota run confirm " + r.id()))
+                : List.of();
     }
 
     private static Optional<Finding> finding(Run r) {
@@ -27,8 +98,14 @@ public final class RunDoctor {
                     DiagnosticCode.RUN_STOPPED.name(),
                     at + s.end().said(),
                     s.end().to(),
-                    "fix the cause and run the script again, or abort the run: rota run abort "
-                            + r.script().name()));
+                    r.unknownCommand().isPresent()
+                            ? "find out whether the command has run, then see: rota why " + r.id()
+                            : "fix the cause and run "
+                                    + (r.script().repeats()
+                                            ? "'rota run retry " + r.script().name() + "'"
+                                            : "the script again")
+                                    + ", or abort the run: rota run abort "
+                                    + r.script().name()));
         }
         return r.manualTask()
                 .map(m -> finding(
@@ -40,8 +117,12 @@ public final class RunDoctor {
     }
 
     private static Finding finding(Run r, String code, String sentence, Instant since, String advice) {
-        String cluster =
-                r.script().clusters().size() == 1 ? r.script().clusters().first() : "";
-        return new Finding("", cluster, "", code, sentence, Optional.of(since), "", false, advice);
+        return finding(r.script(), code, sentence, Optional.of(since), advice);
+    }
+
+    private static Finding finding(
+            Script script, String code, String sentence, Optional<Instant> since, String advice) {
+        String cluster = script.clusters().size() == 1 ? script.clusters().first() : "";
+        return new Finding("", cluster, "", code, sentence, since, "", false, advice);
     }
 }

@@ -45,7 +45,10 @@ final class ClusterUse {
         Set<String> leaving = new TreeSet<>(before.nodeNames());
         after.ifPresent(cluster -> cluster.nodeNames().forEach(leaving::remove));
         for (Run run : state.runs().unfinished()) {
-            List<Task.Operation> left = operations(run, before.name());
+            List<Script.Step> left = run.script().allSteps().stream()
+                    .skip(run.ends().size())
+                    .filter(step -> step.cluster().equals(Optional.of(before.name())))
+                    .toList();
             boolean needed = after.isEmpty()
                     || run.work().isPresent()
                     || left.stream().flatMap(ClusterUse::namedNodes).anyMatch(leaving::contains);
@@ -85,6 +88,12 @@ final class ClusterUse {
 
     /** Why no cluster of that name may be created. */
     static Optional<Refusal> nameClash(CoordinatorState state, String cluster) {
+        if (state.runs().standing().containsKey(cluster)) {
+            return Optional.of(new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NAME_TAKEN,
+                    "'" + cluster + "' is the name of a standing script; choose another name for the cluster"));
+        }
         return state.runs().all().stream()
                 .filter(run -> run.script().name().equals(cluster))
                 .findFirst()
@@ -95,14 +104,11 @@ final class ClusterUse {
                                 + ", so rollout ids would clash with run ids; choose another name for the cluster"));
     }
 
-    private static List<Task.Operation> operations(Run run, String cluster) {
-        return run.script().steps().stream()
-                .skip(run.ends().size())
-                .map(Script.Step::task)
-                .filter(Task.Operation.class::isInstance)
-                .map(Task.Operation.class::cast)
-                .filter(operation -> operation.cluster().equals(cluster))
-                .toList();
+    private static Stream<String> namedNodes(Script.Step step) {
+        return Stream.concat(
+                step.operation().stream().flatMap(ClusterUse::namedNodes),
+                step.command().map(Task.Command::selection).stream()
+                        .flatMap(nodes -> Stream.concat(nodes.only().stream(), nodes.excluded().stream())));
     }
 
     private static Stream<String> namedNodes(Task.Operation operation) {

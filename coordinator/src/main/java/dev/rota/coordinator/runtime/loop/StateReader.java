@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.script.Run;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,5 +64,17 @@ public final class StateReader {
             throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_PLAN, why);
         }
         return Objects.requireNonNull(plans.get(plans.firstKey()));
+    }
+
+    /** Finds a run by id or script name. A name resolves to its unfinished run, or else its newest. */
+    public Run run(String ref) throws Refusal {
+        return get().runs()
+                .named(ref)
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Kind.NOT_FOUND,
+                        RefusalCode.NO_RUN,
+                        get().runs().standing().containsKey(ref)
+                                ? "script " + ref + " has not run yet; see 'rota why " + ref + "'"
+                                : "there is no run '" + ref + "'; see 'rota run list'"));
     }
 }

@@ -5,6 +5,8 @@ import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.UrgentWork;
+import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -137,7 +139,15 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
     }
 
     @Override
-    public CalendarAdmission admission(RolloutState r, CalendarAdmission calendar, Instant now) {
+    public CalendarAdmission admission(CoordinatorState tip, RolloutState r, CalendarAdmission calendar, Instant now) {
+        Optional<String> busy = r.status().waitsSince().flatMap(any -> UrgentWork.obstacle(tip, r));
+        if (busy.isPresent() && calendar.code().isEmpty()) {
+            return CalendarAdmission.closed(CalendarAdmission.BUSY, busy.get(), Optional.empty());
+        }
+        Optional<String> leftOver = UrgentWork.leftOver(tip, r);
+        if (leftOver.isPresent()) {
+            return CalendarAdmission.closed(CalendarAdmission.STALE_PLAN, leftOver.get(), Optional.empty());
+        }
         String cluster = r.plan().cluster();
         if (!FirstChange.ahead(r)) {
             reports.remove(cluster);

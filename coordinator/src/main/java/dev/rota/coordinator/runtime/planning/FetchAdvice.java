@@ -10,11 +10,11 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import java.util.regex.Pattern;
 
 /** The planners know no sources. Where one asks for a release to be added, this offers to fetch it, if the cluster can have a source. */
-record FetchAdvice(ReleaseSettings settings, Recipe recipe) {
+public record FetchAdvice(ReleaseSettings settings, Recipe recipe) {
     private static final Pattern ADD = Pattern.compile("'rota releases add \\S+ (\\S+) --file FILE'");
 
     /** The fetch of an upgrade's target also adds the releases on its path. */
-    Refusal addedTo(Refusal refusal, PlanRequest request) {
+    public Refusal addedTo(Refusal refusal, PlanRequest request) {
         String version = request.operation() instanceof OperationRequest.Upgrade upgrade
                 ? upgrade.to().text()
                 : "$1";

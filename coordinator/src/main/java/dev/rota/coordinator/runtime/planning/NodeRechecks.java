@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 public final class NodeRechecks implements StepAdmission {
     /** These change nothing, or return a node to service whose release its health gate checks. */
     private static final Set<Phase> UNCHECKED =
-            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.VERIFY, Phase.UNDRAIN);
+            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.VERIFY, Phase.UNDRAIN, Phase.AFTER_TURN);
 
     private static final Set<GatePurpose> GATES =
             EnumSet.of(GatePurpose.TAKE_OUT, GatePurpose.SMOKE, GatePurpose.FINALIZE);

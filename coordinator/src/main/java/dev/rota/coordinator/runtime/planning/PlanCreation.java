@@ -17,6 +17,7 @@ import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.FailedVersions;
 import dev.rota.coordinator.ledger.Projection;
+import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
@@ -27,6 +28,7 @@ import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
+import dev.rota.coordinator.plan.layout.TurnCommandLayout;
 import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -112,7 +114,7 @@ public final class PlanCreation {
             Inventory.Cluster cluster = config.cluster(request.cluster());
             WindowBindings.known(state.get().calendar(), request.options().binding());
             if (!request.dryRun()) {
-                preconditions.notBusy(cluster.name());
+                preconditions.notBusy(request);
             }
             return () -> prepare(cluster, request)
                     .thenCompose(kind -> observer.survey(cluster, questions(revisions.product(cluster)))
@@ -257,14 +259,21 @@ public final class PlanCreation {
                                 List.of(),
                                 Optional.of(s.registry().reviews())
                                         .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES),
-                                DataRecords.of(s, cluster.name()),
+                                UrgentWork.overtaken(s, request)
+                                        .map(waiting -> DataRecords.during(s, waiting))
+                                        .orElseGet(() -> DataRecords.of(s, cluster.name())),
                                 RolloutHistory.staleBackups(s, cluster.name())),
                         request.with(request.options().withRestores(restores(request, kind, recipe, seen))));
         if (result instanceof PlanResult.Refused no) {
             throw new FetchAdvice(config.releases(), recipe)
                     .addedTo(preconditions.refusal(no, cluster, seen.nodes()), request);
         }
-        Plan made = ConfigurationWarnings.added(((PlanResult.Planned) result).plan(), seen.nodes());
+        Plan laidOut = TurnCommandLayout.added(((PlanResult.Planned) result).plan(), preconditions::timeLimit);
+        if (!laidOut.options().commands().isEmpty()) {
+            requireLevel(FeatureLevel.COMMANDS, "commands in its turns");
+            preconditions.hasCommands(laidOut);
+        }
+        Plan made = ConfigurationWarnings.added(laidOut, seen.nodes());
         PlanPreconditions.notReplaced(s, made);
         Plan tested = SmokeBaseline.planned(
                 made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
@@ -314,7 +323,7 @@ public final class PlanCreation {
         }
         if (!request.dryRun()) {
             forecasts.fits(plan);
-            preconditions.notBusy(plan.cluster());
+            preconditions.notBusy(plan);
             preconditions.nothingLeftOver(plan);
             proposer.propose(new Entry.PlanMade(requestId, plan));
             proposer.onCommit(() -> prefetch.accept(plan));

@@ -1,9 +1,11 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -15,6 +17,8 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.ledger.PendingCompensations;
+import dev.rota.coordinator.ledger.UrgentWork;
+import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -24,6 +28,9 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.script.Run;
+import dev.rota.wire.agent.v1.HostCommand;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,13 +74,18 @@ public final class PlanPreconditions {
                                         : "follow it with 'rota rollouts watch " + r.id() + "'"));
             }
         }
-        notBusy(plan.cluster());
+        notBusy(plan);
     }
 
     /** Checks that the nodes match their recorded state. */
     void noDrift(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
         Optional<String> why = DriftMonitor.refusal(state.get(), cluster, view, agents::node, config.recipes());
-        if (why.isPresent()) {
+        // The nodes are recorded only when a rollout ends, so the turns of a waiting one would look like drift.
+        boolean halfDone = state.get()
+                .active(cluster.name())
+                .filter(r -> UrgentWork.yields(r) && !r.untouched())
+                .isPresent();
+        if (why.isPresent() && !halfDone) {
             throw new Refusal(Kind.REFUSED, RefusalCode.DRIFT, why.get());
         }
     }
@@ -96,8 +108,47 @@ public final class PlanPreconditions {
 
     /** Refuses a cluster with an active rollout, or whose hosts are being patched, because its observed state is no basis for a plan. */
     public void notBusy(String cluster) throws Refusal {
+        notBusy(cluster, false);
+    }
+
+    /** The same for a plan, which may be {@linkplain UrgentWork urgent}. */
+    void notBusy(Plan plan) throws Refusal {
+        notBusy(plan.cluster(), UrgentWork.overtaken(state.get(), plan).isPresent());
+    }
+
+    /** The same for a request. */
+    public void notBusy(PlanRequest request) throws Refusal {
+        notBusy(request.cluster(), UrgentWork.overtaken(state.get(), request).isPresent());
+    }
+
+    /** The same for a script's command, which may run while a rollout waits for its window. */
+    public void notAtWork(String cluster, Run own) throws Refusal {
+        noRollout(
+                cluster, state.get().active(cluster).filter(UrgentWork::yields).isPresent());
+        noCommand(state.get()
+                .runs()
+                .commandingNodesOf(cluster)
+                .filter(run -> !run.id().equals(own.id())));
+    }
+
+    private void notBusy(String cluster, boolean overtakes) throws Refusal {
+        noRollout(cluster, overtakes);
+        noCommand(state.get().runs().commandingNodesOf(cluster));
+    }
+
+    private static void noCommand(Optional<Run> commanding) throws Refusal {
+        if (commanding.isPresent()) {
+            String id = commanding.get().id();
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.CLUSTER_BUSY,
+                    "run " + id + " is running a command on the cluster's nodes; see 'rota why " + id + "'");
+        }
+    }
+
+    private void noRollout(String cluster, boolean overtakes) throws Refusal {
         Optional<RolloutState> active = state.get().active(cluster);
-        if (active.isPresent()) {
+        if (active.isPresent() && !overtakes) {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.CLUSTER_BUSY,
@@ -109,6 +160,57 @@ public final class PlanPreconditions {
         Optional<String> patch = HostExclusion.patching(state.get(), cluster);
         if (patch.isPresent()) {
             throw new Refusal(Kind.REFUSED, RefusalCode.CLUSTER_BUSY, patch.get());
+        }
+    }
+
+    /** The time limit of a command on a node; zero if the node lacks it, which {@link #hasCommands} refuses. */
+    Duration timeLimit(String node, String command) {
+        return Duration.ofMillis(agents.node(node)
+                .command(command)
+                .map(HostCommand::getTimeoutMs)
+                .orElse(0));
+    }
+
+    /** Checks that each node has the commands of its turn. */
+    void hasCommands(Plan plan) throws Refusal {
+        for (Map.Entry<Phase, String> command :
+                plan.options().commands().names().entrySet()) {
+            hasCommand(
+                    plan.batches().stream()
+                            .flatMap(batch -> batch.lanes().stream())
+                            .filter(lane -> lane.steps().stream().anyMatch(step -> step.phase() == command.getKey()))
+                            .map(Plan.Lane::node)
+                            .distinct()
+                            .toList(),
+                    command.getValue());
+        }
+    }
+
+    /** Checks that the agents of these nodes are connected. */
+    public void connected(List<String> nodes) throws Refusal {
+        List<String> silent =
+                nodes.stream().filter(node -> !agents.node(node).connected()).toList();
+        if (!silent.isEmpty()) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.NODE_SILENT,
+                    "no agent is connected on " + NameLists.text(silent)
+                            + "; start rota-agent there, or list the node under 'exclude'");
+        }
+    }
+
+    /** Checks that the connected agents among these nodes have the command. */
+    public void hasCommand(List<String> nodes, String command) throws Refusal {
+        List<String> lacking = nodes.stream()
+                .filter(node -> agents.node(node).connected()
+                        && agents.node(node).command(command).isEmpty())
+                .toList();
+        if (!lacking.isEmpty()) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.NO_COMMAND,
+                    "there is no command '" + command + "' on " + NameLists.text(lacking)
+                            + "; define it there under the key 'commands' of the agent's configuration, and reload the agent");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -13,9 +14,11 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.HostExclusion;
+import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
@@ -177,10 +180,17 @@ public final class PlanRequirements {
             }
             Optional<PlanResult.Refused> unfit = config.recipes()
                     .find(plan.product(), plan.recipeDigest())
-                    .flatMap(recipe -> DataRules.refusal(plan, recipe, DataRecords.of(state.get(), plan.cluster())));
+                    .flatMap(recipe -> DataRules.refusal(plan, recipe, data()));
             requireFresh(unfit.filter(refused -> plan.operation().operatesProduct())
                     .map(refused -> "the cluster's data has changed since planning ("
                             + refused.sentence().split("; ", 2)[0] + ")"));
+        }
+
+        private ClusterData data() {
+            CoordinatorState s = state.get();
+            return UrgentWork.overtaken(s, plan)
+                    .map(waiting -> DataRecords.during(s, waiting))
+                    .orElseGet(() -> DataRecords.of(s, plan.cluster()));
         }
 
         private void hosts(Map<String, List<String>> beside) throws Refusal {
@@ -221,6 +231,7 @@ public final class PlanRequirements {
                 }
             }
             preconditions.recipesMatch(preconditions.cluster(plan), plan.recipeDigest());
+            preconditions.hasCommands(plan);
             if (plan.operation().operatesProduct()) {
                 requireFresh(staleness.basis(plan).or(() -> staleness.configured(plan)));
             }
@@ -250,7 +261,8 @@ public final class PlanRequirements {
             }
             if (rollout.isEmpty() && !plan.restoresBackups()) {
                 // The nodes are recorded only when a rollout ends, so its own changes would look like drift.
-                if (state.get().active(plan.cluster()).isPresent()) {
+                if (state.get().active(plan.cluster()).isPresent()
+                        && UrgentWork.overtaken(state.get(), plan).isEmpty()) {
                     throw new Refusal(
                             Refusal.Kind.REFUSED,
                             RefusalCode.NOT_CHECKED,

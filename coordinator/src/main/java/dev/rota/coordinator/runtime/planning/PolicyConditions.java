@@ -28,6 +28,7 @@ import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -40,6 +41,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides which releases are available to a cluster, and whether its release policy permits one. Thread-safe. */
 public final class PolicyConditions {
@@ -106,34 +108,74 @@ public final class PolicyConditions {
 
     /** The newest release that the policy permits now. Otherwise the refusal explains the newest one that it is meant for. */
     public Version choose(Inventory.Cluster cluster, ReleasePolicy policy, ReleaseWatch watch) throws Refusal {
-        Version from =
-                oldest(cluster).orElseThrow(() -> blocked("no node of " + cluster.name() + " reports its version"));
+        Version from = running(cluster);
         if (!state.get().calendar().windows().containsKey(policy.window())) {
             throw blocked("there is no window " + policy.window() + "; create it with 'rota windows add'");
         }
-        Evaluation evaluation = new Evaluation(cluster, policy, from, watch.offers());
-        List<Version> available = available(cluster, watch.offers().keySet());
+        List<Version> path = newestPermitted(new Evaluation(cluster, policy, from, watch.offers()));
+        requireHealthy(cluster);
+        requireOneRelease(cluster);
+        requireCurrentFiles(cluster, path);
+        return path.get(path.size() - 1);
+    }
+
+    /**
+     * The release that {@code to: latest} means now, under the conditions of the cluster's policy if it has one.
+     *
+     * @param offers when each release was published
+     * @throws Refusal with {@code ALREADY_THERE} if no newer release is permitted
+     */
+    public Version latest(Inventory.Cluster cluster, Map<Version, Instant> offers) throws Refusal {
+        ReleasePolicy policy = config.releases()
+                .policy(cluster.name())
+                .orElseGet(() -> new ReleasePolicy("", false, Duration.ZERO, Optional.empty()));
+        requireOneRelease(cluster);
+        Evaluation evaluation = new Evaluation(cluster, policy, running(cluster), offers);
+        List<Version> path;
+        try {
+            path = newestPermitted(evaluation);
+        } catch (Refusal no) {
+            boolean excludedByPolicy = Stream.of(
+                            RefusalCode.POLICY_WAITS, RefusalCode.POLICY_BLOCKED, RefusalCode.PLAN_REJECTED)
+                    .anyMatch(code -> code.matches(no.code()));
+            throw excludedByPolicy
+                    ? new Refusal(Refusal.Kind.REFUSED, RefusalCode.ALREADY_THERE, String.valueOf(no.getMessage()))
+                    : no;
+        }
+        requireCurrentFiles(cluster, path);
+        return path.get(path.size() - 1);
+    }
+
+    private Version running(Inventory.Cluster cluster) throws Refusal {
+        return oldest(cluster).orElseThrow(() -> blocked("no node of " + cluster.name() + " reports its version"));
+    }
+
+    private void requireCurrentFiles(Inventory.Cluster cluster, List<Version> path) throws Refusal {
+        for (Version release : path) {
+            PlanPreconditions.notReplaced(state.get(), cluster.recipe(), release, cluster.name());
+        }
+    }
+
+    /** The path to the newest release that meets the conditions. */
+    private List<Version> newestPermitted(Evaluation evaluation) throws Refusal {
+        Inventory.Cluster cluster = evaluation.cluster;
+        ReleasePolicy policy = evaluation.policy;
+        Version from = evaluation.from;
+        List<Version> available = available(cluster, evaluation.offers.keySet());
         List<Refusal> refusals = new ArrayList<>();
         for (Version to : Lists.reverse(available)) {
             if (!covers(cluster, policy, from, to)) {
                 continue;
             }
-            List<Version> path;
             try {
                 // The target alone rules most releases out, without the search for a path.
                 evaluation.require(List.of(to));
-                path = path(cluster, available, from, to);
+                List<Version> path = path(cluster, available, from, to);
                 evaluation.require(path);
+                return path;
             } catch (Refusal no) {
                 refusals.add(no);
-                continue;
             }
-            requireHealthy(cluster);
-            requireOneRelease(cluster);
-            for (Version release : path) {
-                PlanPreconditions.notReplaced(state.get(), cluster.recipe(), release, cluster.name());
-            }
-            return to;
         }
         throw refusals.stream()
                 .findFirst()

@@ -19,6 +19,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
 import dev.rota.coordinator.port.release.ReleaseSources.Offer;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -72,8 +73,22 @@ public final class ReleaseWatches {
 
     /** Checks the cluster's source. Fails only if the result cannot be committed. */
     public CompletableFuture<ReleaseWatch> check(Inventory.Cluster cluster) {
-        return finder.list(cluster)
-                .thenCompose(found -> compareAll(cluster, found.listing()).thenApply(done -> found))
+        return record(cluster, finder.list(cluster));
+    }
+
+    /** The same, but a cluster without any source has no result instead of a failed one. */
+    public CompletableFuture<Optional<ReleaseWatch>> checkAnySource(Inventory.Cluster cluster) {
+        CompletableFuture<ReleaseFinder.Found> listed = finder.list(cluster);
+        return listed.handle((found, failure) -> failure != null
+                        && Futures.cause(failure).getCause() instanceof ReleaseSources.NoSourceException)
+                .thenCompose(none -> none
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : record(cluster, listed).thenApply(Optional::of));
+    }
+
+    private CompletableFuture<ReleaseWatch> record(
+            Inventory.Cluster cluster, CompletableFuture<ReleaseFinder.Found> listed) {
+        return listed.thenCompose(found -> compareAll(cluster, found.listing()).thenApply(done -> found))
                 .<Futures.Refusable<ReleaseWatch>>handle((found, failure) ->
                         () -> failure == null ? found(cluster, found) : failed(cluster, Futures.reason(failure)))
                 .thenCompose(proposer::submit);

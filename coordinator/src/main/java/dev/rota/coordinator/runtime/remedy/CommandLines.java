@@ -53,6 +53,9 @@ public final class CommandLines {
                         "--retry-backoff",
                         q.getFailure().getBackoffMs() != 0,
                         q.getFailure().getBackoffMs())
+                .option("--before-turn", q.getBeforeTurn())
+                .option("--while-stopped", q.hasReload() ? "" : q.getWhileStopped())
+                .option("--after-turn", q.getAfterTurn())
                 .option("--in-window", q.getInWindow())
                 .option("--at-close", q.getAtClose())
                 .option("--image", q.getImage())

@@ -16,6 +16,7 @@ import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.plan.rollback.BackupRollbackPlanner;
+import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
@@ -52,6 +53,9 @@ public final class OriginalRequest {
                 .addAllCanaries(o.canaries().nodes())
                 .setPauseAfterCanary(o.canaries().pauseAfter())
                 .setImage(o.image());
+        q.setBeforeTurn(command(Phase.BEFORE_TURN, o, defaults))
+                .setWhileStopped(command(Phase.WHILE_STOPPED, o, defaults))
+                .setAfterTurn(command(Phase.AFTER_TURN, o, defaults));
         q.setNoCanary(defaults.canaries().isPresent()
                 && !o.canaries().any()
                 && !plan.operation().recovers());
@@ -132,6 +136,12 @@ public final class OriginalRequest {
                 .putAllAssume(plan.evidence().assumed())
                 .setOverrideNotes(plan.evidence().override())
                 .setAgain(plan.evidence().again());
+    }
+
+    private static String command(Phase phase, RolloutOptions options, PlanDefaults defaults) {
+        return changed(options.commands().name(phase), defaults.commands().name(phase))
+                .map(name -> name.isEmpty() ? CommandDefinition.NONE : name)
+                .orElse("");
     }
 
     private static void bound(

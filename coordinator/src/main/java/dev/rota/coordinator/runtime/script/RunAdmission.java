@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides when a window-bound script run may start. From its first operation onwards, each plan enforces the calendar
+ * Decides when a window-bound script run may start, and when any run may start a command. From its first operation onwards, each plan enforces the calendar
  * itself.
  */
 public final class RunAdmission {
@@ -31,18 +31,23 @@ public final class RunAdmission {
                     CalendarAdmission.ALL_HELD, calendar.globalPause().get().sentence(), Optional.empty());
         }
         List<Window> windows = windows(calendar, script);
-        if (windows.isEmpty()) {
+        if (windows.isEmpty() && !script.window().isEmpty()) {
             return CalendarAdmission.closed(CalendarAdmission.NO_WINDOW, missing(script), Optional.empty());
         }
         Optional<Freeze> freeze = calendar.freezes().values().stream()
-                .filter(f -> f.covers(now) && about(f.scope(), script))
+                .filter(f -> f.covers(now) && (about(f.scope(), script) || aboutCommands(f.scope(), script)))
                 .max(Comparator.comparing(Freeze::to));
         if (freeze.isPresent()) {
             Instant over = freeze.get().to();
             return CalendarAdmission.closed(
                     CalendarAdmission.FROZEN,
                     freeze.get().sentence(),
-                    next(windows, over).map(o -> o.covers(over) ? over : o.from()));
+                    windows.isEmpty()
+                            ? Optional.of(over)
+                            : next(windows, over).map(o -> o.covers(over) ? over : o.from()));
+        }
+        if (windows.isEmpty()) {
+            return CalendarAdmission.FREE;
         }
         String names = windows.stream().map(Window::name).collect(Collectors.joining(", "));
         Optional<Opening> next = next(windows, now);
@@ -76,6 +81,11 @@ public final class RunAdmission {
                 : "window " + script.window() + " no longer exists; recreate it with 'rota windows add'";
     }
 
+    /** The opening of the script's window that is open at {@code from}, or else the next one. */
+    public static Optional<Opening> opening(Calendar calendar, Script script, Instant from) {
+        return next(windows(calendar, script), from);
+    }
+
     /** The earliest opening that has not ended at {@code from}. */
     private static Optional<Opening> next(List<Window> windows, Instant from) {
         return windows.stream()
@@ -85,12 +95,22 @@ public final class RunAdmission {
                 .min(Comparator.comparing(Opening::from));
     }
 
-    /** Whether the scope could cover a plan of the script's first operation. A script without operations matches only {@code Scope.ALL}. */
+    /** Whether the scope could cover a plan of the script's first operation. A script without operations matches only a scope without limits on them. */
     private static boolean about(Scope scope, Script script) {
         Optional<Task.Operation> first = script.firstOperation();
         return first.isEmpty()
-                ? scope.equals(Scope.ALL)
+                ? scope.equals(Scope.ALL) || aboutCommands(scope, script)
                 : scope.covers(first.get().cluster(), first.get().label(), Mode.SOFT)
                         || scope.covers(first.get().cluster(), first.get().label(), Mode.FULL_STOP);
+    }
+
+    /** Whether the scope covers everything on a cluster whose nodes run one of the script's commands. */
+    private static boolean aboutCommands(Scope scope, Script script) {
+        return scope.operations().isEmpty()
+                && scope.modes().isEmpty()
+                && script.steps().stream()
+                        .flatMap(step -> step.command().stream())
+                        .filter(Task.Command::onNodes)
+                        .anyMatch(command -> scope.clusters().contains(command.cluster()));
     }
 }

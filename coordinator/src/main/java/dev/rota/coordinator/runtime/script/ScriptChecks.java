@@ -1,9 +1,11 @@
 package dev.rota.coordinator.runtime.script;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
 import dev.rota.coordinator.script.CheckTarget;
 import java.net.URI;
@@ -28,7 +30,7 @@ public final class ScriptChecks {
     /** Why the check cannot be run; empty if it can. */
     Optional<String> problem(CheckTarget q) {
         return q instanceof CheckTarget.Command c && !config.commands().containsKey(c.name())
-                ? Optional.of(unknown(c))
+                ? Optional.of(unknown(config, c.name()))
                 : Optional.empty();
     }
 
@@ -41,7 +43,7 @@ public final class ScriptChecks {
         CheckTarget.Command c = (CheckTarget.Command) q;
         NamedCommand command = config.commands().get(c.name());
         if (command == null) {
-            answer.accept(new CheckResult(false, unknown(c)));
+            answer.accept(new CheckResult(false, unknown(config, c.name())));
         } else {
             ask(command.run(), command.timeout(), "command " + c.name(), answer);
         }
@@ -61,9 +63,15 @@ public final class ScriptChecks {
                 status.isEmpty() ? Check.Status.SUCCESS : status);
     }
 
-    private String unknown(CheckTarget.Command c) {
+    /** The leader's command of that name. */
+    static NamedCommand command(ClusterConfig config, String name) throws Refusal {
+        return Optional.ofNullable(config.commands().get(name))
+                .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_FOUND, RefusalCode.NO_COMMAND, unknown(config, name)));
+    }
+
+    private static String unknown(ClusterConfig config, String name) {
         TreeSet<String> known = new TreeSet<>(config.commands().keySet());
-        return "there is no command '" + c.name() + "' in the coordinator's configuration; "
+        return "there is no command '" + name + "' in the coordinator's configuration; "
                 + (known.isEmpty()
                         ? "define it under the key 'commands'"
                         : "known commands: " + String.join(", ", known));

@@ -11,6 +11,7 @@ import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -18,6 +19,8 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.script.CheckTarget;
+import dev.rota.coordinator.script.CommandRun;
+import dev.rota.coordinator.script.CommandRun.State;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunEvent;
 import dev.rota.coordinator.script.RunStatus;
@@ -28,18 +31,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Executes script runs on the leader from the committed state, so a new leader can resume them. Rollouts and
- * announcements use the step attempt as request id and start at most once; checks may run twice.
+ * announcements use the step attempt as request id and start at most once; checks may run twice. A command is committed before it starts.
  */
 public final class ScriptRunner {
 
@@ -75,6 +80,8 @@ public final class ScriptRunner {
     private final RolloutCommands rollouts;
     private final StepPlanner plans;
     private final ScriptChecks questions;
+    private final CommandSteps commands;
+    private final ApprovalPolicy approvals;
     private final Announcements announcements;
     private final Clock clock;
     private final ClockSkewMonitor clocks;
@@ -86,6 +93,8 @@ public final class ScriptRunner {
             RolloutCommands rollouts,
             StepPlanner plans,
             ScriptChecks questions,
+            CommandSteps commands,
+            ApprovalPolicy approvals,
             Announcements announcements,
             Clock clock,
             ClockSkewMonitor clocks) {
@@ -96,6 +105,8 @@ public final class ScriptRunner {
         this.plans = plans;
 
         this.questions = questions;
+        this.commands = commands;
+        this.approvals = approvals;
         this.announcements = announcements;
         this.clock = clock;
         this.clocks = clocks;
@@ -103,7 +114,7 @@ public final class ScriptRunner {
 
     /** A rollout or run has changed. Thread-safe. */
     public void changed() {
-        if (!state.get().runs().unfinished().isEmpty()) {
+        if (!state.get().runs().active().isEmpty()) {
             loop.execute(this::look);
         }
     }
@@ -114,17 +125,97 @@ public final class ScriptRunner {
         if (tip.isEmpty() || !tip.get().calendar().equals(state.get().calendar())) {
             return;
         }
-        for (Run run : state.get().runs().unfinished()) {
-            Rest rest = resting.get(run.id());
-            boolean rests = rest != null && rest.revision() == run.revision() && now().isBefore(rest.until());
+        List<Run> active = state.get().runs().active();
+        for (Run run : active) {
             boolean settled = tip.get().runs().find(run.id()).equals(Optional.of(run));
-            if (settled && !rests && !busy.contains(run.id()) && !heldWithAll(run)) {
-                run.work().ifPresentOrElse(w -> work(run, w), () -> open(run));
+            if (settled && !busy.contains(run.id())) {
+                advance(tip.get(), run);
             }
         }
-        resting.keySet()
-                .removeIf(id ->
-                        state.get().runs().find(id).filter(r -> !r.ended()).isEmpty());
+        Set<String> ids = active.stream().map(Run::id).collect(Collectors.toSet());
+        resting.keySet().retainAll(ids);
+        commands.retain(ids);
+    }
+
+    private void advance(CoordinatorState tip, Run run) {
+        Optional<CommandRun> executing = run.commands().executing();
+        Rest rest = resting.get(run.id());
+        if (executing.isPresent()) {
+            commands.follow(run, executing.get()).ifPresent(event -> happened(run, event));
+            return;
+        } else if (rest != null && rest.revision() == run.revision() && now().isBefore(rest.until())) {
+            return;
+        }
+        boolean idle = RunActivity.idle(tip, run, now());
+        Optional<CommandRun> undo = run.commands().nextUndo().filter(any -> idle);
+        if (undo.isPresent()) {
+            restart(run, undo.get(), State.UNDOING);
+        } else if (!heldWithAll(run)) {
+            interruption(tip, run, idle).ifPresentOrElse(event -> happened(run, event), () -> proceed(tip, run, idle));
+        }
+    }
+
+    /** What keeps the run from beginning its current step. */
+    private Optional<RunEvent> interruption(CoordinatorState tip, Run run, boolean idle) {
+        if (!run.begins() || run.cleansUp() || begun(run).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> revoked = approvals.revokedSince(run.by(), run.authorizedAt());
+        if (revoked.isPresent()) {
+            return Optional.of(new RunEvent.Halted(DiagnosticCode.SCRIPT_BLOCKED.name(), revoked.get(), now()));
+        } else if (idle || run.work().isEmpty()) {
+            return Optional.empty();
+        } else if (run.step().flatMap(Script.Step::command).isPresent() && !admitted(tip, run)) {
+            return Optional.of(new RunEvent.Closed(now()));
+        }
+        return run.failedRedo()
+                .map(failed -> new RunEvent.Halted(
+                        (failed.broke() ? DiagnosticCode.COMMAND_FAILED : DiagnosticCode.UNDO_FAILED).name(),
+                        run.obstacle(failed),
+                        now()));
+    }
+
+    private void proceed(CoordinatorState tip, Run run, boolean idle) {
+        Optional<CommandRun> redo =
+                run.nextRedo().filter(any -> !idle && run.failedRedo().isEmpty() && RunActivity.needsEffects(tip, run));
+        if (redo.isPresent()) {
+            restart(run, redo.get(), State.RUNNING);
+        } else if (run.work().isPresent()) {
+            work(run, run.work().get());
+        } else if (run.status() instanceof RunStatus.Waiting && admitted(tip, run)) {
+            happened(run, new RunEvent.Opened(now()));
+        }
+    }
+
+    private void restart(Run run, CommandRun command, State state) {
+        try {
+            happened(run, commands.restart(run, command, state));
+        } catch (Refusal no) {
+            if (mayPass(run, no)) {
+                rest(run);
+            } else {
+                happened(run, commands.unstarted(command, state, no));
+            }
+        }
+    }
+
+    private void command(Run run, Task.Command task) {
+        try {
+            Optional<String> host = commands.nextHost(run, task);
+            if (host.isEmpty()) {
+                happened(run, done());
+            } else if (run.status() instanceof RunStatus.Aborting a) {
+                happened(run, aborted(a));
+            } else {
+                happened(run, commands.start(run, task, host.get()));
+            }
+        } catch (Refusal no) {
+            refused(run, no);
+        }
+    }
+
+    private RunEvent aborted(RunStatus.Aborting abort) {
+        return ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + abort.by());
     }
 
     /** Whether the global pause keeps the run from starting a step. A step in progress is paused separately, or finishes. */
@@ -132,13 +223,11 @@ public final class ScriptRunner {
         return state.get().calendar().globalPause().isPresent() && run.begins();
     }
 
-    private void open(Run run) {
-        if (run.status() instanceof RunStatus.Waiting
-                && clocks.problem().isEmpty()
-                && RunAdmission.admission(state.get().calendar(), run.script(), now())
-                        .open(now())) {
-            happened(run, new RunEvent.Opened(now()));
-        }
+    private boolean admitted(CoordinatorState tip, Run run) {
+        boolean clockTrusted =
+                run.script().window().isEmpty() || clocks.problem().isEmpty();
+        return clockTrusted
+                && RunAdmission.admission(tip.calendar(), run.script(), now()).open(now());
     }
 
     private void work(Run run, RunStatus.Working w) {
@@ -151,6 +240,8 @@ public final class ScriptRunner {
                     said -> ended(ScriptStepResult.Outcome.SKIPPED, DiagnosticCode.CONDITION.name(), said));
         } else if (step.task() instanceof Task.Operation o) {
             operate(run, w, o);
+        } else if (step.task() instanceof Task.Command c) {
+            command(run, c);
         } else if (step.task() instanceof Task.Check c) {
             ask(
                     run,
@@ -213,10 +304,9 @@ public final class ScriptRunner {
         if (begun.isPresent()) {
             happened(run, new RunEvent.RolloutBegun(begun.get(), now()));
         } else if (run.status() instanceof RunStatus.Aborting a) {
-            happened(
-                    run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + a.by()));
+            happened(run, aborted(a));
         } else {
-            var unused = plans.plan(what, false, run.by())
+            var unused = plans.plan(what, false, LatestReleases.Lookup.RECENT, run.by())
                     .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
                     .whenComplete((rollout, failure) -> loop.execute(() -> {
                         busy.remove(run.id());
@@ -232,7 +322,7 @@ public final class ScriptRunner {
 
     /** The rollout that this attempt of the step has started. */
     private Optional<String> begun(Run run) {
-        return Optional.ofNullable(state.get().requests().get(id(run)));
+        return run.attempt().map(state.get().requests()::get);
     }
 
     private static String id(Run run) {
@@ -273,17 +363,22 @@ public final class ScriptRunner {
             happened(run, ended(ScriptStepResult.Outcome.DONE, "", "nothing to do: " + sentence));
             return;
         }
-        boolean passes = no.kind() == Refusal.Kind.UNAVAILABLE || PASSING.contains(no.code());
-        Rest rest = resting.get(run.id());
-        boolean patient = rest == null
-                || rest.revision() != run.revision()
-                || now().isBefore(rest.first().plus(PATIENCE));
-        if (passes && patient) {
+        if (mayPass(run, no)) {
             LOG.info("run {}: retrying step {}: {}", run.id(), run.number(), sentence);
             rest(run);
         } else {
             happened(run, ended(ScriptStepResult.Outcome.FAILED, no.code(), sentence));
         }
+    }
+
+    /** Whether the refusal may be transient, and has not lasted too long. */
+    private boolean mayPass(Run run, Refusal no) {
+        boolean passes = no.kind() == Refusal.Kind.UNAVAILABLE || PASSING.contains(no.code());
+        Rest rest = resting.get(run.id());
+        return passes
+                && (rest == null
+                        || rest.revision() != run.revision()
+                        || now().isBefore(rest.first().plus(PATIENCE)));
     }
 
     /** Whether the refusal means that the step's desired state is already reached. */
@@ -363,6 +458,7 @@ public final class ScriptRunner {
                 () -> {
                     busy.remove(run.id());
                     log(run, event);
+                    changed();
                 },
                 failure -> {
                     busy.remove(run.id());
@@ -380,7 +476,7 @@ public final class ScriptRunner {
                     "run {}: step {} of {} is {}{}",
                     run.id(),
                     run.number(),
-                    run.script().steps().size(),
+                    run.script().allSteps().size(),
                     e.outcome().label(),
                     e.said().isEmpty() ? "" : ": " + e.said());
         }

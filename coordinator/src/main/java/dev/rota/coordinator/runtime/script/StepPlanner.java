@@ -17,11 +17,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Plans the operation of a script's step, for a run or for a check. */
-public record StepPlanner(ClusterConfig config, PlanCreation plans, ClusterObserver observer) {
-    CompletableFuture<Plan> plan(Task.Operation what, boolean dryRun, String by) {
+public record StepPlanner(ClusterConfig config, PlanCreation plans, ClusterObserver observer, LatestReleases latest) {
+
+    CompletableFuture<Plan> plan(Task.Operation what, boolean dryRun, LatestReleases.Lookup lookup, String by) {
+        CompletableFuture<Task.Operation> resolved = what.toLatest()
+                ? latest.find(what.cluster(), lookup).thenApply(what::to)
+                : CompletableFuture.completedFuture(what);
         // The plan needs no request id: only applying it must not happen twice.
-        return new DefaultsPlanner(plans, config.defaults(what.cluster()))
-                .plan("", dryRun ? what.request().dry() : what.request(), by)
+        return resolved.thenCompose(operation -> new DefaultsPlanner(plans, config.defaults(what.cluster()))
+                        .plan("", dryRun ? operation.request().dry() : operation.request(), by))
                 .exceptionallyCompose(failure -> checked(what, failure));
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.service.request;
 
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.RolloutOptions.GateOverrides;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
@@ -38,7 +39,14 @@ public final class InheritedDefaults {
                 when(routine && q.getFailure().getThen().isEmpty(), stored.onFailure()),
                 when(takesTurns && q.getFailure().getRetries() == 0 && !q.getNoRetries(), stored.retries()),
                 when(takesTurns && q.getFailure().getBackoffMs() == 0, stored.retryBackoff()),
-                kind == OperationKind.UPGRADE && !q.hasDeferFinalize() && stored.deferFinalize());
+                kind == OperationKind.UPGRADE && !q.hasDeferFinalize() && stored.deferFinalize(),
+                stored.commands().only(phase -> inheritsCommand(q, phase, routine)));
+    }
+
+    /** A recovery keeps the commands that surround a turn, which may redirect its traffic, but does no maintenance on a stopped node. */
+    private static boolean inheritsCommand(CreatePlanRequest q, Phase phase, boolean routine) {
+        boolean given = !OptionRequests.givenCommands(q).name(phase).isEmpty();
+        return !given && (phase != Phase.WHILE_STOPPED || (routine && !q.hasReload()));
     }
 
     private static <T> Optional<T> when(boolean inherited, Optional<T> value) {

@@ -3,7 +3,9 @@ package dev.rota.coordinator.service.request;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
 import dev.rota.contract.ClusterLimits;
+import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.monitoring.Budget;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -15,11 +17,13 @@ import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Names;
+import dev.rota.internal.CommandDefinition;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -55,7 +59,28 @@ final class OptionRequests {
                 repository(q.getImage()),
                 new NodeSelection(nodes("--nodes", q.getNodesList()), nodes("--exclude", q.getExcludeList())),
                 q.getDeferFinalize(),
-                RestorePolicy.UNGUARDED);
+                RestorePolicy.UNGUARDED,
+                commands(q));
+    }
+
+    /** The commands as the request spells them, {@code none} included. */
+    static TurnCommands givenCommands(CreatePlanRequest q) {
+        return TurnCommands.named(q.getBeforeTurn(), q.getWhileStopped(), q.getAfterTurn());
+    }
+
+    private static TurnCommands commands(CreatePlanRequest q) throws Refusal {
+        TurnCommands given = givenCommands(q);
+        for (Map.Entry<Phase, String> command : given.names().entrySet()) {
+            if (!Names.valid(command.getValue())) {
+                throw usage("--" + command.getKey().label()
+                        + " takes the name of a command in the agents' configuration: " + Names.RULE);
+            }
+        }
+        TurnCommands commands = given.only(phase -> !given.name(phase).equals(CommandDefinition.NONE));
+        if (q.hasReload() && commands.names().containsKey(Phase.WHILE_STOPPED)) {
+            throw usage("a reload stops no node, so it cannot have --while-stopped");
+        }
+        return commands;
     }
 
     private static String repository(String image) throws Refusal {
@@ -68,7 +93,7 @@ final class OptionRequests {
     }
 
     /** Sorted, so that the order of the names changes no plan id or script digest. */
-    private static List<String> nodes(String option, List<String> names) throws Refusal {
+    static List<String> nodes(String option, List<String> names) throws Refusal {
         if (names.size() > ClusterLimits.MAX_NODES) {
             throw usage(option + " takes at most " + ClusterLimits.MAX_NODES + " names, found " + names.size());
         }

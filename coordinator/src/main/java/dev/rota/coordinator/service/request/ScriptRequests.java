@@ -4,6 +4,7 @@ import static dev.rota.coordinator.service.request.Requests.usage;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.Units;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.Check;
@@ -17,6 +18,7 @@ import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.HttpCheck;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.ScriptCheck;
+import dev.rota.wire.operator.v1.ScriptCommand;
 import dev.rota.wire.operator.v1.ScriptStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Validates a submitted script and converts it to domain values.
@@ -36,6 +39,10 @@ import java.util.function.Function;
 public record ScriptRequests(
         dev.rota.wire.operator.v1.Script sent, SortedMap<Integer, Script.Step> steps, List<Problem> problems) {
     private static final int MAX_TITLE = 200;
+
+    /** Stands in the request of an upgrade to the latest release until its step starts. */
+    private static final String UNCHOSEN_VERSION = "0.0";
+
     /** The size limit of a script, because every coordinator stores it for each retained run. */
     private static final int MAX_BYTES = 64 * 1024;
 
@@ -45,15 +52,24 @@ public record ScriptRequests(
     /** Converts the valid steps and collects the problems of the rest. */
     public static ScriptRequests read(dev.rota.wire.operator.v1.Script sent) {
         ScriptRequests read = new ScriptRequests(sent, new TreeMap<>(), new ArrayList<>());
+        List<ScriptStep> all = Stream.concat(sent.getStepsList().stream(), sent.getFinallyStepsList().stream())
+                .toList();
         read.part(0, "name", () -> {
             if (!Names.valid(sent.getName())) {
                 throw usage("'" + sent.getName() + "' is not a valid script name: " + Names.RULE);
             }
         });
         read.part(0, "steps", () -> {
-            if (sent.getStepsCount() < 1 || sent.getStepsCount() > Script.MAX_STEPS) {
-                throw usage(
-                        "expected 1 to " + Script.MAX_STEPS + " steps in the script, found " + sent.getStepsCount());
+            if (sent.getStepsCount() < 1 || all.size() > Script.MAX_STEPS) {
+                throw usage("expected 1 to " + Script.MAX_STEPS + " steps in the script, found "
+                        + (sent.getStepsCount() < 1 ? 0 : all.size()));
+            }
+        });
+        read.part(0, "repeat", () -> {
+            boolean namesWindow =
+                    !sent.getInWindow().isEmpty() && !sent.getInWindow().equals(Script.ANY_WINDOW);
+            if (sent.getRepeat() && !namesWindow) {
+                throw usage("a script that repeats runs in each opening of one window; name it with 'in-window: NAME'");
             }
         });
         read.part(0, "", () -> {
@@ -68,15 +84,23 @@ public record ScriptRequests(
                 window.toBuilder().setAtClose(sent.getAtClose()).build();
         boolean bound = read.part(0, "in-window", () -> OptionRequests.of(window))
                 && read.part(0, "at-close", () -> OptionRequests.of(binding));
-        for (int i = 0; i < Math.min(sent.getStepsCount(), Script.MAX_STEPS); i++) {
-            read.step(i + 1, bound ? binding : CreatePlanRequest.getDefaultInstance(), sent.getSteps(i));
+        for (int i = 0; i < Math.min(all.size(), Script.MAX_STEPS); i++) {
+            read.step(i + 1, bound ? binding : CreatePlanRequest.getDefaultInstance(), all.get(i));
         }
         return read;
     }
 
     /** The script with its valid steps. */
     public Script script() {
-        return new Script(sent.getName(), "", "", sent.getInWindow(), List.copyOf(steps.values()));
+        int firstFinally = sent.getStepsCount() + 1;
+        return new Script(
+                sent.getName(),
+                "",
+                "",
+                sent.getInWindow(),
+                List.copyOf(steps.headMap(firstFinally).values()),
+                List.copyOf(steps.tailMap(firstFinally).values()),
+                sent.getRepeat());
     }
 
     /** A copy with the defaults of each step's cluster filled in. */
@@ -86,7 +110,7 @@ public record ScriptRequests(
             PlanDefaults inherited =
                     InheritedDefaults.of(sent.getSteps(number - 1).getOperation(), byCluster.apply(o.cluster()));
             Task task = new Task.Operation(
-                    o.request().with(inherited.applyTo(o.request().options())));
+                    o.request().with(inherited.applyTo(o.request().options())), o.toLatest());
             filled.put(number, new Script.Step(step.title(), task, step.continues(), step.onlyIf()));
         }));
         return new ScriptRequests(sent, filled, problems);
@@ -110,6 +134,7 @@ public record ScriptRequests(
     private static String key(ScriptStep s) {
         return switch (s.getTaskCase()) {
             case OPERATION -> PlanRequests.kinds(s.getOperation()).get(0).label();
+            case RUN -> "run";
             case MANUAL -> "manual";
             case CHECK -> "check";
             case ANNOUNCE -> "announce";
@@ -128,7 +153,12 @@ public record ScriptRequests(
             }
         });
         List<Task> task = new ArrayList<>();
-        part(number, key(s), () -> task.add(task(binding, s)));
+        part(number, key(s), () -> {
+            if (number > sent.getStepsCount()) {
+                fitsFinally(s);
+            }
+            task.add(task(binding, s));
+        });
         if (problems.size() == before) {
             steps.put(
                     number,
@@ -140,9 +170,42 @@ public record ScriptRequests(
         }
     }
 
+    /** These steps also run after an abort and outside the window, and nothing follows them. */
+    private static void fitsFinally(ScriptStep s) throws Refusal {
+        if (s.hasOperation() || s.hasManual()) {
+            throw usage("only run, check, announce and wait can be used under 'finally'");
+        } else if (!s.getRun().getUndo().isEmpty()) {
+            throw usage("a command under 'finally' cannot have an undo");
+        }
+    }
+
+    private static Task command(ScriptCommand q) throws Refusal {
+        NodeSelection selection = new NodeSelection(
+                OptionRequests.nodes("nodes", q.getNodesList()), OptionRequests.nodes("exclude", q.getExcludeList()));
+        if (q.getCluster().isEmpty() && q.getNodesCount() + q.getExcludeCount() > 0) {
+            throw usage("nodes and exclude need a cluster; without one, the leader runs the command");
+        } else if (!q.getCluster().isEmpty() && !Names.valid(q.getCluster())) {
+            throw usage("'" + q.getCluster() + "' is not a valid cluster name: " + Names.RULE);
+        }
+        return new Task.Command(
+                commandName(q.getCommand()),
+                q.getUndo().isEmpty() ? "" : commandName(q.getUndo()),
+                q.getCluster(),
+                selection);
+    }
+
+    private static String commandName(String name) throws Refusal {
+        if (!Names.valid(name)) {
+            throw usage("'" + name + "' is not a valid command name: " + Names.RULE
+                    + "; a script names a command under 'commands' in the configuration");
+        }
+        return name;
+    }
+
     private static Task task(CreatePlanRequest binding, ScriptStep s) throws Refusal {
         return switch (s.getTaskCase()) {
             case OPERATION -> operation(binding, s.getOperation());
+            case RUN -> command(s.getRun());
             case MANUAL -> new Task.Manual(text("the text of a manual step", s.getManual()));
             case CHECK -> new Task.Check(question(s.getCheck()));
             case ANNOUNCE -> new Task.Announcement(text("an announcement", s.getAnnounce()));
@@ -162,7 +225,12 @@ public record ScriptRequests(
                     "a script can only upgrade, restart, reload and patch; it does not support dry runs, overriding the"
                             + " notes, rollbacks, restores or a window per step");
         }
+        boolean toLatest = q.getTo().equals(Task.Operation.LATEST);
+        if (toLatest && q.getAllowDowngrade()) {
+            throw usage("'to: latest' never downgrades, so it cannot have allow-downgrade");
+        }
         PlanRequest request = PlanRequests.read(q.toBuilder()
+                .setTo(toLatest ? UNCHOSEN_VERSION : q.getTo())
                 .setInWindow(binding.getInWindow())
                 .setAtClose(binding.getAtClose())
                 .build());
@@ -172,7 +240,7 @@ public record ScriptRequests(
                     "a script can only reload the installed modules or those of a release in the catalogue; uploaded"
                             + " files are not kept for it");
         }
-        return new Task.Operation(request);
+        return new Task.Operation(request, toLatest);
     }
 
     private static CheckTarget question(ScriptCheck q) throws Refusal {
@@ -191,10 +259,7 @@ public record ScriptRequests(
             Requests.text("the expected response text", http.getContains(), Requests.MAX_TEXT);
             return new CheckTarget.Http(http.getUrl(), http.getStatusList(), http.getContains(), within);
         }
-        if (!Names.valid(q.getCommand())) {
-            throw usage("'" + q.getCommand() + "' is not a valid command name: " + Names.RULE);
-        }
-        return new CheckTarget.Command(q.getCommand(), within);
+        return new CheckTarget.Command(commandName(q.getCommand()), within);
     }
 
     private static Task pause(long ms) throws Refusal {

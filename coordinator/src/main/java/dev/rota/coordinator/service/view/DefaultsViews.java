@@ -43,6 +43,11 @@ public final class DefaultsViews {
         if (inherited.deferFinalize() && plan.safeguards().finalizes()) {
             used.add("defer-finalize: true");
         }
+        inherited
+                .commands()
+                .only(plan.options().commands().names()::containsKey)
+                .names()
+                .forEach((phase, name) -> used.add(phase.label() + ": " + name));
         return used;
     }
 

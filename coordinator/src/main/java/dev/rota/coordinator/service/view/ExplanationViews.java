@@ -22,6 +22,8 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.Runs;
+import dev.rota.coordinator.script.StandingScript;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Node;
@@ -43,6 +45,7 @@ public final class ExplanationViews {
     private final StatusViews views;
     private final LiveRolloutViews rollouts;
     private final RunViews runs;
+    private final StandingScriptViews standing;
     private final Forecasts forecasts;
 
     public ExplanationViews(
@@ -54,6 +57,7 @@ public final class ExplanationViews {
             StatusViews views,
             LiveRolloutViews rollouts,
             RunViews runs,
+            StandingScriptViews standing,
             Forecasts forecasts) {
         this.state = state;
         this.config = config;
@@ -63,6 +67,7 @@ public final class ExplanationViews {
         this.views = views;
         this.rollouts = rollouts;
         this.runs = runs;
+        this.standing = standing;
         this.forecasts = forecasts;
     }
 
@@ -79,7 +84,12 @@ public final class ExplanationViews {
         try {
             return rollout(state.rollout(subject));
         } catch (Refusal noRollout) {
-            Optional<Run> run = state.get().runs().named(subject);
+            Runs all = state.get().runs();
+            StandingScript script = all.standing().get(subject);
+            if (script != null && all.blocking(subject).isEmpty()) {
+                return standing.explanation(script);
+            }
+            Optional<Run> run = all.named(subject);
             return run.isPresent() ? runs.explanation(run.get()) : planned(subject, noRollout);
         }
     }

@@ -30,7 +30,9 @@ import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.NodeScope;
 import dev.rota.wire.operator.v1.PlannedModule;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -77,6 +79,7 @@ public final class PlanViews {
                 .setOversight(MonitoringViews.wire(p.monitoringPolicy()))
                 .addAllPausesBefore(p.turns().pausesBefore())
                 .setScope(scope(p))
+                .putAllTurnCommands(turnCommands(p))
                 .setQuorum(p.safeguards().quorum())
                 .setOkToStop(p.safeguards().okToStop())
                 .setFinalization(finalization(p))
@@ -349,5 +352,11 @@ public final class PlanViews {
                 .setBackoffMs((int) p.backoff().toMillis())
                 .setThen(p.then().label())
                 .build();
+    }
+
+    private static Map<String, String> turnCommands(Plan p) {
+        Map<String, String> byPhase = new LinkedHashMap<>();
+        p.options().commands().names().forEach((phase, name) -> byPhase.put(phase.label(), name));
+        return byPhase;
     }
 }

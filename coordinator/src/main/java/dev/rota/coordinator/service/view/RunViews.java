@@ -16,11 +16,11 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.script.RunAdmission;
+import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.ScriptStepResult;
-import dev.rota.coordinator.script.Task;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Barred;
 import dev.rota.wire.operator.v1.Explanation;
@@ -30,6 +30,8 @@ import dev.rota.wire.operator.v1.RunProgress;
 import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -66,10 +68,14 @@ public final class RunViews {
                 .setStartedAt(TimeCodec.timestamp(r.startedAt()))
                 .setStepsTotal(r.script().steps().size())
                 .setStepsDone(r.ends().size())
+                .addAllFailures(r.failures())
                 .setRevision(r.revision());
         r.status().endedAt().ifPresent(t -> b.setEndedAt(TimeCodec.timestamp(t)));
         for (int i = 0; i < r.script().steps().size(); i++) {
-            b.addSteps(step(r, i, hold.isPresent()));
+            b.addSteps(step(r, i, hold.isPresent()).toBuilder().setUndo(undo(r, i + 1)));
+        }
+        for (int i = 0; i < r.script().finallySteps().size(); i++) {
+            b.addSteps(finallyStep(r, i));
         }
         hold.ifPresent(b::setHold);
         barred.ifPresent(b::setBarred);
@@ -85,7 +91,17 @@ public final class RunViews {
     /** What a run waits for. */
     Explanation explanation(Run r) {
         dev.rota.wire.operator.v1.Run view = run(r);
-        Explanation.Builder b = Explanation.newBuilder().setSubject(r.id()).setState(view.getState());
+        Explanation.Builder b = Explanation.newBuilder()
+                .setSubject(r.id())
+                .setState(view.getState())
+                .addAllEvidence(r.failures());
+        if (r.hasFailedUndo()) {
+            if (!(r.status() instanceof RunStatus.Stopped)) {
+                b.addAnswers(answer("retry undo", "run the failed undo commands again", "rota run retry " + r.id()));
+            }
+            b.addAnswers(
+                    answer("confirm undo", "confirm that you have undone them manually", "rota run confirm " + r.id()));
+        }
         if (view.hasHold()) {
             Hold hold = view.getHold();
             Awaited.Kind kind = r.status() instanceof RunStatus.Stopped ? Awaited.Kind.OPERATOR : Awaited.Kind.EVENT;
@@ -104,6 +120,25 @@ public final class RunViews {
                     .setSince(barred.getSince())
                     .setCode(barred.getCode())
                     .addAnswers(abort(r))
+                    .build();
+        } else if (r.ended() && r.awaitsAnswer()) {
+            if (!r.hasFailedUndo()) {
+                b.addAnswers(answer(
+                        "confirm",
+                        "confirm that you have dealt with the failure, so that the script runs again",
+                        "rota run confirm " + r.id()));
+            }
+            return b.mergeFrom(RolloutViews.waitingFor(Awaited.operator("the clean-up of the run has failed")))
+                    .setCode((r.hasFailedUndo() ? DiagnosticCode.UNDO_FAILED : DiagnosticCode.RUN_FAILED).name())
+                    .addAnswers(logs(r))
+                    .build();
+        } else if (r.cleansUp()) {
+            return b.setWaitingFor(
+                            r.step().isPresent()
+                                    ? "step " + r.number() + " ("
+                                            + r.step().get().name() + ") under finally"
+                                    : "its undo commands")
+                    .addAnswers(logs(r))
                     .build();
         } else if (r.ended()) {
             return b.mergeFrom(RolloutViews.waitingFor(Awaited.nothing("the run has ended")))
@@ -124,9 +159,14 @@ public final class RunViews {
 
     private static String state(Run r, Optional<Rollout> rollout, boolean held, boolean barred) {
         if (r.ended()) {
+            if (r.status() instanceof RunStatus.Failed) {
+                return "failed";
+            }
             return r.status() instanceof RunStatus.Succeeded ? "succeeded" : "aborted";
         } else if (r.status() instanceof RunStatus.Stopped) {
             return "stopped";
+        } else if (r.cleansUp()) {
+            return r.ending().orElseThrow() instanceof RunStatus.Aborted ? "aborting" : "running";
         } else if (held) {
             return "held";
         } else if (barred || r.status() instanceof RunStatus.Waiting) {
@@ -140,26 +180,64 @@ public final class RunViews {
     }
 
     private static RunProgress step(Run r, int index, boolean held) {
-        Script.Step s = r.script().steps().get(index);
-        RunProgress.Builder b = RunProgress.newBuilder()
+        RunProgress.Builder b = unstarted(r, index);
+        if (index < r.ends().size()) {
+            return end(b, r.ends().get(index));
+        } else if (r.ending().orElse(r.status()) instanceof RunStatus.Stopped stopped
+                && index == r.ends().size()) {
+            return end(b, stopped.end());
+        } else if (r.work().isEmpty() || r.cleansUp() || index > r.ends().size()) {
+            return b.setState("waiting").build();
+        }
+        return working(b, r, held);
+    }
+
+    private static RunProgress finallyStep(Run r, int index) {
+        RunProgress.Builder b = unstarted(r, r.script().steps().size() + index).setInFinally(true);
+        if (index < r.finallyEnds().size()) {
+            return end(b, r.finallyEnds().get(index));
+        }
+        boolean current =
+                r.cleansUp() && r.work().isPresent() && index == r.finallyEnds().size();
+        return current ? working(b, r, false) : b.setState("waiting").build();
+    }
+
+    private static RunProgress.Builder unstarted(Run r, int index) {
+        Script.Step s = r.script().allSteps().get(index);
+        return RunProgress.newBuilder()
                 .setNumber(index + 1)
                 .setTitle(s.name())
                 .setTask(s.task().label())
-                .setCluster(s.operation().map(Task.Operation::cluster).orElse(""));
-        if (index < r.ends().size()) {
-            return end(b, r.ends().get(index));
-        } else if (r.status() instanceof RunStatus.Stopped stopped
-                && index == r.ends().size()) {
-            return end(b, stopped.end());
-        } else if (r.work().isEmpty() || index > r.ends().size()) {
-            return b.setState("waiting").build();
+                .setCluster(s.cluster().orElse(""));
+    }
+
+    /** The least advanced state of a step's undo on any of its hosts. */
+    private static String undo(Run r, int step) {
+        List<CommandRun> hosts = r.commands().all().stream()
+                .filter(c -> c.step() == step && c.task().hasUndo())
+                .toList();
+        if (hosts.isEmpty()) {
+            return "";
+        } else if (hosts.stream().anyMatch(c -> c.state() == CommandRun.State.UNDO_FAILED)) {
+            return "failed";
+        } else if (hosts.stream().anyMatch(c -> c.state() == CommandRun.State.UNDOING)) {
+            return "running";
         }
-        RunStatus.Working w = r.work().get();
+        return hosts.stream().allMatch(c -> c.state() == CommandRun.State.UNDONE) ? "done" : "pending";
+    }
+
+    private static RunProgress working(RunProgress.Builder b, Run r, boolean held) {
+        RunStatus.Working w = r.work().orElseThrow();
+        String command = r.commands()
+                .executing()
+                .filter(c -> c.step() == r.number() && !c.node().isEmpty())
+                .map(c -> "on " + c.node())
+                .orElse("");
         return b.setState(held ? "held" : "running")
                 .setAttempt(w.attempt())
                 .setRollout(w.rollout())
                 .setStartedAt(TimeCodec.timestamp(w.since()))
-                .setSaid(w.asking() ? "checking its condition" : "")
+                .setSaid(w.asking() ? "checking its condition" : command)
                 .build();
     }
 
@@ -193,13 +271,7 @@ public final class RunViews {
             if (!end.rollout().isEmpty()) {
                 b.addAnswers(answer("why", "show the outcome of its rollout", "rota why " + end.rollout()));
             }
-            return Optional.of(b.addAnswers(answer(
-                            "go on",
-                            "fix the cause, then run the script again to resume at this step; this step and later ones may be"
-                                    + " edited",
-                            "rota run FILE"))
-                    .addAnswers(abort(r))
-                    .build());
+            return Optional.of(b.addAllAnswers(waysOn(r)).addAnswers(abort(r)).build());
         }
         if (r.manualTask().isPresent()) {
             return Optional.of(Hold.newBuilder()
@@ -217,11 +289,43 @@ public final class RunViews {
         return rollout.filter(Rollout::hasHold).map(Rollout::getHold);
     }
 
+    private static List<Answer> waysOn(Run r) {
+        List<Answer> answers = new ArrayList<>();
+        if (r.commands().started() > 0) {
+            answers.add(logs(r));
+        }
+        String retry = "rota run retry " + r.script().name();
+        if (r.hasFailedUndo()) {
+            answers.add(
+                    answer("retry", "run the failed undo again; after that, the same command resumes the run", retry));
+        } else if (r.unknownCommand().isPresent()) {
+            answers.add(answer(
+                    "confirm",
+                    "if the command has done its work: continue without running it again",
+                    "rota run confirm " + r.script().name()));
+            answers.add(answer("retry", "if it has not: run it again, and continue", retry));
+        } else if (r.script().repeats()) {
+            answers.add(
+                    answer("retry", "fix the cause, then resume at this step; no other run starts until then", retry));
+        } else {
+            answers.add(answer(
+                    "go on",
+                    "fix the cause, then run the script again to resume at this step; this step and later ones may be edited",
+                    "rota run FILE"));
+        }
+        return answers;
+    }
+
+    private static Answer logs(Run r) {
+        return answer("logs", "show the output of its commands", "rota logs " + r.id());
+    }
+
     private Optional<Barred> barred(Run r, Optional<Rollout> rollout) {
         Calendar calendar = state.get().calendar();
         if (r.status() instanceof RunStatus.Waiting w) {
             return barred(RunAdmission.admission(calendar, r.script(), clock.now()), w.since());
         } else if (r.begins()
+                && !r.cleansUp()
                 && r.manualTask().isEmpty()
                 && calendar.globalPause().isPresent()) {
             GlobalPause all = calendar.globalPause().get();
@@ -247,7 +351,9 @@ public final class RunViews {
     private static Answer abort(Run r) {
         return answer(
                 "abort",
-                "abort the run; completed steps are not undone",
+                r.script().repeats()
+                        ? "end this run; the script runs again in the next opening"
+                        : "abort the run; completed steps are not undone",
                 "rota run abort " + r.script().name());
     }
 

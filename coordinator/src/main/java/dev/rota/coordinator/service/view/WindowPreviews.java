@@ -9,6 +9,12 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.script.RunAdmission;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunStatus;
+import dev.rota.coordinator.script.Runs;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.StandingScript;
 import dev.rota.wire.operator.v1.PreviewedOpening;
 import dev.rota.wire.operator.v1.WindowPreview;
 import java.time.Instant;
@@ -16,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Builds previews of upcoming openings and the work scheduled in them. */
 public final class WindowPreviews {
@@ -50,12 +58,38 @@ public final class WindowPreviews {
                     .setOpening(CalendarViews.opening(p.window(), p.opening()))
                     .addAllFreezes(p.freezes())
                     .setFrozen(p.frozen())
+                    .addAllScripts(p.frozen() ? List.of() : scripts(calendar, p, cluster, now))
                     .addAllWork(p.frozen() ? List.of() : work(planned, p)));
         }
         planned.stream()
                 .filter(p -> !p.forecast().alarm().isEmpty())
                 .forEach(p -> b.addAlarms(p.rollout().id() + ": " + p.forecast().alarm()));
         return b.build();
+    }
+
+    /** The runs that wait for this opening, and the standing scripts that are due in it. */
+    private List<String> scripts(Calendar calendar, OpeningPreview.Piece piece, Optional<String> cluster, Instant now) {
+        Runs runs = state.get().runs();
+        Predicate<Script> wanted =
+                script -> cluster.isEmpty() || script.clusters().contains(cluster.get());
+        List<Run> waiting = runs.unfinished().stream()
+                .filter(run -> run.status() instanceof RunStatus.Waiting && wanted.test(run.script()))
+                .filter(run -> List.of(piece.window().name(), Script.ANY_WINDOW)
+                        .contains(run.script().window()))
+                .filter(run -> RunAdmission.admission(calendar, run.script(), now)
+                        .next()
+                        .filter(piece.opening()::covers)
+                        .isPresent())
+                .toList();
+        Stream<String> standing = runs.standing().values().stream()
+                .filter(s -> !s.paused()
+                        && wanted.test(s.script())
+                        && s.script().window().equals(piece.window().name()))
+                .filter(s -> !piece.opening().from().isBefore(s.dueFrom()))
+                .map(StandingScript::name)
+                .filter(name ->
+                        waiting.stream().noneMatch(run -> run.script().name().equals(name)));
+        return Stream.concat(waiting.stream().map(Run::id), standing).toList();
     }
 
     private static List<dev.rota.wire.operator.v1.Forecast> work(List<Planned> planned, OpeningPreview.Piece piece) {

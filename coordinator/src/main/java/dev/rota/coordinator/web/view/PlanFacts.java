@@ -99,6 +99,7 @@ public final class PlanFacts {
         ConfigurationSummary.changes(plan).forEach(line -> add("Configuration", line));
         add("Smoke tests", PlanSummary.smokeTests(plan));
         add("Census", PlanSummary.census(plan));
+        add("Commands", PlanSummary.turnCommands(plan));
         add("On failure", PlanSummary.failure(plan));
         if (PlanSummary.hops(plan).stream().anyMatch(hop -> hop.getMode().equals("soft"))) {
             add("Turns", PlanSummary.bounds(plan));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -158,6 +159,9 @@ class PlanCodecTest {
                 variationsOf(o.get()).forEach(other -> all.add(Optional.of(other)));
             }
             return all;
+        } else if (v instanceof TurnCommands) {
+            return List.of(
+                    TurnCommands.named("a", "", ""), TurnCommands.named("", "a", ""), TurnCommands.named("", "", "a"));
         } else if (v instanceof SortedMap<?, ?> m) {
             return List.of(new TreeMap<>(Map.of("some", "thing " + m.size())));
         } else if (v instanceof List<?> l && l.isEmpty()) {

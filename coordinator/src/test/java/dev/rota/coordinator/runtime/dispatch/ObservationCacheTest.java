@@ -100,7 +100,11 @@ class ObservationCacheTest {
                 "VERIFY",
                 "EXPAND",
                 "CONTRACT",
-                "FINALIZE"
+                "FINALIZE",
+                "BEFORE_TURN",
+                "WHILE_STOPPED",
+                "AFTER_TURN",
+                "RUN"
             })
     void aStepThatDoesNotLeavesItAsItIs(Phase phase) {
         verified();

@@ -171,7 +171,7 @@ class ScriptRunnerTest {
     }
 
     private static NamedCommand command(String name) {
-        return new NamedCommand(new Check.Run(List.of(name)), Duration.ofSeconds(5));
+        return new NamedCommand(new Check.Run(List.of(name)), Duration.ofSeconds(5), false);
     }
 
     private CheckResult answer(Check.Run asked) {
@@ -319,8 +319,8 @@ class ScriptRunnerTest {
                         .next())
                 .contains(opens);
         SortedMap<Integer, Script.Step> steps = new TreeMap<>();
-        assertThatThrownBy(() ->
-                        scripts.atOnce(script, 1, scripts.check(steps, "ann").join()))
+        assertThatThrownBy(() -> scripts.atOnce(
+                        script, 1, scripts.check(steps, false, "ann").join()))
                 .isInstanceOfSatisfying(
                         Refusal.class, no -> assertThat(no.code()).isEqualTo("OUTSIDE_WINDOW"))
                 .hasMessageContaining("window night is closed; the next opening starts at " + opens);
@@ -357,7 +357,7 @@ class ScriptRunnerTest {
     void anUpgradeWithNothingToInstallFailsIfANodeDoesNotServe() {
         NODES.forEach(n -> agents.version(n, "2.0"));
         agents.unhealthy("n2");
-        assertThat(scripts.check(new TreeMap<>(Map.of(1, upgrade("chat", "2.0"))), "ann")
+        assertThat(scripts.check(new TreeMap<>(Map.of(1, upgrade("chat", "2.0"))), false, "ann")
                         .join()
                         .problems())
                 .extracting(ScriptControl.Problem::code)
@@ -378,7 +378,7 @@ class ScriptRunnerTest {
         NODES.forEach(n -> agents.version(n, "2.0"));
         agents.disconnect("n2");
 
-        assertThat(scripts.check(new TreeMap<>(Map.of(1, upgrade("chat", "2.0"))), "ann")
+        assertThat(scripts.check(new TreeMap<>(Map.of(1, upgrade("chat", "2.0"))), false, "ann")
                         .join()
                         .problems())
                 .extracting(ScriptControl.Problem::code)
@@ -446,7 +446,7 @@ class ScriptRunnerTest {
                 6, restart("chat"),
                 7, check("backup")));
 
-        Checkup found = scripts.check(steps, "ann").join();
+        Checkup found = scripts.check(steps, false, "ann").join();
 
         assertThat(found.problems())
                 .extracting(p -> p.step() + " " + p.key() + " " + p.code())

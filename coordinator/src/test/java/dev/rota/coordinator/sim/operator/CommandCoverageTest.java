@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.wire.operator.v1.RolloutControl;
 import dev.rota.wire.operator.v1.RunControl;
+import dev.rota.wire.operator.v1.StandingControl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class CommandCoverageTest {
             "it sends a message and changes nothing",
             "TestNotification",
             "each of their controls is counted instead",
-            "ControlRollout ControlRun");
+            "ControlRollout ControlRun ControlStandingScript");
 
     /** The methods and controls that the simulation must run. */
     static Set<String> required() throws IOException {
@@ -72,7 +73,7 @@ class CommandCoverageTest {
                 }
             }
         }
-        Stream.of(RolloutControl.getDescriptor(), RunControl.getDescriptor())
+        Stream.of(RolloutControl.getDescriptor(), RunControl.getDescriptor(), StandingControl.getDescriptor())
                 .flatMap(controls -> controls.getValues().stream())
                 .filter(control -> control.getNumber() != 0)
                 .forEach(control -> all.add(control.getName()));

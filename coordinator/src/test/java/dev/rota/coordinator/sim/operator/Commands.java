@@ -17,7 +17,6 @@ import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
-import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
@@ -26,14 +25,8 @@ import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.RepairRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
-import dev.rota.wire.operator.v1.RunControl;
-import dev.rota.wire.operator.v1.RunScriptRequest;
-import dev.rota.wire.operator.v1.ScriptAnswer;
-import dev.rota.wire.operator.v1.ScriptProblem;
-import dev.rota.wire.operator.v1.ScriptStep;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -135,7 +128,7 @@ final class Commands {
             case "apply" -> plans.apply(a.at(2));
             case "rollouts" -> rollouts(a);
             case "nodes" -> nodes(a);
-            case "run" -> script(a);
+            case "run" -> new ScriptCommands(world, client).run(a);
             default -> guards.run(a);
         }
         return "";
@@ -351,42 +344,5 @@ final class Commands {
                 (s, id) -> s.api().doctor().accept(ADMIN, q.setRequestId(id).build()));
         named(subject).forEach(s -> s.store.changedOutside = false);
         named(subject).forEach(s -> s.unmigrated = 0);
-    }
-
-    /** Instead of a file, {@code rota run} takes the steps: a version to upgrade to, {@code restart}, {@code reconfigure} or {@code manual}. */
-    private void script(Arguments a) throws Refusal {
-        if (a.at(2).equals("confirm") || a.at(2).equals("abort")) {
-            RunControl control = RunControl.valueOf("RUN_CONTROL_" + a.at(2).toUpperCase(Locale.ROOT));
-            var q = ControlRunRequest.newBuilder().setRun("nightly").setControl(control);
-            client.call(
-                    control.name(),
-                    (s, id) ->
-                            s.api().scripts().control(ADMIN, q.setRequestId(id).build()));
-            return;
-        }
-        RunScriptRequest.Builder q = RunScriptRequest.newBuilder();
-        q.getScriptBuilder().setName("nightly");
-        for (String step : a.words().subList(2, a.words().size())) {
-            ScriptStep.Builder b = q.getScriptBuilder().addStepsBuilder();
-            if (step.equals("manual")) {
-                b.setManual("Tell the users.");
-            } else if (step.equals("reconfigure")) {
-                b.getOperationBuilder().setCluster(ShopRecipe.NAME).getReconfigureBuilder();
-            } else if (step.equals("restart")) {
-                b.getOperationBuilder().setCluster(ShopRecipe.NAME).setRestart(true);
-            } else {
-                b.getOperationBuilder().setCluster(ShopRecipe.NAME).setTo(step);
-            }
-        }
-        ScriptAnswer answer = client.call(
-                "RunScript",
-                (s, id) -> s.api().scripts().run(ADMIN, q.setRequestId(id).build()));
-        if (!answer.hasRun()) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    answer.getProblemsList().stream()
-                            .map(ScriptProblem::getSentence)
-                            .collect(Collectors.joining("\n")));
-        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Chooses the lines of a sequence while it runs, so that most commands fit the situation. Some are sent blindly. */
 final class Generator {
@@ -144,6 +145,76 @@ final class Generator {
             maybe(25, () -> line("rota rollouts abort shop"));
             finish();
             line("heal");
+        }
+    }
+
+    /** Scripts with commands, which meet faults, closing windows, urgent work and an operator. */
+    void runScripts() {
+        String schedule = pick("", "", " --in-window", " --repeat");
+        if (!schedule.isEmpty()) {
+            line("rota windows add night --short");
+            maybe(50, () -> line("sleep " + (200 + random.nextInt(120))));
+        }
+        String script = "rota run silence" + option(40, "banner") + option(70, "vacuum" + option(25, "or-continue"))
+                + option(15, "manual") + option(70, "compact") + option(60, pick("latest", "2.0"))
+                + option(80, "report") + schedule;
+        maybe(50, this::commandFault);
+        line(script);
+        for (int events = 2 + random.nextInt(5); events > 0; events--) {
+            line(pick("sleep 1", "sleep 3", "sleep 70", "until run", "until while-stopped", "until drain"));
+            disturbScript(script);
+            maybe(30, () -> line("await-undo"));
+        }
+        line("heal");
+        line("await-undo");
+        line("rota run remove nightly");
+        line("rota run abort nightly");
+        finish();
+        line("await-undo");
+        maybe(40, this::commandFault);
+        plan(pick("rota restart shop", "rota plan shop --to 3.0", "rota patch shop")
+                + " --before-turn flush --while-stopped compact --after-turn warm" + options() + selection());
+        maybe(50, this::interrupt);
+        finish();
+    }
+
+    private void disturbScript(String script) {
+        switch (random.nextInt(14)) {
+            case 0, 1, 2 -> coordinatorFault();
+            case 3, 4 -> commandFault();
+            case 5 -> line(pick("stop-agent ", "crash ", "power-off ") + node());
+            case 6, 7 -> line("rota run " + pick("abort", "retry", "retry", "confirm", "pause", "resume") + " nightly");
+            case 8 -> line(script);
+            case 9 -> line("rota rollouts " + pick("pause", "resume", "retry", "abort") + " shop");
+            case 10 ->
+                List.of("rota freezes add sale", "settle", "sleep 10", "rota freezes remove sale")
+                        .forEach(this::line);
+            case 11 ->
+                List.of("rota hold --all", "settle", "sleep 10", "rota hold --release")
+                        .forEach(this::line);
+            case 12 -> urgentWork();
+            default -> stepFault();
+        }
+    }
+
+    private void urgentWork() {
+        line("rota windows add night --short --replace");
+        line("settle");
+        if (shop.has(Trait.CONFIGURATION)) {
+            line("edit all good reload");
+        }
+        line(shop.has(Trait.CONFIGURATION) ? "rota reconfigure shop --apply" : "rota reload shop --apply");
+    }
+
+    private void commandFault() {
+        if (chance(50)) {
+            line("fail-command "
+                    + pick("silence", "unsilence", "banner", "unbanner", "vacuum", "compact", "warm", "report"));
+        } else {
+            Fault fault = pick(Stream.of(Fault.values())
+                    .filter(any -> any != Fault.CLAIMS_EFFECT)
+                    .toList());
+            line("fail " + pick("run", "run", "run", "while_stopped", "before_turn", "after_turn") + " " + fault);
         }
     }
 

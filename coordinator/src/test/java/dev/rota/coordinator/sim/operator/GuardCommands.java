@@ -38,6 +38,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The commands that set or meet a {@link Requirements requirement}: the catalogue, reviews, rehearsals, approvals and the calendar. */
@@ -152,7 +153,7 @@ final class GuardCommands {
                                                 .setRequestId(id)
                                                 .build()));
             }
-            case "windows add" -> addWindow();
+            case "windows add" -> addWindow(a.has("--short"), a.has("--replace"));
             case "windows remove" -> {
                 var q = RemoveFromCalendarRequest.newBuilder().setName("night");
                 client.call(
@@ -300,15 +301,24 @@ final class GuardCommands {
     }
 
     /** Adds a window that opens soon and stays open for the rest of the run. */
-    private void addWindow() throws Refusal {
+    /** A short window opens every six minutes, for five. */
+    private void addWindow(boolean brief, boolean replace) throws Refusal {
         Instant now = world.schedule().now();
         Instant opens = now.plusSeconds(WINDOW_OPENS_IN_S).truncatedTo(ChronoUnit.MINUTES);
-        AddWindowRequest.Builder q = AddWindowRequest.newBuilder();
+        AddWindowRequest.Builder q = AddWindowRequest.newBuilder().setReplace(replace);
         q.getWindowBuilder()
                 .setName("night")
                 .setZone("UTC")
                 .setStart(LocalDateTime.ofInstant(opens, ZoneOffset.UTC).toString())
                 .setDurationMs(Duration.ofDays(2).toMillis());
+        if (brief) {
+            q.getWindowBuilder().setDurationMs(Duration.ofMinutes(5).toMillis());
+            IntStream.range(1, 30)
+                    .forEach(i -> q.getWindowBuilder()
+                            .addDates(LocalDateTime.ofInstant(opens, ZoneOffset.UTC)
+                                    .plusMinutes(6L * i)
+                                    .toString()));
+        }
         long opensMs = world.schedule().nowMs() + Duration.between(now, opens).toMillis();
         client.call(
                 "AddWindow",

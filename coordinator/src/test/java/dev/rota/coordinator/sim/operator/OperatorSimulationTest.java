@@ -90,6 +90,12 @@ class OperatorSimulationTest {
     }
 
     @Test
+    @Tag("soak")
+    void noSequenceOfScriptsBreaksARule() {
+        check(seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), Session::generateScripts);
+    }
+
+    @Test
     @Tag("core")
     void noSequenceBreaksARule() {
         check(seeds(SEQUENCES), Session::generate);

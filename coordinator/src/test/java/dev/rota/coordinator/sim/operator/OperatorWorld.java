@@ -50,6 +50,7 @@ final class OperatorWorld extends Site {
     private final RolloutOracle oracle = new RolloutOracle(this);
     private final ShopCensus census = new ShopCensus(this);
     private final ShopEdits edits = new ShopEdits(this);
+    private final ShopCommands commands = new ShopCommands(this);
     private final MemoryArtifacts artifacts = new MemoryArtifacts();
     private final Map<Coordinator, Services> services = new HashMap<>();
     private final ShopSource source = new ShopSource(this, artifacts);
@@ -144,7 +145,11 @@ final class OperatorWorld extends Site {
         return new ClusterConfig.Settings(
                 inventory,
                 ShopRecipe.of(traits, revision),
-                new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of(ShopRecipe.NAME, checks)),
+                new ExternalMonitoring(
+                        commands.onLeader(process),
+                        Map.of(ShopRecipe.NAME, checks),
+                        ShopCommands.ofCoordinators(),
+                        ReviewRule.OPTIONAL),
                 source.settings(policy));
     }
 
@@ -157,10 +162,14 @@ final class OperatorWorld extends Site {
     @Override
     protected void onCommit(int index) {
         Optional<RolloutState> before = newest;
-        newest = committed().inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(ShopRecipe.NAME))
-                .reduce((a, b) -> b);
+        // Urgent work comes before the rollout that it has overtaken.
+        newest = committed()
+                .active(ShopRecipe.NAME)
+                .or(() -> committed().inOrder().stream()
+                        .filter(r -> r.plan().cluster().equals(ShopRecipe.NAME))
+                        .reduce((a, b) -> b));
         try {
+            commands.committed(committed());
             if (!depot.members().isEmpty()) {
                 committed()
                         .active(Depot.NAME)
@@ -179,9 +188,13 @@ final class OperatorWorld extends Site {
                         atGates(r);
                     });
         } catch (Breach e) {
-            // Thrown from here, it would pass through the coordinator's own handlers.
-            breach = breach.or(() -> Optional.of(e));
+            breaks(e);
         }
+    }
+
+    /** Records a breach where throwing it would pass through the coordinator's own handlers. */
+    void breaks(Breach found) {
+        breach = breach.or(() -> Optional.of(found));
     }
 
     /** Lets time pass until the condition holds, but no longer than the limit. Returns whether it holds. */
@@ -366,6 +379,10 @@ final class OperatorWorld extends Site {
 
     RolloutOracle oracle() {
         return oracle;
+    }
+
+    ShopCommands commands() {
+        return commands;
     }
 
     ShopEdits edits() {

@@ -249,6 +249,7 @@ class ReleasePolicyTest {
                 "",
                 "",
                 List.of(),
+                List.of(),
                 Optional.of(healthy),
                 List.of(),
                 Optional.empty(),

@@ -88,6 +88,16 @@ final class Session {
         return run(seed, traits, session -> new Generator(session, random).runEdits(), false);
     }
 
+    /** A sequence of scripts with commands, and of other work with commands in its turns. */
+    static Result generateScripts(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Set<Trait> traits = seed % 2 == 0 ? Trait.THREE_COORDINATORS.withRandom(random) : Trait.random(random);
+        if (seed % 3 == 0) {
+            traits.add(Trait.CONFIGURATION);
+        }
+        return run(seed, traits, session -> new Generator(session, random).runScripts(), false);
+    }
+
     /** A sequence on a cluster with a release policy. */
     static Result generatePolicy(long seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -167,6 +177,8 @@ final class Session {
         world.trace(() -> "# " + line);
         if (line.equals("answer")) {
             ManualWork.answer(world.shop(), commands::run);
+        } else if (line.equals("await-undo")) {
+            world.commands().awaitUndo(() -> commands.run("rota doctor").text());
         } else if (!outside.run(Arguments.of(line)) && !world.census().run(Arguments.of(line))) {
             events.run(line);
         }

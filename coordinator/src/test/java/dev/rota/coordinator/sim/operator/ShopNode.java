@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
 import dev.rota.contract.Digest;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.sim.NodeModel;
@@ -50,6 +51,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         return Hello.newBuilder()
                 .setRecipe(world.product())
                 .setRecipeDigest(revisions.get(0))
+                .addAllCommands(ShopCommands.ofAgents())
                 .addAllRecipeRevisions(revisions);
     }
 
@@ -196,23 +198,38 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
 
     @Override
     public void begins(RunStep order) {
-        world.steps().begins(order);
+        if (order.hasCommand()) {
+            world.commands().begins(order);
+        } else {
+            world.steps().begins(order);
+        }
+        if (order.getId().getPhase().equals(Phase.DRAIN.label())) {
+            world.commands().drains(order);
+        }
         world.begun(order.getId());
     }
 
     @Override
     public String perform(RunStep order) {
+        if (order.hasCommand()) {
+            return world.commands().perform(order, server);
+        }
         world.depot().checkPatch(order, server.name);
         return world.steps().perform(order);
     }
 
     @Override
     public void breaksOff(RunStep order) {
-        world.steps().breaksOff(order);
+        if (!order.hasCommand()) {
+            world.steps().breaksOff(order);
+        }
     }
 
     @Override
     public StepResult ends(RunStep order, StepResult result) {
+        if (order.hasCommand()) {
+            return result;
+        }
         StepResult complete = world.steps().ends(order, server.files.withFacts(result));
         // After a forced abort, Rota has told the operator that it does not know the outcome.
         world.committed()

@@ -1,4 +1,4 @@
-package dev.rota.coordinator.service.view;
+package dev.rota.coordinator.service;
 
 import dev.rota.coordinator.domain.inventory.ModuleDigests;
 import dev.rota.coordinator.domain.inventory.ObservedModule;

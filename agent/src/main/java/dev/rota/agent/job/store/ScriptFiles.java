@@ -1,4 +1,4 @@
-package dev.rota.agent.job;
+package dev.rota.agent.job.store;
 
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.DurableFiles;
@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Writes a recipe's scripts to files readable by the recipe's user. */
-final class ScriptFiles {
+public final class ScriptFiles {
     private static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwxr-xr-x");
     private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-r--r--");
 
     private ScriptFiles() {}
 
     /** The path of each script, by template value name. */
-    static Map<String, String> values(Recipe recipe, DataLayout places) {
+    public static Map<String, String> values(Recipe recipe, DataLayout places) {
         Map<String, String> values = new TreeMap<>();
         recipe.scripts()
                 .keySet()
@@ -37,7 +37,7 @@ final class ScriptFiles {
     }
 
     /** Removes the files of all other recipes. */
-    static void retain(List<Recipe> recipes, DataLayout places) throws IOException {
+    public static void retain(List<Recipe> recipes, DataLayout places) throws IOException {
         List<Path> own = recipes.stream().map(r -> places.scripts(r.digest())).toList();
         Path all = own.get(0).resolveSibling("");
         if (Files.isDirectory(all)) {
@@ -50,7 +50,7 @@ final class ScriptFiles {
     }
 
     /** Replaces a directory by one with a numbered file for each SQL statement. */
-    static void writeStatements(List<String> statements, Path directory) throws IOException {
+    public static void writeStatements(List<String> statements, Path directory) throws IOException {
         FileTrees.delete(directory);
         DurableFiles.directories(directory, DIRECTORY);
         for (int i = 0; i < statements.size(); i++) {
@@ -65,7 +65,7 @@ final class ScriptFiles {
         Files.setPosixFilePermissions(file, FILE);
     }
 
-    static void write(Recipe recipe, Path own) throws IOException {
+    public static void write(Recipe recipe, Path own) throws IOException {
         if (!recipe.scripts().isEmpty()) {
             DurableFiles.directories(own, DIRECTORY);
         }

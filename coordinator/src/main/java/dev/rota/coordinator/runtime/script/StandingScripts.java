@@ -1,0 +1,144 @@
+package dev.rota.coordinator.runtime.script;
+
+import com.google.common.collect.Streams;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.calendar.Opening;
+import dev.rota.coordinator.calendar.Openings;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.StandingScript;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Adds, replaces, pauses and removes standing scripts, and says when each is due. Thread-safe. */
+public final class StandingScripts {
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final Proposer proposer;
+    private final Clock clock;
+
+    public StandingScripts(StateReader state, ClusterConfig config, Proposer proposer, Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.proposer = proposer;
+        this.clock = clock;
+    }
+
+    /** Adds the script, or replaces the one of its name. A replacement stays paused, and does not run again in an opening that was used. */
+    public CompletableFuture<StandingScript> submit(String requestId, Script script, String by) {
+        return proposer.submit(() -> {
+            Map<String, StandingScript> all = state.get().runs().standing();
+            Optional<StandingScript> before = Optional.ofNullable(all.get(script.name()));
+            if (before.isEmpty() && all.size() >= StandingScript.MAX) {
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.TOO_MANY_RUNS,
+                        "there are " + StandingScript.MAX
+                                + " standing scripts already; 'rota run remove NAME' removes one");
+            }
+            Instant due = before.filter(old -> old.script().window().equals(script.window()))
+                    .map(StandingScript::dueFrom)
+                    .orElseGet(() -> fromNowOn(script));
+            return store(
+                    requestId,
+                    new StandingScript(
+                            script,
+                            by,
+                            clock.now(),
+                            due,
+                            before.map(StandingScript::pausedBy).orElse(""),
+                            before.map(StandingScript::missed).orElse("")));
+        });
+    }
+
+    public CompletableFuture<StandingScript> pause(String requestId, String name, String by) {
+        return proposer.submit(() -> store(requestId, find(name).pausedBy(by)));
+    }
+
+    /** The openings that passed during the pause do not count as missed. */
+    public CompletableFuture<StandingScript> resume(String requestId, String name) {
+        return proposer.submit(() -> {
+            StandingScript standing = find(name);
+            Instant due = standing.paused()
+                    ? Collections.max(List.of(standing.dueFrom(), fromNowOn(standing.script())))
+                    : standing.dueFrom();
+            return store(requestId, standing.pausedBy("").servedUntil(due, standing.missed()));
+        });
+    }
+
+    public CompletableFuture<String> remove(String requestId, String name) {
+        return proposer.submit(
+                () -> Optional.ofNullable(state.get().requests().get(requestId)),
+                () -> proposer.propose(
+                        new Entry.StandingChanged(requestId, find(name).name(), Optional.empty())));
+    }
+
+    /** Includes an opening that is open now. */
+    private Instant fromNowOn(Script script) {
+        Instant now = clock.now();
+        return RunAdmission.opening(state.get().calendar(), script, now)
+                .map(Opening::from)
+                .filter(now::isAfter)
+                .orElse(now);
+    }
+
+    private StandingScript find(String name) throws Refusal {
+        return Optional.ofNullable(state.get().runs().standing().get(name))
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Kind.NOT_FOUND,
+                        RefusalCode.NO_RUN,
+                        "there is no standing script '" + name + "'; see 'rota run list'"));
+    }
+
+    private StandingScript store(String requestId, StandingScript script) throws Refusal {
+        proposer.propose(new Entry.StandingChanged(requestId, script.name(), Optional.of(script)));
+        return script;
+    }
+
+    /** The first opening that the script has neither used nor missed. One that was over before its window was last changed does not count. */
+    public Optional<Opening> due(StandingScript standing) {
+        Window window = state.get().calendar().windows().get(standing.script().window());
+        if (window == null) {
+            return Optional.empty();
+        }
+        Instant from = Collections.max(List.of(standing.dueFrom(), window.at()));
+        return Streams.stream(Openings.after(window, from))
+                .filter(opening -> !opening.from().isBefore(standing.dueFrom()))
+                .findFirst();
+    }
+
+    /** Why the script needs an operator before it can run again. */
+    public Optional<String> obstacle(StandingScript standing) {
+        return new ApprovalPolicy(state, config)
+                .revokedSince(standing.by(), standing.submittedAt())
+                .map(revoked -> revoked + "; another operator must submit the script again")
+                .or(() -> standing.script().clusters().stream()
+                        .filter(config::requiresApproval)
+                        .findFirst()
+                        .map(cluster -> "cluster " + cluster
+                                + " requires approval, so a script cannot change it; replace or remove the script"))
+                .or(() -> Optional.of(
+                                "window " + standing.script().window()
+                                        + " no longer exists or will not open again; add it with 'rota windows add', or remove the script")
+                        .filter(gone -> due(standing).isEmpty()))
+                .or(() -> state.get()
+                        .runs()
+                        .blocking(standing.name())
+                        .filter(Run::awaitsAnswer)
+                        .map(run -> "run " + run.id() + " has failed, and no operator has answered; see 'rota why "
+                                + run.id() + "'"));
+    }
+}

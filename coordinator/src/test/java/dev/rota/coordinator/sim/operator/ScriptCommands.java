@@ -1,0 +1,93 @@
+package dev.rota.coordinator.sim.operator;
+
+import static dev.rota.coordinator.sim.operator.Client.ADMIN;
+
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.operator.v1.ControlRunRequest;
+import dev.rota.wire.operator.v1.ControlStandingScriptRequest;
+import dev.rota.wire.operator.v1.RunControl;
+import dev.rota.wire.operator.v1.RunScriptRequest;
+import dev.rota.wire.operator.v1.ScriptAnswer;
+import dev.rota.wire.operator.v1.ScriptProblem;
+import dev.rota.wire.operator.v1.ScriptStep;
+import dev.rota.wire.operator.v1.StandingControl;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Runs {@code rota run}. Instead of a file it takes the steps of the script {@code nightly}, as words. */
+record ScriptCommands(OperatorWorld world, Client client) {
+    private static final String NAME = "nightly";
+
+    void run(Arguments a) throws Refusal {
+        String verb = a.at(2).toUpperCase(Locale.ROOT);
+        switch (a.at(2)) {
+            case "confirm", "retry", "abort" -> control(RunControl.valueOf("RUN_CONTROL_" + verb));
+            case "pause", "resume", "remove" -> {
+                var q = ControlStandingScriptRequest.newBuilder()
+                        .setName(NAME)
+                        .setControl(StandingControl.valueOf("STANDING_CONTROL_" + verb));
+                client.call(
+                        q.getControl().name(),
+                        (s, id) -> s.api()
+                                .scripts()
+                                .controlStanding(ADMIN, q.setRequestId(id).build()));
+            }
+            default -> submit(a);
+        }
+    }
+
+    private void control(RunControl control) throws Refusal {
+        var q = ControlRunRequest.newBuilder().setRun(NAME).setControl(control);
+        if (control == RunControl.RUN_CONTROL_CONFIRM) {
+            world.committed().runs().named(NAME).ifPresent(world.commands()::undoneManually);
+        }
+        client.call(
+                control.name(),
+                (s, id) -> s.api().scripts().control(ADMIN, q.setRequestId(id).build()));
+    }
+
+    private void submit(Arguments a) throws Refusal {
+        RunScriptRequest.Builder q = RunScriptRequest.newBuilder();
+        dev.rota.wire.operator.v1.Script.Builder script = q.getScriptBuilder().setName(NAME);
+        for (String word : a.words().subList(2, a.words().size())) {
+            switch (word) {
+                case "--in-window" -> script.setInWindow("night");
+                case "--repeat" -> script.setInWindow("night").setRepeat(true);
+                case "or-continue" ->
+                    script.getStepsBuilder(script.getStepsCount() - 1).setGoOn(true);
+                case "report" -> script.addFinallyStepsBuilder().getRunBuilder().setCommand(word);
+                default -> step(word, script.addStepsBuilder());
+            }
+        }
+        ScriptAnswer answer = client.call(
+                "RunScript",
+                (s, id) -> s.api().scripts().run(ADMIN, q.setRequestId(id).build()));
+        if (answer.getProblemsCount() > 0) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    answer.getProblemsList().stream()
+                            .map(ScriptProblem::getSentence)
+                            .collect(Collectors.joining("\n")));
+        }
+    }
+
+    private static void step(String word, ScriptStep.Builder b) {
+        switch (word) {
+            case "manual" -> b.setManual("Tell the users.");
+            case "silence" -> b.getRunBuilder().setCommand(word).setUndo("unsilence");
+            case "banner" ->
+                b.getRunBuilder().setCommand(word).setUndo("unbanner").setCluster(ShopRecipe.NAME);
+            case "vacuum" -> b.getRunBuilder().setCommand(word).setCluster(ShopRecipe.NAME);
+            case "reconfigure" ->
+                b.getOperationBuilder().setCluster(ShopRecipe.NAME).getReconfigureBuilder();
+            case "restart" ->
+                b.getOperationBuilder().setCluster(ShopRecipe.NAME).setRestart(true);
+            case "compact" ->
+                b.getOperationBuilder()
+                        .setCluster(ShopRecipe.NAME)
+                        .setRestart(true)
+                        .setWhileStopped(word);
+            default -> b.getOperationBuilder().setCluster(ShopRecipe.NAME).setTo(word);
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package dev.rota.coordinator.sim.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunStatus;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Scripts with commands and standing scripts, line by line. The simulation's oracles apply too. */
+class ScriptCommandsTest {
+    private static final Set<Trait> PLAIN = EnumSet.of(Trait.THREE_COORDINATORS);
+
+    private static Run run(Scripted s) {
+        return s.world().committed().runs().named("nightly").orElseThrow();
+    }
+
+    private static List<String> ran(Scripted s) {
+        return s.world().commands().takeLog();
+    }
+
+    private static void awaitRun(Scripted s, Predicate<Run> holds) {
+        assertThat(s.world()
+                        .await(
+                                900_000,
+                                () -> s.world()
+                                        .committed()
+                                        .runs()
+                                        .named("nightly")
+                                        .filter(holds)
+                                        .isPresent()))
+                .as(() -> s.output("rota why nightly"))
+                .isTrue();
+    }
+
+    private static boolean stopped(Run run) {
+        return run.status() instanceof RunStatus.Stopped;
+    }
+
+    @Test
+    void commandsRunInTurnAndAreUndoneInReverseBeforeFinally() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota run silence banner compact report");
+            awaitRun(s, Run::ended);
+            assertThat(run(s).status()).isInstanceOf(RunStatus.Succeeded.class);
+            assertThat(ran(s))
+                    .containsExactly(
+                            "silence",
+                            "banner n1",
+                            "banner n2",
+                            "banner n3",
+                            "compact n1",
+                            "compact n2",
+                            "compact n3",
+                            "unbanner n3",
+                            "unbanner n2",
+                            "unbanner n1",
+                            "unsilence",
+                            "report succeeded");
+        });
+    }
+
+    @Test
+    void aRetrySkipsTheNodesOnWhichTheCommandHasSucceeded() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota run silence vacuum report", "until run", "until run", "fail-command vacuum");
+            awaitRun(s, ScriptCommandsTest::stopped);
+            assertThat(ran(s)).containsExactly("silence", "vacuum n1", "vacuum n2", "unsilence", "report failed");
+            s.run("rota run retry nightly");
+            awaitRun(s, Run::ended);
+            assertThat(ran(s)).containsExactly("silence", "vacuum n2", "vacuum n3", "unsilence", "report succeeded");
+        });
+    }
+
+    @Test
+    void aToleratedFailureIsInTheResult() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail-command vacuum", "rota run vacuum or-continue report");
+            awaitRun(s, Run::ended);
+            assertThat(run(s).status()).isInstanceOf(RunStatus.Succeeded.class);
+            assertThat(run(s).failures()).hasSize(1);
+            assertThat(ran(s)).containsExactly("vacuum n1", "report failed");
+        });
+    }
+
+    @Test
+    void anUnknownOutcomeStopsTheRunUntilItIsConfirmed() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota run vacuum or-continue", "until run", "lose-jobs n1");
+            awaitRun(s, ScriptCommandsTest::stopped);
+            assertThat(((RunStatus.Stopped) run(s).status()).end().code()).isEqualTo("COMMAND_UNKNOWN");
+            s.run("rota run confirm nightly");
+            awaitRun(s, Run::ended);
+            assertThat(ran(s)).containsExactly("vacuum n1", "vacuum n2", "vacuum n3");
+        });
+    }
+
+    @Test
+    void aNewLeaderTakesTheResultOfANodesCommand() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota run silence vacuum", "until run", "leader killed");
+            awaitRun(s, Run::ended);
+            assertThat(run(s).status()).isInstanceOf(RunStatus.Succeeded.class);
+            assertThat(ran(s)).containsExactly("silence", "vacuum n1", "vacuum n2", "vacuum n3", "unsilence");
+        });
+    }
+
+    @Test
+    void aFailedUndoStaysInTheDiagnosisUntilItIsRepeated() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail-command unsilence", "rota run silence report");
+            awaitRun(s, Run::ended);
+            assertThat(run(s).status()).isInstanceOf(RunStatus.Failed.class);
+            assertThat(s.output("rota doctor")).contains("rota run retry nightly-1");
+            s.run("rota run retry nightly", "sleep 10");
+            assertThat(s.output("rota doctor")).doesNotContain("nightly");
+            assertThat(ran(s)).containsExactly("silence", "unsilence", "report failed", "unsilence");
+        });
+    }
+
+    @Test
+    void aRunDoesNotContinueAfterAFailedUndo() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail-command unsilence", "rota run silence manual vacuum", "sleep 10", "rota run confirm nightly");
+            awaitRun(s, ScriptCommandsTest::stopped);
+            assertThat(ran(s)).containsExactly("silence", "unsilence");
+            s.run("rota run retry nightly", "sleep 10", "rota run retry nightly");
+            awaitRun(s, Run::ended);
+            assertThat(ran(s))
+                    .containsExactly("unsilence", "silence", "vacuum n1", "vacuum n2", "vacuum n3", "unsilence");
+        });
+    }
+
+    @Test
+    void aHeldRolloutLiftsTheSilenceUntilItContinues() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail-command compact", "rota run silence compact", "until while-stopped", "settle", "sleep 10");
+            assertThat(s.rollouts()).containsExactly("shop-1 held");
+            assertThat(ran(s)).containsExactly("silence", "compact n1", "unsilence");
+            s.run("rota rollouts retry shop");
+            awaitRun(s, Run::ended);
+            assertThat(ran(s)).containsExactly("silence", "compact n1", "compact n2", "compact n3", "unsilence");
+        });
+    }
+
+    @Test
+    void aFailedCommandOfATurnFollowsTheFailurePolicy() {
+        Scripted.run(PLAIN, s -> {
+            s.run(
+                    "fail-command compact",
+                    "rota restart shop --before-turn flush --while-stopped compact --after-turn warm --on-failure rollback-node --apply",
+                    "settle");
+            assertThat(s.rollouts()).containsExactly("shop-1 rolled-back");
+            assertThat(ran(s)).containsExactly("flush n1", "compact n1", "warm n1");
+        });
+    }
+
+    @Test
+    void aStandingScriptRunsOnceInEachOpeningAndAFailureBlocksIt() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "rota run silence report --repeat", "sleep 300");
+            assertThat(ran(s)).containsExactly("silence", "unsilence", "report succeeded");
+            s.run("rota run silence vacuum --repeat", "sleep 10");
+            assertThat(ran(s)).as("a replacement in the same opening").isEmpty();
+            s.run("fail-command vacuum", "sleep 800");
+            assertThat(ran(s)).containsExactly("silence", "vacuum n1", "unsilence");
+            assertThat(s.world().committed().runs().standing().get("nightly").missed())
+                    .contains("nightly-2");
+            s.run("rota run pause nightly", "rota run abort nightly", "sleep 400");
+            assertThat(ran(s)).isEmpty();
+            s.run("rota run resume nightly");
+            awaitRun(s, run -> run.id().equals("nightly-3") && run.ended());
+            s.run("rota run remove nightly", "sleep 400");
+            assertThat(s.world().committed().runs().begun()).isEqualTo(3);
+        });
+    }
+
+    @Test
+    void latestUpgradesOnceAndThenHasNothingToDo() {
+        Scripted.run(PLAIN, s -> {
+            s.run(
+                    "rota releases remove shop 2.0",
+                    "rota releases remove shop 3.0",
+                    "source 2.0",
+                    "rota windows add night --short",
+                    "rota run latest --repeat");
+            assertThat(s.world().committed().release("shop", Version.parse("2.0")))
+                    .as("fetched before the window")
+                    .isPresent();
+            awaitRun(s, run -> run.id().equals("nightly-2") && run.ended());
+            assertThat(run(s).status()).isInstanceOf(RunStatus.Succeeded.class);
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+            s.run("rota run remove nightly");
+        });
+    }
+
+    @Test
+    void whatWouldStopAScriptIsKnownBeforeItsWindow() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "config always-review");
+            assertThat(s.output("rota run silence 2.0 --repeat")).contains("rota releases review");
+            s.run(
+                    "config always-review off",
+                    "rota run silence 2.0 --repeat",
+                    "rota releases withdraw shop 2.0",
+                    "sleep 10");
+            assertThat(s.output("rota doctor")).contains("would stop");
+            assertThat(ran(s)).isEmpty();
+            s.run("rota run remove nightly");
+        });
+    }
+
+    @Test
+    void aClusterThatRequiresApprovalBlocksAStandingScript() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "rota run vacuum --repeat", "config approval", "sleep 500");
+            assertThat(ran(s)).isEmpty();
+            assertThat(s.world().committed().runs().standing().get("nightly").missed())
+                    .contains("approval");
+            s.run("rota run remove nightly", "config approval off");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reload", "reconfigure"})
+    void urgentWorkOvertakesARolloutThatWaitsForItsWindow(String urgent) {
+        Scripted.run(EnumSet.of(Trait.CONFIGURATION), s -> {
+            s.run(
+                    "rota windows add night --short",
+                    "rota plan shop --to 2.0 --in-window night --apply",
+                    "sleep 10",
+                    "edit all good reload");
+            assertThat(s.output("rota restart shop --apply")).contains("CLUSTER_BUSY");
+            s.run("rota " + urgent + " shop --apply", "settle", "sleep 120", "settle");
+            assertThat(s.rollouts()).containsExactly("shop-2 succeeded", "shop-1 succeeded");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reload", "reconfigure"})
+    void urgentWorkRunsBetweenTwoOpeningsOfAnUpgrade(String urgent) {
+        Scripted.run(EnumSet.of(Trait.CONFIGURATION), s -> {
+            s.run("rota windows add night --short", "rota plan shop --to 2.0 --in-window night --apply", "sleep 40");
+            s.world().await(120_000, () -> s.world().shop().server("n1").orElseThrow().installed == 2);
+            s.run("rota windows add night --replace", "settle", "edit all good reload");
+            assertThat(s.output("rota " + urgent + " shop --apply")).contains("--nodes n2,n3, then --nodes n1");
+            s.run(
+                    "rota " + urgent + " shop --nodes n2,n3 --apply",
+                    "settle",
+                    "rota " + urgent + " shop --nodes n1 --apply",
+                    "settle",
+                    "sleep 120",
+                    "settle");
+            assertThat(s.rollouts()).containsExactly("shop-2 succeeded", "shop-3 succeeded", "shop-1 succeeded");
+        });
+    }
+}
