@@ -7,6 +7,7 @@
 @import dev.rota.wire.operator.v1.Calendar
 @import dev.rota.wire.operator.v1.Cluster
 @import dev.rota.wire.operator.v1.Run
+@import dev.rota.wire.operator.v1.StandingScript
 @import java.util.List
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Frame frame
@@ -16,6 +17,7 @@
 @param List<String> zones
 @param CalendarDays days
 @param List<Run> runs
+@param List<StandingScript> standing
 @param List<Summary> waiting
 !{String path = Links.with("/calendar", "zone", days.zone());}
 @template.part.layout(frame = frame, title = "Calendar", refreshMs = 10000, content = @`
@@ -65,8 +67,11 @@
         @for(var run : runs)
           <li>Script run ${run.getId()} @template.part.badge(state = run.getState()) ${run.getBarred().getSentence()} <code>rota run show ${run.getId()}</code></li>
         @endfor
+        @for(var script : standing)
+          <li>Script ${script.getName()} @template.part.badge(state = script.getState()) in each opening of ${script.getInWindow()}. ${script.getSentence()} <code>rota why ${script.getName()}</code></li>
+        @endfor
       </ul>
-      @if(waiting.isEmpty() && days.work().isEmpty() && runs.isEmpty())
+      @if(waiting.isEmpty() && days.work().isEmpty() && runs.isEmpty() && standing.isEmpty())
         <p>No rollout or script waits for the calendar.</p>
       @endif
     </section>

@@ -29,9 +29,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class EjabberdWindowIT {
     private static final Duration LENGTH = Duration.ofMinutes(30);
 
-    /** The time in the first opening beyond what one turn of the restart and its rollback are expected to need. */
-    private static final Duration SPARE = Duration.ofSeconds(45);
-
     private final Scene<EjabberdProduct> scene;
     private final WeeklyWindow window;
 
@@ -49,18 +46,14 @@ class EjabberdWindowIT {
     @Test
     @Order(1)
     void itTakesTwoOpeningsWhenTheFirstClosesMidway() throws IOException, InterruptedException {
-        window.opens(LENGTH, Instant.now().plus(Duration.ofDays(1)));
-        JsonObject restart = scene.rota()
-                .query("restart", "chat", "--while-stopped", "compact", "--in-window", "sunday", "--dry-run");
-        Instant closes = Instant.now()
-                .plusMillis(Json.number(Json.object(restart, "binding"), "needsMs"))
-                .plus(SPARE);
-        window.opens(LENGTH, closes.minus(LENGTH), closes.plusSeconds(60));
+        window.opens(LENGTH, Instant.now().minusSeconds(1));
         window.set("block-compact-n1");
-
         window.submit();
-
         window.awaitCommand("compact n1");
+
+        // Moving the opening into the past saves waiting for its end.
+        Instant closes = Instant.now().plusSeconds(3);
+        window.opens(LENGTH, closes.minus(LENGTH), closes.plusSeconds(60));
         await().atMost(LENGTH).until(() -> Instant.now().isAfter(closes));
         window.clear("block-compact-n1");
         window.awaitRun("sunday-1", "waiting", 1);

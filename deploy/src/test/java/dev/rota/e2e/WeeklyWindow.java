@@ -65,7 +65,8 @@ final class WeeklyWindow implements AutoCloseable {
                 .replace("logger -t rota", "echo");
         Path script = Files.writeString(directory.resolve("command.sh"), NODE_COMMAND);
         String ofAgents =
-                "commands: {vacuum: {run: [sh, %1$s, vacuum]}, compact: {run: [sh, %1$s, compact]}}".formatted(script);
+                "commands: {vacuum: {run: [sh, %1$s, vacuum]}, compact: {run: [sh, %1$s, compact], timeout: 2m}}"
+                        .formatted(script);
         List<String> coordinators = scene.rota().coordinators().names();
         for (String name : coordinators.size() == 1 ? List.of("coordinator") : coordinators) {
             configure(name, ofCoordinators);
@@ -150,7 +151,7 @@ final class WeeklyWindow implements AutoCloseable {
     void awaitCommand(String commandAndNode) {
         Path file = directory.resolve("ran");
         await(commandAndNode)
-                .atMost(WITHIN)
+                .atMost(Scene.LONG.multipliedBy(2))
                 .failFast(this::assertNotHeld)
                 .until(() -> Files.exists(file) && Files.readString(file).contains(commandAndNode));
     }
@@ -174,6 +175,9 @@ final class WeeklyWindow implements AutoCloseable {
 
     /** Waits until the run has that state and has lifted its silence, which must be the last of that many. */
     void awaitRun(String id, String state, int silences) throws IOException, InterruptedException {
+        await("run " + id)
+                .atMost(Scene.LONG)
+                .until(() -> scene.rota().poll("run", "show", id).isPresent());
         List<String> ends = List.of(state, "held", "stopped", "failed", "aborted", "succeeded");
         JsonObject run = await(id + " " + state)
                 .atMost(WITHIN)

@@ -18,6 +18,12 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
     public static final Set<Phase> TAKES_OUT =
             Collections.unmodifiableSet(EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP));
 
+    /** Whether a successful step of that phase ends the side effect, although it is no undo step. */
+    public boolean endsWith(Phase later) {
+        return (phase == Phase.DRAIN && later == Phase.UNDRAIN)
+                || (phase == Phase.BEFORE_TURN && later == Phase.AFTER_TURN);
+    }
+
     /** The id used on the command line. */
     public String id() {
         return rollout + "/" + node + "/" + phase.label();
@@ -29,6 +35,7 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
             case DRAIN -> node + " was drained and not returned to service";
             case LEAVE -> node + " left the cluster and is not confirmed to have rejoined";
             case STOP -> node + " was stopped and is not confirmed to serve again";
+            case BEFORE_TURN -> "the before-turn command ran on " + node + ", but the after-turn command did not";
             default -> "phase " + phase.label() + " on " + node + " was not undone";
         };
     }

@@ -97,8 +97,17 @@ public record Run(
     /** The current attempt's id, unique across all runs; empty unless a step is executing. */
     public Optional<String> attempt() {
         // The steps under finally run again with each clean-up.
-        return work().map(w ->
-                "run/" + id + "/" + number() + "/" + (cleansUp() ? w.since().toString() : String.valueOf(w.attempt())));
+        return work().map(w -> attemptId(cleansUp() ? w.since().toString() : String.valueOf(w.attempt())));
+    }
+
+    /** The ids of the current step's earlier attempts, newest first. */
+    public Stream<String> earlierAttempts() {
+        int current = work().map(Working::attempt).orElse(1);
+        return IntStream.range(1, current).mapToObj(back -> attemptId(String.valueOf(current - back)));
+    }
+
+    private String attemptId(String attempt) {
+        return "run/" + id + "/" + number() + "/" + attempt;
     }
 
     /** The commands of completed steps that have an undo. They must be in effect whenever the run works. */

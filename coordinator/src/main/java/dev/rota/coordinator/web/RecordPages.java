@@ -12,6 +12,7 @@ import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.ListAuditEventsRequest;
 import dev.rota.wire.operator.v1.ListReleasesRequest;
+import dev.rota.wire.operator.v1.ListRunsRequest;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.Status;
@@ -68,6 +69,9 @@ final class RecordPages {
                         new CalendarDays(calendar, preview, ZoneId.of(zone), visit.number("page")),
                         "runs",
                         status.getRunsList(),
+                        "standing",
+                        visit.read(services.api().scripts()::list, ListRunsRequest.getDefaultInstance())
+                                .getStandingList(),
                         "waiting",
                         visit.read(services.queries()::history).stream()
                                 .filter(r -> r.state().equals("waiting"))

@@ -23,6 +23,7 @@ import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RevokeIdentityRequest;
+import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.StepDownRequest;
 import dev.rota.wire.operator.v1.WebConsoleGrpc;
 import java.net.http.HttpResponse;
@@ -207,6 +208,17 @@ final class ConsoleTest {
 
         assertThat(viewer.get("/releases").body()).contains("patch releases in window sunday, at least 2h old");
         assertThat(viewer.get("/calendar").body()).contains("every week on Sun at 02:00");
+
+        RunScriptRequest.Builder standing = RunScriptRequest.newBuilder().setRequestId("s");
+        standing.getScriptBuilder()
+                .setName("weekly")
+                .setInWindow("sunday")
+                .setRepeat(true)
+                .addStepsBuilder()
+                .setAnnounce("hello");
+        site.leader();
+        OperatorGrpc.newBlockingStub(site.channel("c1", "admin")).runScript(standing.build());
+        assertThat(viewer.get("/calendar").body()).contains("rota why weekly");
     }
 
     @Test

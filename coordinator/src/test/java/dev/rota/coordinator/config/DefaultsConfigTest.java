@@ -47,6 +47,14 @@ final class DefaultsConfigTest {
     }
 
     @Test
+    void theCommandsOfTurnsAreRead() throws IOException {
+        assertThat(load("defaults: {before-turn: flush, while_stopped: compact, after-turn: warm}")
+                        .defaults()
+                        .commands())
+                .isEqualTo(TurnCommands.named("flush", "compact", "warm"));
+    }
+
+    @Test
     void everyKeyIsReadWithHyphensOrUnderscores() throws IOException {
         ClusterChecks read = load("""
                 quorum: majority

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +104,28 @@ final class ClusterDefaultsTest {
                         "gate-retry: 7m",
                         "on-failure: rollback-node",
                         "retries: 3");
+    }
+
+    @Test
+    void aCommandIsInheritedOnlyWhereItFits() {
+        PlanDefaults stored = new PlanDefaults(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                GateOverrides.NONE,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                TurnCommands.named("flush", "compact", "warm"));
+        Function<CreatePlanRequest.Builder, TurnCommands> inherited =
+                request -> InheritedDefaults.of(request.build(), stored).commands();
+
+        assertThat(inherited.apply(chat().setRestart(true))).isEqualTo(stored.commands());
+        assertThat(inherited.apply(chat().setRestart(true).setBeforeTurn("none")))
+                .isEqualTo(TurnCommands.named("", "compact", "warm"));
+        assertThat(inherited.apply(chat().setRollbackOf("chat-1"))).isEqualTo(TurnCommands.named("flush", "", "warm"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.coordinator.grpc.operator.OperatorHarness;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.ScriptRequests;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ControlRunRequest;
@@ -280,5 +281,21 @@ final class ScriptServiceTest {
 
         assertThatThrownBy(() -> run("q20", TWO))
                 .hasMessageContaining("20 runs have not ended; 'rota run list' shows them");
+    }
+
+    @Test
+    void whatCannotRepeatOrCleanUpIsRefusedAtItsStep() {
+        Script.Builder script = TWO.toBuilder().setRepeat(true);
+        script.addStepsBuilder().getRunBuilder().setCommand("rm -rf /");
+        script.addStepsBuilder().getRunBuilder().setCommand("vacuum").addNodes("n1");
+        script.addFinallyStepsBuilder().setManual("look");
+        script.addFinallyStepsBuilder().getRunBuilder().setCommand("report").setUndo("retract");
+        script.addFinallyStepsBuilder().getRunBuilder().setCommand("report");
+        ScriptRequests read = ScriptRequests.read(script.build());
+
+        assertThat(read.problems())
+                .map(p -> p.step() + " " + p.key())
+                .containsExactly("0 repeat", "3 run", "4 run", "5 manual", "6 run");
+        assertThat(read.script().finallySteps()).hasSize(1);
     }
 }

@@ -176,6 +176,32 @@ class RunTest {
     }
 
     @Test
+    void aToleratedFailureIsNotShownAsAPlainSuccess() {
+        var run = RunSamples.succeeded().toBuilder()
+                .addFailures("step 3 (check command backup-fresh) failed: exit status 1");
+        run.getStepsBuilder(0).setUndo("done");
+        run.getStepsBuilder(2).setState("failed").setSaid("exit status 1");
+        run.getStepsBuilder(3).setInFinally(true);
+        rota.operator.run(run.build());
+
+        Golden.check("run-with-failure", rota.line("run show sunday").out());
+    }
+
+    @Test
+    void aStandingScriptIsAcknowledgedWithItsWarnings() throws IOException {
+        var answer = RunSamples.checked().toBuilder()
+                .addWarnings(RunSamples.problem(1, "", "MANUAL_STEP", "the run will wait here", false));
+        answer.getStandingBuilder().setName("sunday").setState("blocked").setSentence("run sunday-2 has failed");
+        rota.operator.scriptAnswer(answer.build());
+
+        Result result = run(SUNDAY);
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).contains("warning", "[MANUAL_STEP]");
+        Golden.check("run-standing", result.out());
+    }
+
+    @Test
     void aCheckShowsWhatEachStepWouldDo() throws IOException {
         Result result = run(SUNDAY, "--check");
 

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan.layout;
 import com.google.common.collect.Iterables;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.On;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
@@ -101,15 +102,24 @@ public final class TurnCommandLayout {
                     .findFirst()
                     .ifPresent(lane -> insert(lane, indexOf(lane, AFTER_STOP), node, Phase.WHILE_STOPPED));
         }
-        insert(turn.get(0), 0, node, Phase.BEFORE_TURN);
+        insert(backupOfFullStop(hop, node).orElse(turn.get(0)), 0, node, Phase.BEFORE_TURN);
         List<PlannedStep> last = turn.get(turn.size() - 1);
         insert(last, last.size(), node, Phase.AFTER_TURN);
+    }
+
+    /** The node's lane in the batch that backs up all nodes while they serve. A command that fails there has stopped none of them. */
+    private Optional<List<PlannedStep>> backupOfFullStop(PlannedHop hop, String node) {
+        return lanes.subList(hop.firstBatch(), plan.endOf(hop)).stream()
+                .takeWhile(batch -> batch.values().stream().allMatch(lane -> indexOf(lane, TURN) < 0))
+                .flatMap(batch -> Stream.ofNullable(batch.get(node)))
+                .filter(lane -> hop.mode() == Mode.FULL_STOP && indexOf(lane, Set.of(Phase.BACKUP)) >= 0)
+                .findFirst();
     }
 
     private void insert(List<PlannedStep> lane, int index, String node, Phase phase) {
         String name = plan.options().commands().name(phase);
         if (!name.isEmpty()) {
-            boolean back = lane.get(indexOf(lane, TURN)).back();
+            boolean back = lane.stream().anyMatch(PlannedStep::back);
             lane.add(index, new PlannedStep(phase, On.SELF, timeLimit.apply(node, name), true, Optional.empty(), back));
         }
     }

@@ -234,6 +234,14 @@ public final class RepairPlanner {
                 .filter(c -> !Compensation.TAKES_OUT.contains(c.phase()))
                 .filter(c -> !in.cluster().nodeNames().contains(c.node()))
                 .forEach(c -> keep(c, RepairEligibility.gone(in, c.node())));
+        in.leftOver().stream()
+                .filter(c -> c.phase() == Phase.BEFORE_TURN
+                        && in.cluster().nodeNames().contains(c.node()))
+                .forEach(c -> keep(
+                        c,
+                        "run the after-turn command on " + c.node() + " manually, and record that with 'rota doctor "
+                                + in.cluster().name() + " " + c.id()
+                                + " --by-hand TEXT'; the node's next turn with that command also ends this"));
     }
 
     private Optional<PlannedStep> undo(Compensation c) {

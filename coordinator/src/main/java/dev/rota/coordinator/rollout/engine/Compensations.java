@@ -73,7 +73,9 @@ public final class Compensations {
 
     /** Whether a step of this phase needs a compensation. */
     static boolean undone(RolloutState s, String node, Phase phase) {
-        return Compensation.TAKES_OUT.contains(phase) || undoPlanned(s, node, phase);
+        boolean awaitsAfterTurn = phase == Phase.BEFORE_TURN
+                && s.plan().options().commands().names().containsKey(Phase.AFTER_TURN);
+        return Compensation.TAKES_OUT.contains(phase) || awaitsAfterTurn || undoPlanned(s, node, phase);
     }
 
     private static boolean undoPlanned(RolloutState s, String node, Phase phase) {
@@ -88,7 +90,7 @@ public final class Compensations {
         if (step.undo()) {
             return without(s, is(node, step.phase()));
         }
-        return step.phase() == Phase.UNDRAIN ? without(s, is(node, Phase.DRAIN)) : s;
+        return without(s, c -> c.node().equals(node) && c.endsWith(step.phase()));
     }
 
     /**

@@ -434,6 +434,6 @@ public final class SafetyRules {
         }
         return r.gate().isPresent()
                 ? r.gate().get() == GatePurpose.VERIFY
-                : r.undo() ? r.phase() == c.phase() : r.phase() == Phase.UNDRAIN && c.phase() == Phase.DRAIN;
+                : r.undo() ? r.phase() == c.phase() : c.endsWith(r.phase());
     }
 }

@@ -168,11 +168,8 @@ public final class CommandExecutor {
         }
         boolean overdue = clock.now().isAfter(execution.deadline().plus(Waits.ANSWER_GRACE));
         if (execution.node().isEmpty()) {
-            // The former leader's process may still be running. Neither a repetition nor the undo may overlap with it.
-            boolean mayOverlap = clock.now().isBefore(execution.deadline())
-                    && (repeatable(execution)
-                            || (execution.state() == State.RUNNING
-                                    && execution.task().hasUndo()));
+            // The former leader's process may still be running. No repetition, undo or later step may overlap with it.
+            boolean mayOverlap = clock.now().isBefore(execution.deadline());
             return claim.isPresent() || mayOverlap
                     ? Optional.empty()
                     : Optional.of(lost(run, execution, "the leader changed while it ran"));

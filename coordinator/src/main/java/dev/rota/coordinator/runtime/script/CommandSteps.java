@@ -94,7 +94,16 @@ public final class CommandSteps {
 
     /** Records that {@link #restart} has been refused for good. */
     RunEvent unstarted(CommandRun command, State state, Refusal no) {
-        return changed(command.with(state, "").ended(State.FAILED, String.valueOf(no.getMessage())));
+        return changed(new CommandRun(
+                        command.step(),
+                        command.task(),
+                        command.node(),
+                        state,
+                        command.number(),
+                        clock.now(),
+                        clock.now(),
+                        "")
+                .ended(State.FAILED, String.valueOf(no.getMessage())));
     }
 
     /** The event that ends or repeats the execution in progress, once there is one. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.script;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -39,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -306,7 +308,7 @@ public final class ScriptRunner {
         } else if (run.status() instanceof RunStatus.Aborting a) {
             happened(run, aborted(a));
         } else {
-            var unused = plans.plan(what, false, LatestReleases.Lookup.RECENT, run.by())
+            var unused = plans.plan(resumed(run, what), false, LatestReleases.Lookup.RECENT, run.by())
                     .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
                     .whenComplete((rollout, failure) -> loop.execute(() -> {
                         busy.remove(run.id());
@@ -318,6 +320,20 @@ public final class ScriptRunner {
                     }));
             busy.add(run.id());
         }
+    }
+
+    /** A resumed upgrade keeps its release. After a failure, {@code latest} would pass over it, and the step would seem to succeed. */
+    private Task.Operation resumed(Run run, Task.Operation what) {
+        return run.earlierAttempts()
+                .filter(any -> what.toLatest())
+                .flatMap(attempt -> Stream.ofNullable(state.get().requests().get(attempt)))
+                .flatMap(rollout -> state.get().rollout(rollout).stream())
+                .map(RolloutState::plan)
+                .filter(plan -> plan.cluster().equals(what.cluster())
+                        && plan.operation().kind() == OperationKind.UPGRADE)
+                .findFirst()
+                .map(plan -> what.to(plan.to()))
+                .orElse(what);
     }
 
     /** The rollout that this attempt of the step has started. */

@@ -81,16 +81,20 @@ public final class ExplanationViews {
         if (cluster.isPresent() && state.get().active(subject).isEmpty()) {
             return idle(cluster.get());
         }
+        // The name of a script comes before the prefix of a rollout's id.
+        Runs all = state.get().runs();
+        StandingScript script = all.standing().get(subject);
+        Optional<Run> run = all.named(subject)
+                .filter(any -> cluster.isEmpty() && state.get().rollout(subject).isEmpty());
+        if (script != null && all.blocking(subject).isEmpty()) {
+            return standing.explanation(script);
+        } else if (run.isPresent()) {
+            return runs.explanation(run.get());
+        }
         try {
             return rollout(state.rollout(subject));
         } catch (Refusal noRollout) {
-            Runs all = state.get().runs();
-            StandingScript script = all.standing().get(subject);
-            if (script != null && all.blocking(subject).isEmpty()) {
-                return standing.explanation(script);
-            }
-            Optional<Run> run = all.named(subject);
-            return run.isPresent() ? runs.explanation(run.get()) : planned(subject, noRollout);
+            return planned(subject, noRollout);
         }
     }
 

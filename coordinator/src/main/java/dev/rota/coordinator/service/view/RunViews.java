@@ -41,6 +41,10 @@ public final class RunViews {
     /** The rollout states that a run shows as its own. */
     private static final Set<String> STATES_OF_ROLLOUTS = Set.of("paused", "pausing");
 
+    /** The codes with which a run stops before its step. */
+    private static final Set<String> NOT_STARTED =
+            Set.of(DiagnosticCode.UNDO_FAILED.name(), DiagnosticCode.SCRIPT_BLOCKED.name());
+
     private final StateReader state;
     private final AgentRegistry agents;
     private final LiveRolloutViews rollouts;
@@ -113,6 +117,11 @@ public final class RunViews {
                     .addAllEvidence(hold.getEvidenceList())
                     .addAllAnswers(hold.getAnswersList())
                     .build();
+        } else if (view.hasBarred() && r.failedRedo().isPresent()) {
+            return b.mergeFrom(RolloutViews.waitingFor(
+                            Awaited.operator(r.obstacle(r.failedRedo().get()))))
+                    .setCode(DiagnosticCode.UNDO_FAILED.name())
+                    .build();
         } else if (view.hasBarred()) {
             Barred barred = view.getBarred();
             String next = barred.hasNext() ? "; it resumes at " + TimeCodec.instant(barred.getNext()) : "";
@@ -133,10 +142,16 @@ public final class RunViews {
                     .addAnswers(logs(r))
                     .build();
         } else if (r.cleansUp()) {
+            String held = state.get()
+                    .calendar()
+                    .globalPause()
+                    .filter(any -> r.step().isPresent())
+                    .map(all -> ", which waits for 'rota hold --release'")
+                    .orElse("");
             return b.setWaitingFor(
                             r.step().isPresent()
                                     ? "step " + r.number() + " ("
-                                            + r.step().get().name() + ") under finally"
+                                            + r.step().get().name() + ") under finally" + held
                                     : "its undo commands")
                     .addAnswers(logs(r))
                     .build();
@@ -266,7 +281,8 @@ public final class RunViews {
             ScriptStepResult end = s.end();
             Hold.Builder b = Hold.newBuilder()
                     .setCode(end.code())
-                    .setSentence(at(r) + " failed: " + end.said())
+                    .setSentence(
+                            at(r) + (NOT_STARTED.contains(end.code()) ? " cannot start: " : " failed: ") + end.said())
                     .setSince(TimeCodec.timestamp(end.to()));
             if (!end.rollout().isEmpty()) {
                 b.addAnswers(answer("why", "show the outcome of its rollout", "rota why " + end.rollout()));
@@ -286,7 +302,13 @@ public final class RunViews {
                     .addAnswers(abort(r))
                     .build());
         }
-        return rollout.filter(Rollout::hasHold).map(Rollout::getHold);
+        Optional<Hold> ofRollout = rollout.filter(Rollout::hasHold).map(Rollout::getHold);
+        return r.status() instanceof RunStatus.Aborting abort
+                ? ofRollout.map(hold -> hold.toBuilder()
+                        .setSentence(hold.getSentence() + "; " + abort.by()
+                                + " has aborted the run, which ends once this hold is resolved")
+                        .build())
+                : ofRollout;
     }
 
     private static List<Answer> waysOn(Run r) {
@@ -351,9 +373,7 @@ public final class RunViews {
     private static Answer abort(Run r) {
         return answer(
                 "abort",
-                r.script().repeats()
-                        ? "end this run; the script runs again in the next opening"
-                        : "abort the run; completed steps are not undone",
+                "abort the run; completed steps are not undone",
                 "rota run abort " + r.script().name());
     }
 

@@ -101,7 +101,7 @@ final class GuardCommands {
             case "releases review" -> review(a.value("--from"), a.at(4), a.has("--full-stop"));
             case "identities revoke" -> {
                 var q = RevokeIdentityRequest.newBuilder()
-                        .setName("bob" + approver++)
+                        .setName(a.has("author") ? ScriptCommands.AUTHOR.name() : "bob" + approver++)
                         .setKind("operator")
                         .setReason("left");
                 client.call(

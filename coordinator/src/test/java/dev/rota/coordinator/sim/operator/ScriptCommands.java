@@ -3,6 +3,8 @@ package dev.rota.coordinator.sim.operator;
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.ControlStandingScriptRequest;
 import dev.rota.wire.operator.v1.RunControl;
@@ -16,6 +18,7 @@ import java.util.stream.Collectors;
 
 /** Runs {@code rota run}. Instead of a file it takes the steps of the script {@code nightly}, as words. */
 record ScriptCommands(OperatorWorld world, Client client) {
+    static final Identity.Operator AUTHOR = new Identity.Operator("cleo", Role.OPERATOR);
     private static final String NAME = "nightly";
 
     void run(Arguments a) throws Refusal {
@@ -51,6 +54,7 @@ record ScriptCommands(OperatorWorld world, Client client) {
         dev.rota.wire.operator.v1.Script.Builder script = q.getScriptBuilder().setName(NAME);
         for (String word : a.words().subList(2, a.words().size())) {
             switch (word) {
+                case "--by-author" -> {}
                 case "--in-window" -> script.setInWindow("night");
                 case "--repeat" -> script.setInWindow("night").setRepeat(true);
                 case "or-continue" ->
@@ -61,7 +65,11 @@ record ScriptCommands(OperatorWorld world, Client client) {
         }
         ScriptAnswer answer = client.call(
                 "RunScript",
-                (s, id) -> s.api().scripts().run(ADMIN, q.setRequestId(id).build()));
+                (s, id) -> s.api()
+                        .scripts()
+                        .run(
+                                a.has("--by-author") ? AUTHOR : ADMIN,
+                                q.setRequestId(id).build()));
         if (answer.getProblemsCount() > 0) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
@@ -87,6 +95,17 @@ record ScriptCommands(OperatorWorld world, Client client) {
                         .setCluster(ShopRecipe.NAME)
                         .setRestart(true)
                         .setWhileStopped(word);
+            case "latest-again" ->
+                b.getOperationBuilder()
+                        .setCluster(ShopRecipe.NAME)
+                        .setTo("latest")
+                        .setAgain("repaired");
+            case "latest-or-back" ->
+                b.getOperationBuilder()
+                        .setCluster(ShopRecipe.NAME)
+                        .setTo("latest")
+                        .getFailureBuilder()
+                        .setThen("rollback-node");
             default -> b.getOperationBuilder().setCluster(ShopRecipe.NAME).setTo(word);
         }
     }

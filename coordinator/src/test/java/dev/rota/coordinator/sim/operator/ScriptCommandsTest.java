@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,11 @@ class ScriptCommandsTest {
 
     private static Run run(Scripted s) {
         return s.world().committed().runs().named("nightly").orElseThrow();
+    }
+
+    private static String missed(Scripted s) {
+        return Objects.requireNonNull(s.world().committed().runs().standing().get("nightly"))
+                .missed();
     }
 
     private static List<String> ran(Scripted s) {
@@ -170,8 +177,7 @@ class ScriptCommandsTest {
             assertThat(ran(s)).as("a replacement in the same opening").isEmpty();
             s.run("fail-command vacuum", "sleep 800");
             assertThat(ran(s)).containsExactly("silence", "vacuum n1", "unsilence");
-            assertThat(s.world().committed().runs().standing().get("nightly").missed())
-                    .contains("nightly-2");
+            assertThat(missed(s)).contains("nightly-2");
             s.run("rota run pause nightly", "rota run abort nightly", "sleep 400");
             assertThat(ran(s)).isEmpty();
             s.run("rota run resume nightly");
@@ -201,6 +207,59 @@ class ScriptCommandsTest {
     }
 
     @Test
+    void aResumedUpgradeDoesNotPassOverTheReleaseThatFailed() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail install FAILS_BEFORE_EFFECT", "rota run latest-or-back");
+            awaitRun(s, ScriptCommandsTest::stopped);
+            s.run("rota run retry nightly", "sleep 10");
+            assertThat(stopped(run(s))).isTrue();
+            assertThat(s.output("rota why nightly")).contains("again");
+            s.run("rota run latest-again");
+            awaitRun(s, Run::ended);
+            assertThat(s.rollouts()).containsExactly("shop-1 rolled-back", "shop-2 succeeded");
+        });
+    }
+
+    @Test
+    void aTurnThatEndsBetweenItsCommandsIsInTheDiagnosis() {
+        String restart = "rota restart shop --before-turn flush --after-turn warm --apply";
+        Scripted.run(PLAIN, s -> {
+            s.run(
+                    restart,
+                    "until before-turn",
+                    "rota hold --all",
+                    "settle",
+                    "rota rollouts abort shop",
+                    "rota hold --release");
+            assertThat(ran(s)).containsExactly("flush n1");
+            assertThat(s.output("rota doctor shop --fix")).contains("shop-1/n1/before-turn");
+            s.run(restart, "settle");
+            assertThat(s.output("rota doctor")).doesNotContain("before-turn");
+        });
+    }
+
+    @Test
+    void aFullStopStopsNoNodeBeforeAllHaveRunTheirCommand() {
+        Scripted.run(EnumSet.of(Trait.SHRINK, Trait.JOIN), s -> {
+            s.run("rota restart shop --mode full-stop --before-turn flush");
+            assertThat(s.batches("before-turn")).isEqualTo(s.batches("backup")).hasSize(1);
+        });
+    }
+
+    @Test
+    void aNewLeaderWaitsUntilTheOldOnesCommandHasEnded() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota run manual report", "sleep 2", "rota run confirm nightly");
+            awaitRun(s, run -> run.commands().executing().isPresent());
+            Instant deadline = run(s).commands().executing().orElseThrow().deadline();
+            s.run("leader killed");
+            awaitRun(s, Run::ended);
+            assertThat(run(s).status().endedAt().orElseThrow()).isAfterOrEqualTo(deadline);
+            assertThat(ran(s)).hasSizeLessThan(2);
+        });
+    }
+
+    @Test
     void whatWouldStopAScriptIsKnownBeforeItsWindow() {
         Scripted.run(PLAIN, s -> {
             s.run("rota windows add night --short", "config always-review");
@@ -217,12 +276,35 @@ class ScriptCommandsTest {
     }
 
     @Test
+    void aRevokedOperatorsRunCleansUpAndTheScriptNeedsAnotherOperator() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "rota run silence vacuum report --repeat --by-author", "sleep 30");
+            s.world()
+                    .await(
+                            120_000,
+                            () -> s.world()
+                                    .committed()
+                                    .runs()
+                                    .named("nightly")
+                                    .filter(run -> run.number() == 2)
+                                    .isPresent());
+            s.run("rota identities revoke author");
+            awaitRun(s, ScriptCommandsTest::stopped);
+            assertThat(ran(s)).doesNotContain("vacuum n3").endsWith("unsilence", "report failed");
+            s.run("rota run abort nightly", "sleep 700");
+            assertThat(ran(s)).isEmpty();
+            s.run("rota run silence --repeat");
+            awaitRun(s, run -> run.id().equals("nightly-2") && run.ended());
+            s.run("rota run remove nightly");
+        });
+    }
+
+    @Test
     void aClusterThatRequiresApprovalBlocksAStandingScript() {
         Scripted.run(PLAIN, s -> {
             s.run("rota windows add night --short", "rota run vacuum --repeat", "config approval", "sleep 500");
             assertThat(ran(s)).isEmpty();
-            assertThat(s.world().committed().runs().standing().get("nightly").missed())
-                    .contains("approval");
+            assertThat(missed(s)).contains("approval");
             s.run("rota run remove nightly", "config approval off");
         });
     }

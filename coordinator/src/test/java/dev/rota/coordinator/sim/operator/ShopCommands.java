@@ -69,13 +69,13 @@ final class ShopCommands {
         return (check, timeout, answer) -> {
             Check.Run command = (Check.Run) check;
             Use use = new Use(
-                    command.environment().get("ROTA_RUN"),
+                    command.environment().getOrDefault("ROTA_RUN", ""),
                     LEADER,
                     command.command().get(0));
             begins(use);
             world.schedule()
                     .in(Math.min(timeout.toMillis(), 200 + world.schedule().random(2_000)), () -> {
-                        String error = perform(use, command.environment().get("ROTA_OUTCOME"));
+                        String error = perform(use, command.environment().getOrDefault("ROTA_OUTCOME", ""));
                         process.execute(() -> answer.accept(new CheckResult(error.isEmpty(), error)));
                     });
         };
