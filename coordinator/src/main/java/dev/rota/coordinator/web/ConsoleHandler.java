@@ -30,6 +30,7 @@ public final class ConsoleHandler extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleHandler.class);
     private static final int MAX_FIELDS = 50;
     private static final int MAX_FORM_BYTES = 32 << 10;
+    private static final int MAX_DISCARDED_BYTES = 1 << 20;
 
     private static final Set<String> DOWNLOADS = Set.of("GET /rollouts/*/log", "GET /rollouts/*/report");
 
@@ -106,17 +107,18 @@ public final class ConsoleHandler extends Handler.Abstract {
             Exchange exchange = new Exchange(request, fields, services.trail());
             send(reply(exchange), response, Callback.from(exchange::sent, callback));
         };
-        if (request.getMethod().equals("POST")) {
+        Runnable refuse = () -> Response.writeError(request, response, callback, HttpStatus.BAD_REQUEST_400);
+        if (request.getLength() > MAX_FORM_BYTES && request.getLength() <= MAX_DISCARDED_BYTES) {
+            // Closing a connection with unread input resets it, and the client may then lose the answer.
+            Content.Source.consumeAll(request, Callback.from(refuse, callback::failed));
+        } else if (request.getMethod().equals("POST")) {
             // Asynchronous, so that a client that delays its form occupies no thread.
             FormFields.onFields(
                     request,
                     StandardCharsets.UTF_8,
                     MAX_FIELDS,
                     MAX_FORM_BYTES,
-                    Promise.Invocable.from(
-                            InvocationType.BLOCKING,
-                            respond,
-                            failure -> Response.writeError(request, response, callback, HttpStatus.BAD_REQUEST_400)));
+                    Promise.Invocable.from(InvocationType.BLOCKING, respond, failure -> refuse.run()));
         } else {
             respond.accept(Request.extractQueryParameters(request));
         }
