@@ -168,6 +168,19 @@ class ScriptCommandsTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"reload shop", "reconfigure shop", "patch shop", "plan shop --to 2.0"})
+    void everyOperationRunsTheCommandsAroundEachTurn(String operation) {
+        Scripted.run(EnumSet.of(Trait.CONFIGURATION), s -> {
+            s.run(
+                    "edit all good reload",
+                    "rota " + operation + " --before-turn flush --after-turn warm --apply",
+                    "settle");
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+            assertThat(ran(s)).containsExactly("flush n1", "warm n1", "flush n2", "warm n2", "flush n3", "warm n3");
+        });
+    }
+
     @Test
     void aStandingScriptRunsOnceInEachOpeningAndAFailureBlocksIt() {
         Scripted.run(PLAIN, s -> {
