@@ -198,6 +198,12 @@ final class QueueClient {
     }
 
     private void consume() {
+        try {
+            // Subscribing while the queue's replicas are still starting can crash the broker's channel.
+            begun.await();
+        } catch (InterruptedException closed) {
+            return;
+        }
         while (consuming) {
             try (Connection connection = connect();
                     Channel channel = connection.createChannel()) {
