@@ -1,13 +1,17 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rota.demo.SampleProduct;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +27,9 @@ class WeeklyWindowIT {
             assertThat(window.submit("--check")).contains("1.0 to 1.1");
             window.submit();
             assertThat(scene.rota("windows", "preview").output()).contains("script sunday");
+            for (String node : scene.product().nodes()) {
+                await("the release on " + node).atMost(Scene.LONG).until(() -> staged(directory, node));
+            }
 
             window.opens(Duration.ofHours(4), Instant.now().plusSeconds(2));
 
@@ -30,6 +37,14 @@ class WeeklyWindowIT {
             window.assertRan("vacuum n1", "vacuum n2", "vacuum n3", "compact n1", "compact n2", "compact n3");
             assertThat(window.logs("sunday")).contains("vacuum n2, silences: 1", "sunday-1 succeeded");
             scene.assertRuns("1.1");
+        }
+    }
+
+    private static boolean staged(Path directory, String node) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.anyMatch(file -> file.endsWith(Path.of(node, "releases", "1.1")));
+        } catch (UncheckedIOException changedMeanwhile) {
+            return false;
         }
     }
 }

@@ -73,7 +73,7 @@ public final class JobManager implements AutoCloseable {
     private final JobStore store;
     private final RolloutHistory history;
     private final ActionDispatcher actions = new ActionDispatcher();
-    private final Prefetcher prefetcher = new Prefetcher(actions);
+    private final Prefetcher prefetcher;
     private final JobListener listener;
     private final BackupStore backups;
     private final StaleModules stale;
@@ -117,6 +117,7 @@ public final class JobManager implements AutoCloseable {
         this.backups = backups;
         this.stale = new StaleModules(contexts.places());
         this.moduleSteps = new ModuleSteps(stale);
+        this.prefetcher = new Prefetcher(actions, contexts.places());
         this.modules = new ModuleLister(subjects, actions, prefetcher, stale);
         this.snapshots = new SnapshotStore(contexts.places());
         this.configuration = new ConfigurationSteps(snapshots);
@@ -174,10 +175,29 @@ public final class JobManager implements AutoCloseable {
         }
         try {
             ArtifactRef artifact = ContextFactory.artifact(order.getArtifact());
-            prefetcher.begin(artifact, contexts.prefetch(artifact));
+            if (mayStage(order)) {
+                prefetcher.stage(
+                        contexts.recipe().phase(Phase.STAGE, false).orElseThrow(), contexts.step(order.getStage()));
+            } else {
+                prefetcher.begin(artifact, contexts.prefetch(artifact));
+            }
         } catch (IllegalArgumentException e) {
             LOG.warn("cannot prefetch an invalid artifact: {}", e.getMessage());
         }
+    }
+
+    /** Nothing would undo a stage that runs outside a rollout. */
+    private boolean mayStage(Prefetch order) throws IOException {
+        if (!order.getStage().hasArtifact()) {
+            return false;
+        }
+        JobId id = JobId.of(order.getStage().getId());
+        return id.phase() == Phase.STAGE
+                && contexts.recipe()
+                        .phase(Phase.STAGE, false)
+                        .filter(phase -> phase.undo().isEmpty())
+                        .isPresent()
+                && new StepValidator(contexts).refusal(id, order.getStage()).isEmpty();
     }
 
     private Optional<Verdict> accept(RunStep order) throws IOException {

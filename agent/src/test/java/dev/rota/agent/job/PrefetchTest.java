@@ -119,4 +119,44 @@ class PrefetchTest {
         prefetch(artifact("no digest", 10), 2);
         assertThat(asked).hasValue(1);
     }
+
+    private void stageAhead() throws IOException {
+        jobs.prefetch(Prefetch.newBuilder()
+                .setTerm(1)
+                .setArtifact(artifact)
+                .setStage(scene.order("stage").toBuilder().setArtifact(artifact))
+                .build());
+    }
+
+    @Test
+    void aStageThatRunsAheadIsNoStepAndLeavesTheRolloutNothingToFetch() throws IOException {
+        stageAhead();
+        await().until(() -> Files.exists(dir.resolve("unpacked/bin/server")));
+        assertThat(jobs.open()).isEmpty();
+        assertThat(scene.results).isEmpty();
+
+        stage();
+        assertThat(asked).hasValue(1);
+    }
+
+    @Test
+    void aStepEndsTheCommandOfAStageThatRunsAhead() throws IOException {
+        scene.close();
+        Path other = Files.createDirectory(dir.resolve("other"));
+        scene = new Scene(other, "- run: [\"true\"]\n", """
+        - run: [sh, -c, '[ -e "$0" ] || { echo $$ >"$0.new" && mv "$0.new" "$0" && sleep 600; }', "${root}/pid"]
+        """);
+        jobs = scene.jobs();
+        stageAhead();
+        await().until(() -> Files.exists(other.resolve("pid")));
+        ProcessHandle ahead = ProcessHandle.of(
+                        Long.parseLong(Files.readString(other.resolve("pid")).strip()))
+                .orElseThrow();
+
+        jobs.run(scene.order("stage"));
+
+        await().until(() -> !scene.results.isEmpty());
+        assertThat(scene.results.get(0).getOutcome()).isEqualTo(StepOutcome.STEP_OUTCOME_DONE);
+        await().until(() -> !ahead.isAlive());
+    }
 }

@@ -332,8 +332,8 @@ public final class Coordinator implements AutoCloseable {
         this.policies = new PolicyConditions(state, config, agents, clock);
         this.latestReleases = new LatestReleases(state, config, policies, clock);
         this.standingScripts = new StandingScripts(state, config, proposer, clock);
-        this.advanceChecks =
-                new AdvanceChecks(state, config, agents, proposer, standingScripts, dispatcher::announce, post, clock);
+        this.advanceChecks = new AdvanceChecks(
+                state, config, agents, proposer, standingScripts, dispatcher::stageAhead, post, clock);
         Trigger surveyed = new Trigger();
         PlanSurveys surveys =
                 new PlanSurveys(agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));

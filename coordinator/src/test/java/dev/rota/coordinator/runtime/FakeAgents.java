@@ -164,7 +164,8 @@ public final class FakeAgents implements AgentLinks {
             acknowledged.add(name(m.getResultAck().getId()));
         } else if (m.hasPrefetch()) {
             prefetched.add(node + " " + m.getPrefetch().getArtifact().getFileName() + " "
-                    + m.getPrefetch().getTerm());
+                    + m.getPrefetch().getTerm()
+                    + (m.getPrefetch().hasStage() ? " staged" : ""));
         }
         return true;
     }

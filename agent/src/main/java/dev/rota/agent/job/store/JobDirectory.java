@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -104,6 +105,13 @@ public final class JobDirectory {
             return command.status() == JobCommand.Status.RUNNING ? command.group() : OptionalLong.empty();
         }
         return OptionalLong.empty();
+    }
+
+    /** Ends the step's command, if one runs. */
+    public void endCommand(Duration grace) throws IOException, InterruptedException {
+        if (progress().orElse(null) instanceof JobState.Working w) {
+            new JobCommand(action(w.index(), w.round())).end(grace);
+        }
     }
 
     /** Durably records the step's state. */

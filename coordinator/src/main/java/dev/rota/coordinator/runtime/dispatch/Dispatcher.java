@@ -426,21 +426,41 @@ public final class Dispatcher {
 
     /** Asks the agents to prefetch the artifact of a plan's first hop. The rollout fetches whatever is still missing. */
     public void announce(Plan plan) {
+        prefetch(plan, false);
+    }
+
+    /** Also asks them to stage it. Only for an upgrade that an operator has ordered, on a cluster without a rollout. */
+    public void stageAhead(Plan plan) {
+        prefetch(plan, true);
+    }
+
+    private void prefetch(Plan plan, boolean stage) {
         PlannedHop hop = plan.hops().get(0);
         if (hop.usesLocalRelease()) {
             return;
         }
-        Prefetch prefetch = Prefetch.newBuilder()
-                .setTerm(term)
-                .setArtifact(StepCodec.artifact(hop.artifact()))
-                .build();
         for (Plan.Member member : plan.members()) {
             if (!member.version().equals(hop.to()) && plan.options().selection().includes(member.node())) {
+                Prefetch.Builder prefetch =
+                        Prefetch.newBuilder().setTerm(term).setArtifact(StepCodec.artifact(hop.artifact()));
+                if (stage) {
+                    prefetch.setStage(earlyStage(plan, hop, member));
+                }
                 links.send(
                         member.node(),
                         CoordinatorMessage.newBuilder().setPrefetch(prefetch).build());
             }
         }
+    }
+
+    private static RunStep earlyStage(Plan plan, PlannedHop hop, Plan.Member member) {
+        return RunStep.newBuilder()
+                .setId(StepCodec.id(new StepKey("ahead", member.node(), Phase.STAGE, 1)))
+                .setRecipe(plan.product())
+                .setRecipeDigest(plan.recipeDigest())
+                .setArtifact(StepCodec.artifact(hop.artifact()))
+                .putAllValues(hopValues(plan, hop, member.node()))
+                .build();
     }
 
     private void run(RolloutState rollout, Effect.RunStep step) {
@@ -533,9 +553,7 @@ public final class Dispatcher {
     private SortedMap<String, String> values(RolloutState rollout, Effect.RunStep step) {
         Plan plan = rollout.plan();
         PlannedHop hop = rollout.hop();
-        SortedMap<String, String> v = new TreeMap<>();
-        v.put(Values.NODE_NAME, step.key().node());
-        v.put(Values.NODE_MEMBER, plan.member(step.key().node()).member());
+        SortedMap<String, String> v = hopValues(plan, hop, step.key().node());
         step.peer().ifPresent(p -> {
             v.put(Values.PEER_NAME, p);
             v.put(Values.PEER_MEMBER, plan.member(p).member());
@@ -546,13 +564,13 @@ public final class Dispatcher {
             v.put(Values.PATCH_PACKAGES, patch.wanted(step.key().node()));
             v.put(Values.PATCH_REBOOT, patch.reboot().label());
         });
-        v.put(Values.CLUSTER_NAME, plan.cluster());
+
         v.put(Values.RELEASE_VERSION, (step.back() ? hop.from() : hop.to()).text());
         // After manual upgrades, a node can enter a full stop with a release between those of the hop.
         Version own = rollout.versionBefore(step.key().node());
         Version previous = own.compareTo(hop.from()) > 0 && own.compareTo(hop.to()) < 0 ? own : hop.from();
         v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : previous).text());
-        v.put(Values.HOP_MIGRATIONS, String.join(" ", hop.migrations()));
+
         if (step.key().phase() == Phase.MIGRATE && !step.back()) {
             recipes.apply(plan)
                     .map(recipe -> new DataFit(recipe)
@@ -568,23 +586,33 @@ public final class Dispatcher {
                 v.put(Values.MIGRATION_ACCEPTED, accepted);
             }
         }
-        v.put(Values.HOP_BACKUP, backup(plan, hop));
-        v.put(Values.HOP_MODE, hop.mode().label());
-        v.put(
-                Values.HOP_RESTORE,
-                hop.rollbackOf().filter(RollbackSource::restores).isPresent() ? "yes" : "");
-        v.put(
-                Values.BACKUP_SHARED,
-                plan.sharedBackupNode(hop).equals(Optional.of(step.key().node())) ? "yes" : "");
-        if (!plan.options().image().isEmpty()) {
-            v.put(ImageNames.NAMED, plan.options().image());
-        }
         if ((step.back() || hop.rollbackOf().isPresent())
                 && recipes.apply(plan).filter(Compose::supports).isPresent()) {
             v.put(ImageNames.RETURNS, "yes");
         }
         v.put(Values.ROLLOUT_ID, rollout.id());
         v.put(Values.HOP_ID, hopId(rollout) + (step.back() ? ".back" : ""));
+        return v;
+    }
+
+    /** The values that the plan alone decides, for a step that goes forward. */
+    private static SortedMap<String, String> hopValues(Plan plan, PlannedHop hop, String node) {
+        SortedMap<String, String> v = new TreeMap<>();
+        v.put(Values.NODE_NAME, node);
+        v.put(Values.NODE_MEMBER, plan.member(node).member());
+        v.put(Values.CLUSTER_NAME, plan.cluster());
+        v.put(Values.RELEASE_VERSION, hop.to().text());
+        v.put(Values.RELEASE_PREVIOUS, hop.from().text());
+        v.put(Values.HOP_MIGRATIONS, String.join(" ", hop.migrations()));
+        v.put(Values.HOP_BACKUP, backup(plan, hop));
+        v.put(Values.HOP_MODE, hop.mode().label());
+        v.put(
+                Values.HOP_RESTORE,
+                hop.rollbackOf().filter(RollbackSource::restores).isPresent() ? "yes" : "");
+        v.put(Values.BACKUP_SHARED, plan.sharedBackupNode(hop).equals(Optional.of(node)) ? "yes" : "");
+        if (!plan.options().image().isEmpty()) {
+            v.put(ImageNames.NAMED, plan.options().image());
+        }
         return v;
     }
 

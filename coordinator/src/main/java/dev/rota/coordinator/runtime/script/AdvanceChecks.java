@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Inspects the scripts that wait for a window while there is still time to act, and notifies about those that would stop. It also fetches
- * their releases and sends them to the nodes. {@link #findings} is thread-safe; the rest is confined to the event loop.
+ * their releases and stages them on the nodes. {@link #findings} is thread-safe; the rest is confined to the event loop.
  */
 public final class AdvanceChecks {
 
@@ -63,7 +63,7 @@ public final class AdvanceChecks {
     private final AgentRegistry agents;
     private final Proposer proposer;
     private final StandingScripts standing;
-    private final Consumer<Plan> prefetch;
+    private final Consumer<Plan> stage;
     private final Executor loop;
     private final Clock clock;
 
@@ -86,7 +86,7 @@ public final class AdvanceChecks {
             AgentRegistry agents,
             Proposer proposer,
             StandingScripts standing,
-            Consumer<Plan> prefetch,
+            Consumer<Plan> stage,
             Executor loop,
             Clock clock) {
         this.state = state;
@@ -94,7 +94,7 @@ public final class AdvanceChecks {
         this.agents = agents;
         this.proposer = proposer;
         this.standing = standing;
-        this.prefetch = prefetch;
+        this.stage = stage;
         this.loop = loop;
         this.clock = clock;
     }
@@ -215,9 +215,14 @@ public final class AdvanceChecks {
         if (proposer.tip().isEmpty()) {
             return;
         }
-        found.plans().values().stream()
-                .filter(plan -> plan.operation() instanceof Operation.Upgrade)
-                .forEach(prefetch);
+        // A node stages one release at a time, and a rollout that waits has its own there.
+        Set<String> clusters = new HashSet<>();
+        for (Plan plan : found.plans().values()) {
+            boolean free = state.get().active(plan.cluster()).isEmpty();
+            if (plan.operation() instanceof Operation.Upgrade && free && clusters.add(plan.cluster())) {
+                stage.accept(plan);
+            }
+        }
         List<String> causes = stops.stream()
                 .map(problem -> problem.step() + " " + problem.code())
                 .toList();
