@@ -6,6 +6,7 @@
 @template.part.fact(name = "Failures", value = Incidents.failures(rollout))
 @template.part.fact(name = "Skipped", value = String.join(", ", rollout.getSkippedList()))
 @template.part.fact(name = "Census", value = rollout.getCensus())
+@template.part.fact(name = "Note", value = String.join(". ", rollout.getNoticesList()))
 @template.part.fact(name = "Configuration", value = String.join(". ", dev.rota.summary.ConfigurationSummary.outcomes(rollout)))
 @template.part.fact(name = "Accepted differences", value = String.join("; ", rollout.getAcceptedDifferencesList()))
 @template.part.fact(name = "Availability", value = availability(rollout))

@@ -264,7 +264,8 @@ final class Holds {
                 Optional.empty(),
                 Optional.empty(),
                 o.census(),
-                o.configuration());
+                o.configuration(),
+                List.of());
     }
 
     private static String unfit(String code, String message) {

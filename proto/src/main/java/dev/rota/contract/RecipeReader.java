@@ -110,7 +110,11 @@ final class RecipeReader {
                 "rehearsal",
                 "releases",
                 "roles",
-                "shard");
+                "shard",
+                "test_account",
+                "error_log",
+                "hot_fixes",
+                "needless");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
@@ -131,6 +135,9 @@ final class RecipeReader {
         boolean healthByRole = !root.has("health")
                 && root.has("roles")
                 && availability.roles().stream().allMatch(role -> role.health().isPresent());
+        List<Recipe.SmokeTest> smoke = root.get("smoke")
+                .map(n -> new ConditionReader(templates, membersKnown).smokeTests(n, List.of()))
+                .orElse(List.of());
         Recipe recipe = new Recipe(
                 name(),
                 Digest.sha256(whole),
@@ -168,9 +175,7 @@ final class RecipeReader {
                         .orElse(Map.of()),
                 new Recipe.Watching(
                         between(),
-                        root.get("smoke")
-                                .map(n -> new ConditionReader(templates, membersKnown).smokeTests(n, List.of()))
-                                .orElse(List.of()),
+                        smoke,
                         root.get("doctor").map(n -> doctor(n, phases)).orElse(List.of()),
                         root.get("census")
                                 .map(n -> CensusQuery.read(n, templates, "product", List.of()))
@@ -190,7 +195,8 @@ final class RecipeReader {
                         root.get("configuration")
                                 .map(n -> Configuration.read(
                                         n, templates, new PhaseReader(templates, membersKnown, false)))),
-                availability);
+                availability,
+                new ExtensionReader(templates).read(root, smoke));
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
             declared.ifPresent(map -> ParameterReader.refuseUnused(map, templates.used()));

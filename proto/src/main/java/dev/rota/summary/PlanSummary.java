@@ -247,6 +247,7 @@ public final class PlanSummary {
         boolean turns = !RollbackStatement.recovers(plan)
                 && hops(plan).stream().anyMatch(hop -> hop.getMode().equals("soft"));
         String off = plan.getOversight().getSmokeTestsOffList().stream()
+                .filter(any -> plan.getOversight().getUntested().isEmpty())
                 .map(test -> "; '" + test.getName() + "' is off until the agents set "
                         + String.join(" and ", test.getParametersList()))
                 .collect(Collectors.joining());

@@ -40,7 +40,12 @@ public final class RollbackStatement {
             case RELOAD ->
                 lossless
                         ? "possible by reloading the previous modules"
-                        : "not possible with Rota: the recipe cannot reload the previous modules";
+                        : "not possible with Rota: "
+                                + notes.stream()
+                                        .filter(note -> !note.getPossible())
+                                        .map(Undo::getSentence)
+                                        .findFirst()
+                                        .orElse("");
             case ROLLBACK, RESTORE, REPAIR, FINALIZE -> "";
         };
     }

@@ -85,7 +85,7 @@ parameters:
   config: {default: "${root}/conf", about: Directory of ejabberdctl.cfg.}
   config_file: {default: "${config}/ejabberd.yml", about: The main configuration file.}
   spool: {default: "${root}/database", about: Directory of the Mnesia database.}
-  log: {default: "${root}/logs/ejabberd.log", about: "ejabberd's log, whose end is shown when it does not start or join."}
+  log: {default: "${root}/logs/ejabberd.log", about: "ejabberd's log, which is watched for new errors, and quoted when it does not start or join."}
   secrets_file: {default: "${config_file}", about: Where the agent reads that file for its secrets.}
   erlang_node: {default: "ejabberd@${node.name}", about: The node's Erlang name.}
   records: {default: "${root}", about: "Directory with the link current, which names the installed artifact."}
@@ -100,7 +100,7 @@ parameters:
   balancer_server: {default: "${node.name}", about: The node's name in haproxy.}
   c2s_backend: {default: c2s, about: haproxy's backend for XMPP clients; empty if there is none.}
   http_backend: {default: http, about: haproxy's backend for HTTP; empty if there is none.}
-  test_account: {default: "", about: "An existing account (user@host) with which the smoke test logs in and receives messages."}
+  test_account: {default: "", about: "An existing account (user@host) for the smoke test, instead of the one that Rota creates."}
   test_password: {secret: true, default: "", about: That account's password.}
   apply_sql: {default: "no", about: "yes: Rota runs the SQL statements that the plan shows."}
   sql_backup: {default: "yes", about: "no: the SQL database is backed up in another way."}
@@ -141,6 +141,9 @@ environment:
   ROTA_CLUSTER_ERL: "${script.cluster-erl}"
   ROTA_CLIENTS_ERL: "${script.clients-erl}"
   ROTA_SMOKE_ERL: "${script.smoke-erl}"
+  ROTA_WRITTEN_ERL: "${script.written-erl}"
+  ROTA_CONFIGURATION_ERL: "${script.configuration-erl}"
+  ROTA_LOG: "${log}"
   ROTA_LOGIN_ERL: "${script.login-erl}"
   ROTA_PREFLIGHT_ERL: "${script.preflight-erl}"
   ROTA_INSTALLATION: "${script.installation}"
@@ -170,6 +173,17 @@ smoke:
     when: {test_account: .+}
     run: [sh, "${script.smoke}", login]
     env: {ROTA_TEST_ACCOUNT: "${test_account}", ROTA_TEST_PASSWORD: "${test_password}"}
+test_account:
+  test: login and message
+  create: {run: [sh, "${script.account}", "${script.account-erl}", create]}
+  remove: {run: [sh, "${script.account}", "${script.account-erl}", remove]}
+# The message, and the exception in the lines after it. Mnesia repeats a transaction that is aborted as cyclic.
+error_log:
+  file: "${log}"
+  each: '^\d{4}-\S+ \S+ \[(?:error|critical|alert|emergency)\] (?!(?:.*\n){0,2}.*\{cyclic,)\S+ (?<error>.*)(?:(?:\n(?!\d{4}-).*){0,8}?exception (?:error|exit|throw): (?<exception>.*))?'
+hot_fixes:
+  run: [sh, "${script.modules}", fixes, "${reloads}/none", "", ""]
+  each: '^(?<name>\S+) (?<digest>\w*) (?<place>file|memory)$'
 census: {run: [sh, "${script.node}", census, "${script.census-erl}"]}
 configuration:
   # The agent must reach the files itself, and as ejabberd's user.
@@ -190,6 +204,7 @@ doctor:
   - the running release, the members and the free space are as expected
   - the spool has free space
   - the release can start on this installation
+  - the node could start again
   - the node can be backed up
   - the HTTP API answers
 installed: "${records}/current"
@@ -236,6 +251,9 @@ phases:
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the release can start on this installation
         run: [sh, "${script.preflight}", "${release.version}", "${release.previous}"]
+      - title: the node could start again
+        when: {compose: "", wrapper: "no"}
+        run: [sh, "${script.next-start}"]
       - title: the node accepts clients and can leave without losing a table
         run: [sh, "${script.node}", check]
       - title: the node can be backed up
@@ -492,7 +510,7 @@ modules:
   noun: module
   list:
     run: [sh, "${script.modules}", list, "${reloads}/none", "${module.names}", "${artifact.file}"]
-    each: '^(?<name>\S+)\t(?<loaded>\w*)\t(?<installed>\w*)\t(?<offered>\w*)\t(?<change>\w+)\t(?<listed>\w*)\t(?<owner>[^\t]*)\t(?<detail>.*)$'
+    each: '^(?<name>\S+)\t(?<loaded>\w*)\t(?<installed>\w*)\t(?<offered>\w*)\t(?<change>\w+)\t(?<listed>\w*)\t(?<owner>[^\t]*)\t(?<undo>\w*)\t(?<detail>.*)$'
   phases:
     stage:
       within: 5m
@@ -560,6 +578,10 @@ scripts:
   smoke-erl: {file: ejabberd/smoke.erl}
   census-erl: {file: ejabberd/census.erl}
   login-erl: {file: ejabberd/login.erl}
+  account: {file: ejabberd/account.sh}
+  account-erl: {file: ejabberd/account.erl}
+  written-erl: {file: ejabberd/written.erl}
+  next-start: {file: ejabberd/next-start.sh}
   preflight: {file: ejabberd/preflight.sh}
   preflight-erl: {file: ejabberd/preflight.erl}
   configuration: {file: ejabberd/configuration.sh}

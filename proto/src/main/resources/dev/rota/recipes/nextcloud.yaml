@@ -28,7 +28,17 @@ manual:
   - {release: "28", when: {web_server: nginx}, what: "configure nginx to serve files that end in .mjs (as text/javascript), .ogg and .flac as static files"}
   - {release: "30", when: {web_server: nginx}, what: "configure nginx to serve files that end in .webp as static files"}
   - {release: "32", when: {web_server: nginx}, what: "remove the header X-XSS-Protection from nginx's configuration"}
-  - {release: "33", when: {app_servers: several}, what: "give every app server a unique serverid, 0 to 1023, in its config.php; if they share that file, set the variable NC_serverid for both the web server and occ"}
+  - {release: "33", when: {app_servers: several}, what: "give every app server a unique serverid, 0 to 511, in its config.php; if they share that file, set the variable NC_serverid for both the web server and occ"}
+# Tasks in the vendor's notes that the survey answers.
+needless:
+  - {step: 'PHP ?[\d., and]+ (is|are) no longer supported\.?', above: php}
+  - {step: 'PostgreSQL [\d., and]+ (is|are) no longer supported\.?', above: postgresql}
+  - {step: 'MariaDB [\d., and]+ (is|are) no longer supported\.?', above: mariadb}
+  - {step: 'MySQL [\d., and]+ (is|are) no longer supported\.?', above: mysql}
+  - {step: 'Make sure that your web server is serving files with the .*webp.*', when: {htaccess: used}}
+  - {step: 'The recommended .*nginx configuration.*', when: {web_server: apache}}
+  - {step: 'It has been removed from Nextcloud.s .*htaccess.*', when: {htaccess: used}}
+  - {step: 'Add the new preview provider .*ImaginaryPDF.*', when: {imaginary: "no"}}
 releases:
   sources:
     - github: nextcloud-releases/server
@@ -44,7 +54,7 @@ parameters:
   php: {default: php, about: The command-line PHP program.}
   url: {default: "http://127.0.0.1", about: "The address at which this node answers status.php, with the sub-directory if there is one."}
   host: {default: "", about: "The virtual host to request at url, if it is not the host in url."}
-  log: {default: "${data}/nextcloud.log", about: "Nextcloud's log, whose last error is quoted when a page fails."}
+  log: {default: "${data}/nextcloud.log", about: "Nextcloud's log, which is watched for new errors, and quoted when a page fails."}
   web: {default: apache2, about: "The systemd unit that runs PHP for the web: apache2, or php8.2-fpm. Its restart clears the code cache."}
   data: {default: "${root}/data", about: "Directory of the users' files; the path of the directory config leaves them out of the backup."}
   database: {default: mysql, about: "mysql (also MariaDB), pgsql, or sqlite (one app server only)."}
@@ -57,6 +67,8 @@ parameters:
   restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   keep_apps: {default: "", about: "Third-party apps that stay enabled during an upgrade, separated by spaces, such as an authentication app."}
   test_authorization: {secret: true, default: "", about: "Authorization header of an account with which the smoke test logs in, preferably 'Bearer APP-PASSWORD'."}
+  test_user: {default: "", about: "That account's name, to test its password too."}
+  test_password: {secret: true, default: "", about: That account's password.}
   test_file: {default: "", about: "A small file of that account, such as Readme.md, which the smoke test downloads."}
   releases: {default: "/var/lib/rota-nextcloud/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "/var/lib/rota-nextcloud/reloads", about: "Where apps and backups are unpacked and copied; not shared with other nodes, and writable for the owner."}
@@ -89,7 +101,16 @@ smoke:
   - title: storage of the test account
     when: {test_authorization: .+}
     run: [sh, "${script.account}", "${php}", "${script.probe}", "${url}", "${test_file}"]
-    env: {ROTA_AUTHORIZATION: "${test_authorization}"}
+    env: {ROTA_AUTHORIZATION: "${test_authorization}", ROTA_TEST_USER: "${test_user}", ROTA_TEST_PASSWORD: "${test_password}"}
+test_account:
+  test: storage of the test account
+  create: {run: [sh, "${script.occ}", "${php}", "${root}", "${script.test-account}", create, "${script.probe}", "${url}"]}
+  remove: {run: [sh, "${script.occ}", "${php}", "${root}", "${script.test-account}", remove]}
+# The app and the class of the exception. Only PHP's own messages are quoted, because the others name users and files.
+# Clients cause the exceptions of WebDAV's own classes.
+error_log:
+  file: "${log}"
+  each: '^\{"reqId":"[^"]*","level":[34],.*?"app":"(?<error>[^"]*)"(?!.*"Exception":"(?:Sabre|OCA\\\\DAV\\\\Connector\\\\Sabre)\\\\[\w\\]*Exception\\)(?:.*?"Exception":"(?:(?<engine>(?:Type|Value|ArgumentCount|Parse)?Error)","Message":"(?<message>[^"]*)|(?<exception>[^"]*)))?'
 census:
   - title: nextcloud
     run: [sh, "${script.census}", "${database}", "${database_name}", "${database_password}"]
@@ -110,12 +131,15 @@ doctor:
   - the files and the database to back up are those of this installation
   - the database can be dumped
   - the owner of the installation has write access
+  - Nextcloud can change its configuration
+  - the web server could start again
 installed: "${root}/updater"            # Nextcloud's own updater refuses to work beside unknown files
 discover:
   run: [sh, "${script.discover}", "${script.config}", "${script.probe}", "${script.web}", "${script.php}", "${state.dir}", "${php}", "${root}", "${url}", "${database_password}"]
   each: '^(?<name>\w+)=(?<value>.*)$'
 survey:
   run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.probe}", "${script.web-config}", "${script.web}", "${web}", "${data}",
+        "${script.facts}", "${script.config}", "${database}", "${database_name}", "${database_password}",
         "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
   each: '^(?<name>\w+)=(?<value>.*)$'
 while_stopped: refuse                   # later phases rely on what check and drain record
@@ -224,16 +248,12 @@ phases:
         unless: [{run: ["${php}", -r, 'exit((int) ((int) $argv[1] > (int) $argv[2]));', --, "${release.version}", "${release.previous}"]}]
       - title: the owner of the installation has write access
         when: {compose: ""}
-        run:
-          - sh
-          - -c
-          - |
-            mkdir -p "$0" 2>/dev/null && [ -w "$0" ] || { echo "error: $(id -un) cannot write to $0: create it with install -d -o $(id -un) $0"; exit 1; }
-            for directory in "$1" "$1/apps" "$1/core"; do
-              [ -w "$directory" ] || { echo "error: $(id -un), who replaces the release, cannot write to $directory"; exit 1; }
-            done
-          - "${reloads}"
-          - "${root}"
+        run: [sh, "${script.access}", "${root}", "${reloads}"]
+      - title: Nextcloud can change its configuration
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.writable}"]
+      - title: the web server could start again
+        when: {compose: ""}
+        run: [sh, "${script.web}", startable, "${web}"]
       - title: there is space for the dump
         run: [sh, "${script.backups}", space, "${database}", "${database_name}", "${database_password}", "${dump}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
@@ -646,6 +666,10 @@ scripts:
   backups: {file: nextcloud/backups.sh}
   login: {file: nextcloud/login.sh}
   account: {file: nextcloud/account.sh}
+  test-account: {file: nextcloud/test-account.sh}
+  facts: {file: nextcloud/facts.sh}
+  access: {file: nextcloud/access.sh}
+  writable: {file: nextcloud/writable.sh}
   probe: {file: nextcloud/probe.php}
   discover: {file: nextcloud/discover.sh}
   web: {file: nextcloud/web.sh}

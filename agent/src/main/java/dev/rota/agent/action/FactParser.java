@@ -1,6 +1,7 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.action.api.ActionResult;
+import dev.rota.internal.NoticeFacts;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +21,14 @@ public final class FactParser {
         while (line.find()) {
             facts.put(line.group(1), line.group(2).strip());
         }
+        return facts;
+    }
+
+    /** The result's own facts, and the notices in its output, which any phase may print. */
+    public static Map<String, String> notices(ActionResult done) {
+        Map<String, String> facts = of(done);
+        facts.keySet().removeIf(name -> !name.startsWith(NoticeFacts.PREFIX));
+        facts.putAll(done.facts());
         return facts;
     }
 }

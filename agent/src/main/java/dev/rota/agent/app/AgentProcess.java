@@ -12,6 +12,7 @@ import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.agent.link.AgentIdentity;
 import dev.rota.agent.link.CoordinatorLink;
+import dev.rota.agent.link.TestAccountRequests;
 import dev.rota.agent.link.TlsChannels;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -99,6 +100,7 @@ final class AgentProcess {
                 jobs,
                 contexts,
                 sender -> new RehearsalManager(jobs, terms, settings.rehearsal(), sender),
+                new TestAccountRequests(contexts, settings.tls().ca()),
                 pool,
                 Clock.systemUTC());
     }

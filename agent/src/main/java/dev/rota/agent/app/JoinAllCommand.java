@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -80,6 +81,9 @@ final class JoinAllCommand implements Callable<Integer> {
     @Option(names = "--no-start", description = "Do not enable, start or reload the unit.")
     private boolean noStart;
 
+    @Mixin
+    private TestAccountOption testAccount;
+
     @Spec
     private CommandSpec spec;
 
@@ -100,7 +104,7 @@ final class JoinAllCommand implements Callable<Integer> {
             out().println("Looking for applications...");
             MountQuestion question = new MountQuestion();
             List<ConfigDraft> drafts = discover(joined, names, question);
-            if (!yes && hasTerminal()) {
+            if (!yes && TestAccountOption.hasTerminal()) {
                 question.ask(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), out());
             } else {
                 question.explain(
@@ -118,6 +122,12 @@ final class JoinAllCommand implements Callable<Integer> {
                                     ? "Nothing was joined. Run this command again after you have added an application."
                                     : "Joined " + String.join(", ", added) + ". The configuration is in " + group()
                                             + ".");
+            if (yes) {
+                testAccount.neverAsk();
+            }
+            for (String name : added) {
+                testAccount.offer(group().resolve(name + ".yaml"), name, out());
+            }
             start(admin, added);
         } catch (AccessDeniedException e) {
             throw new IOException(e.getFile() + ": permission denied; run this command as root", e);
@@ -282,10 +292,6 @@ final class JoinAllCommand implements Callable<Integer> {
 
     private boolean hasUnit() throws IOException, InterruptedException {
         return directory.equals(NodeFile.SYSTEM) && LocalHost.hasUnit(NodeFile.GROUP_UNIT);
-    }
-
-    private static boolean hasTerminal() throws IOException {
-        return Files.readSymbolicLink(Path.of("/proc/self/fd/0")).toString().matches("/dev/(pts/|tty|console).*");
     }
 
     private PrintWriter out() {

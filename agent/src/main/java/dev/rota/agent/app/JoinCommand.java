@@ -35,6 +35,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -115,6 +116,9 @@ final class JoinCommand implements Callable<Integer> {
 
     @Option(names = "--no-start", description = "Do not enable and start the unit.")
     private boolean noStart;
+
+    @Mixin
+    private TestAccountOption testAccount;
 
     @Spec
     private CommandSpec spec;
@@ -222,6 +226,7 @@ final class JoinCommand implements Callable<Integer> {
                 "rw-------");
         say("Joined cluster " + issued.getCluster() + " as node " + issued.getName() + ". The configuration is " + file
                 + ".");
+        testAccount.offer(file, issued.getCluster(), spec.commandLine().getOut());
     }
 
     /** Two nodes of one service would each stop and restore it without knowing of the other. */

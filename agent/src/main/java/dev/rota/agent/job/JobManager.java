@@ -1,6 +1,7 @@
 package dev.rota.agent.job;
 
 import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactRef;
@@ -10,6 +11,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.action.configuration.ConfigurationSteps;
 import dev.rota.agent.action.configuration.SnapshotStore;
+import dev.rota.agent.action.observe.ErrorLog;
 import dev.rota.agent.action.observe.SystemdUnits;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
@@ -59,6 +61,17 @@ public final class JobManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobManager.class);
     private static final Set<Phase> BEGIN_A_TURN =
             Set.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.RELOAD);
+    /** The phases that can make the product log errors which then end by themselves. */
+    private static final Set<Phase> DISTURB = Set.of(
+            Phase.DRAIN,
+            Phase.STOP,
+            Phase.INSTALL,
+            Phase.MIGRATE,
+            Phase.RESTORE,
+            Phase.RELOAD,
+            Phase.START,
+            Phase.JOIN,
+            Phase.UNDRAIN);
     /** A node's own turn runs one step at a time. The other slots are for steps run on behalf of peers. */
     private static final int MAX_RUNNING = 16;
 
@@ -77,6 +90,7 @@ public final class JobManager implements AutoCloseable {
     private final JobListener listener;
     private final BackupStore backups;
     private final StaleModules stale;
+    private final ErrorLog errors;
     private final ModuleSteps moduleSteps;
     private final ModuleLister modules;
     private final SnapshotStore snapshots;
@@ -116,6 +130,7 @@ public final class JobManager implements AutoCloseable {
         this.listener = listener;
         this.backups = backups;
         this.stale = new StaleModules(contexts.places());
+        this.errors = new ErrorLog(contexts.places(), contexts.clock());
         this.moduleSteps = new ModuleSteps(stale);
         this.prefetcher = new Prefetcher(actions, contexts.places());
         this.modules = new ModuleLister(subjects, actions, prefetcher, stale);
@@ -376,6 +391,12 @@ public final class JobManager implements AutoCloseable {
         }
         if (BEGIN_A_TURN.contains(id.phase()) && order.getId().getNode().equals(about.node())) {
             new SystemdUnits(about.places()).remember(order.getId().getRolloutId());
+            errors.beginTurn(order.getId().getRolloutId(), contexts.observation());
+        }
+        boolean restores = !order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()
+                || (order.getBack() && id.phase() == Phase.RESTORE);
+        if (restores && (id.phase() == Phase.RESTORE || id.phase() == Phase.JOIN)) {
+            TestAccount.beforeRestore(contexts.places(), contexts.backup(order));
         }
         Optional<JobState.Finished> runsOn =
                 StoppedNodeGuard.ensure(directory, order, phase, context, actions, reporter);
@@ -400,6 +421,9 @@ public final class JobManager implements AutoCloseable {
                     : runner.run();
         } finally {
             moduleSteps.end(order, id.phase());
+            if (DISTURB.contains(id.phase())) {
+                errors.changed(order.getId().getRolloutId(), contexts.observation());
+            }
         }
         end = new JobState.Finished(
                 end.verdict(), end.ledger().withWork(0, backups.replaced().end(order, context)));
@@ -453,6 +477,10 @@ public final class JobManager implements AutoCloseable {
 
     public StaleModules stale() {
         return stale;
+    }
+
+    public ErrorLog errors() {
+        return errors;
     }
 
     public BackupStore backups() {

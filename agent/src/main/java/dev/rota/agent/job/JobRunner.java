@@ -171,6 +171,7 @@ final class JobRunner {
                 deadline(s, s.since(), action),
                 reporter::output,
                 new Progress(context.clock(), reporter::transfer));
+        boolean resumed = resuming;
         try {
             if (resuming && !actions.canResume(work, task, s.bootId().equals(ProcessTable.bootId()))) {
                 return new JobEvent.Lost();
@@ -181,9 +182,17 @@ final class JobRunner {
             workOutput = done.output();
             reporter.keep(workOutput);
             return new JobEvent.WorkEnded(
-                    done.endedAt(), done.spentMs(), takesFacts ? FactParser.of(done) : done.facts());
+                    done.endedAt(), done.spentMs(), takesFacts ? FactParser.of(done) : FactParser.notices(done));
         } catch (ActionFailure e) {
-            return failed(s, e.code(), e.message(), withEvidence(e.output(), actions.evidence(work)));
+            String log = actions.evidence(work);
+            // After an agent restart, the part of the log that this work has added is unknown.
+            String cause = resumed
+                    ? ""
+                    : FailureLine.error(addedSince(earlierLog, log))
+                            .filter(line -> !e.message().contains(line))
+                            .map(line -> "; last error in the log: " + line)
+                            .orElse("");
+            return failed(s, e.code(), e.message() + cause, withEvidence(e.output(), log));
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw interrupted(e);

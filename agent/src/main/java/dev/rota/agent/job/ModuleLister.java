@@ -169,6 +169,7 @@ public final class ModuleLister {
                 .setChange(change(found))
                 .setDetail(cut(found.getOrDefault("detail", ""), MAX_DETAIL))
                 .setListed(found.getOrDefault("listed", "").equals("yes"))
+                .setIrreplaceable(found.getOrDefault("undo", "").equals("no"))
                 .setOwner(cut(found.getOrDefault("owner", ""), MAX_TEXT))
                 .build();
     }

@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.action.account.StoredAccount;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Deadline;
@@ -35,7 +36,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The values of a recipe's parameters on this node: configured, else discovered, else the default. A role from the inventory overrides a discovered one. The last successful discovery is
+ * The values of a recipe's parameters on this node: configured, else those of the test account, else discovered, else the default. A role from the inventory overrides a discovered one. The last successful discovery is
  * stored, because steps need it while the product is stopped, also after a reboot. Thread-safe.
  */
 public final class NodeParameters {
@@ -49,6 +50,7 @@ public final class NodeParameters {
     private final Map<String, String> configured;
     private volatile Map<String, String> discovered = Map.of();
     private volatile Optional<Path> roleFile = Optional.empty();
+    private volatile Optional<DataLayout> places = Optional.empty();
     private Instant attempted = Instant.EPOCH;
     private volatile Optional<String> failure = Optional.empty();
     private volatile Future<Optional<String>> attempt = CompletableFuture.completedFuture(Optional.empty());
@@ -63,6 +65,7 @@ public final class NodeParameters {
 
     /** Reads the discovery stored in an agent's data directory, if there is one. */
     public void load(Path data) throws IOException {
+        places = Optional.of(new DataLayout(data));
         roleFile = Optional.of(new DataLayout(data).role())
                 .filter(file -> !recipe.availability().roles().isEmpty());
         if (recipe.installation().discover().isPresent()) {
@@ -94,8 +97,29 @@ public final class NodeParameters {
         roleFile.map(RememberedValue::read)
                 .filter(role -> !role.isEmpty())
                 .ifPresent(role -> known.put(NodeRole.PARAMETER, role));
+        known.putAll(ofTestAccount());
         known.putAll(configured);
         return Parameters.resolve(recipe, node, known, name -> name, new Problems());
+    }
+
+    /** Read each time, because another process may create the account. */
+    private Map<String, String> ofTestAccount() {
+        Map<String, String> stored = new TreeMap<>();
+        try {
+            if (places.isPresent()) {
+                StoredAccount.read(places.get()).ifPresent(account -> stored.putAll(account.parameters()));
+            }
+        } catch (IOException | IllegalArgumentException unreadable) {
+            // The login test is then off, which plans and the doctor report.
+            return Map.of();
+        }
+        stored.keySet().retainAll(recipe.parameters().keySet());
+        return stored;
+    }
+
+    /** The values that the agent's configuration sets. */
+    public Map<String, String> configured() {
+        return configured;
     }
 
     /** The discovered values that are in use. */

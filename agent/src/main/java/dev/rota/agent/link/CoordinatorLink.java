@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -67,6 +68,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     private @Nullable JobManager jobs;
     private @Nullable RehearsalManager rehearsals;
+    private @Nullable TestAccountRequests testAccounts;
     private @Nullable ObservationQueue observations;
     private Executor lists = Runnable::run;
     private @Nullable LinkSession session;
@@ -113,16 +115,19 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             JobManager steps,
             ContextFactory contexts,
             Function<Consumer<AgentMessage>, RehearsalManager> manager,
+            TestAccountRequests accounts,
             ExecutorService pool,
             Clock time) {
         onThread(() -> {
             rehearsals = manager.apply(this::sendIfWelcomed);
+            testAccounts = accounts;
             clock = time;
             jobs = steps;
             observations = new ObservationQueue(
                     contexts,
                     steps.stale(),
                     new ConfigurationMonitor(steps.snapshots()),
+                    steps.errors(),
                     pool,
                     this::onThread,
                     this::send,
@@ -134,7 +139,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     @Override
     public void ended(StepResult result) {
-        onThread(() -> Optional.ofNullable(observations).ifPresent(ObservationQueue::invalidate));
+        onThread(() -> Optional.ofNullable(observations).ifPresent(ObservationQueue::stepEnded));
         sendIfWelcomed(AgentMessage.newBuilder().setResult(result).build());
     }
 
@@ -318,6 +323,14 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 list(() -> AgentMessage.newBuilder()
                         .setModules(steps.modules().list(message.getListModules()))
                         .build());
+            case CHANGE_TEST_ACCOUNT -> {
+                TestAccountRequests accounts = Objects.requireNonNull(testAccounts);
+                if (terms.admit(message.getChangeTestAccount().getTerm())) {
+                    list(() -> AgentMessage.newBuilder()
+                            .setTestAccount(accounts.answer(message.getChangeTestAccount()))
+                            .build());
+                }
+            }
             case HEARTBEAT_ACK -> {
                 if (message.getHeartbeatAck().getSequence() == sequence) {
                     roundTripMs = (System.nanoTime() - heartbeatNanos) / 1_000_000;

@@ -1,12 +1,15 @@
 package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.observe.CensusRun;
 import dev.rota.agent.action.observe.EarlyChecks;
+import dev.rota.agent.action.observe.ErrorLog;
+import dev.rota.agent.action.observe.HotFixQuery;
 import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.action.observe.ProductLog;
 import dev.rota.agent.action.observe.ProductObserver;
@@ -42,6 +45,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +67,8 @@ final class ObservationQueue {
 
     private final StaleModules stale;
     private final ConfigurationMonitor configuration;
+    private final ErrorLog errors;
+    private final HotFixQuery hotFixes = new HotFixQuery();
     private final ExecutorService pool;
     private final Executor linkThread;
     private final Consumer<Observation> send;
@@ -76,6 +82,7 @@ final class ObservationQueue {
             ContextFactory contexts,
             StaleModules stale,
             ConfigurationMonitor configuration,
+            ErrorLog errors,
             ExecutorService pool,
             Executor linkThread,
             Consumer<Observation> send,
@@ -83,6 +90,7 @@ final class ObservationQueue {
         this.revision = contexts;
         this.stale = stale;
         this.configuration = configuration;
+        this.errors = errors;
         this.pool = pool;
         this.linkThread = linkThread;
         this.send = send;
@@ -97,6 +105,12 @@ final class ObservationQueue {
     /** Makes the next unsolicited observation a real one. */
     void invalidate() {
         idle.forget();
+    }
+
+    /** Call it when a step has ended, because it may have changed anything. */
+    void stepEnded() {
+        invalidate();
+        hotFixes.invalidate();
     }
 
     /** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
@@ -204,6 +218,8 @@ final class ObservationQueue {
                 also.getVoters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
         Optional<Future<StopChecks.Objection>> objection =
                 also.getOkToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
+        Optional<Future<Optional<String>>> fixes =
+                asksForHotFixes(also) ? Optional.of(pool.submit(() -> hotFixes.refresh(context))) : Optional.empty();
         Observation.Builder b =
                 encode(new ProductObserver(context, pool).observe(also.getReplicas(), also.getMaster()));
         b.setExited(b.hasNotStopped() && b.getNotStopped().isEmpty() && StopChecks.provesExit(context));
@@ -229,9 +245,17 @@ final class ObservationQueue {
         Optional<CensusRun> counting =
                 also.getCensus() && answers ? Optional.of(new CensusRun(context, pool)) : Optional.empty();
         if (also.getSmoke()) {
-            SmokeRun smoke = SmokeRun.of(context, pool, answers);
+            if (answers) {
+                new TestAccount(contexts::observation).renewAfterRestore();
+            }
+            SmokeRun smoke = SmokeRun.of(contexts.observation(), pool, answers);
             b.getSmokeBuilder().addAllTests(smoke.tests()).putAllFailures(smoke.failures());
+            errors.addTo(b.getSmokeBuilder(), context);
+        } else {
+            var unused = errors.follow(context);
         }
+        Optional<String> fixesUnknown = fixes.isPresent() ? fixes.get().get().filter(any -> answers) : Optional.empty();
+        b.addAllHotFixes(hotFixes.last());
         if (counting.isPresent()) {
             CensusRun.Result census = counting.get().await();
             census.found().forEach((title, found) -> b.putCensus(title, found.text()));
@@ -267,7 +291,12 @@ final class ObservationQueue {
             b.setSurveyKnown(survey.error().isEmpty())
                     .setSurveyError(survey.error())
                     .putAllFacts(survey.facts())
-                    .addAllWarnings(survey.warnings())
+                    .addAllWarnings(Stream.concat(
+                                    fixesUnknown.map(why -> ProductObserver.cut(why, MAX_ERROR)).stream(),
+                                    survey.warnings().stream())
+                            .limit(MAX_PROBLEMS)
+                            .toList())
+                    .addAllAddOns(survey.addOns())
                     .setBackups(BackupStore.inventory(contexts.places(), contexts.node(), survey.mounts()));
         }
         if (files.isPresent() && (also.getSurvey() || also.getConfiguration())) {
@@ -296,6 +325,12 @@ final class ObservationQueue {
             }
         }
         return b.build();
+    }
+
+    /** The frequent observations of a health gate reuse the last answer. */
+    private boolean asksForHotFixes(Observe also) {
+        boolean unhurried = also.getSmoke() || also.equals(Observe.getDefaultInstance());
+        return also.getSurvey() || (unhurried && hotFixes.due(clock.instant()));
     }
 
     /** Starts what the request needs to know of the configuration. An unsolicited observation keeps its last good copy current. */

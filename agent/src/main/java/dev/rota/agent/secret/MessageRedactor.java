@@ -57,6 +57,11 @@ public final class MessageRedactor {
                         .build();
             case REHEARSAL_RESULT ->
                 b.setRehearsalResult(redact(b.getRehearsalResult())).build();
+            case TEST_ACCOUNT ->
+                b.setTestAccount(b.getTestAccount().toBuilder()
+                                .setAccount(secrets.name(b.getTestAccount().getAccount()))
+                                .setError(secrets.text(b.getTestAccount().getError())))
+                        .build();
             case HELLO, HEARTBEAT, BODY_NOT_SET -> message;
         };
     }
@@ -180,6 +185,14 @@ public final class MessageRedactor {
         }
         if (o.hasStopObjection()) {
             b.setStopObjection(secrets.text(o.getStopObjection()));
+        }
+        b.getHotFixesBuilderList()
+                .forEach(fix -> fix.setName(secrets.name(fix.getName())).setDigest(secrets.name(fix.getDigest())));
+        b.getAddOnsBuilderList()
+                .forEach(addOn ->
+                        addOn.setName(secrets.name(addOn.getName())).setNewest(secrets.name(addOn.getNewest())));
+        if (b.hasSmoke()) {
+            b.getSmokeBuilder().getErrorsBuilderList().forEach(error -> error.setText(secrets.text(error.getText())));
         }
         return b.build();
     }

@@ -118,6 +118,7 @@ class GroupObservationTest {
                             contexts,
                             jobs.stale(),
                             new ConfigurationMonitor(jobs.snapshots()),
+                            jobs.errors(),
                             pool,
                             Runnable::run,
                             sent::complete,

@@ -109,6 +109,7 @@ class LinkContractTest {
                 jobs,
                 contexts,
                 sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
+                new TestAccountRequests(contexts, Path.of("ca.pem")),
                 pool,
                 Clock.systemUTC());
         open.add(link);

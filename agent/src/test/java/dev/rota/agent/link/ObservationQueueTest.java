@@ -103,6 +103,7 @@ class ObservationQueueTest {
                             contexts,
                             jobs.stale(),
                             new ConfigurationMonitor(jobs.snapshots()),
+                            jobs.errors(),
                             pool,
                             Runnable::run,
                             sent::complete,

@@ -65,6 +65,7 @@ class RecipeRevisionsTest {
                 jobs,
                 subjects.product(),
                 sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
+                new TestAccountRequests(subjects.product(), Path.of("ca.pem")),
                 pool,
                 Clock.systemUTC());
         await().until(() -> coordinator.count(AgentMessage::hasObservation) > 0);

@@ -93,6 +93,7 @@ class RehearsalLinkTest {
                 jobs,
                 contexts,
                 sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
+                new TestAccountRequests(contexts, Path.of("ca.pem")),
                 pool,
                 Clock.systemUTC());
     }

@@ -16,6 +16,7 @@ import dev.rota.cli.command.admin.NotificationsCommand;
 import dev.rota.cli.command.admin.RemoveNodeCommand;
 import dev.rota.cli.command.admin.ReplaceNodeCommand;
 import dev.rota.cli.command.admin.StatusCommand;
+import dev.rota.cli.command.admin.TestAccountCommand;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.GlobalOptions;
 import dev.rota.cli.command.base.Session;
@@ -155,6 +156,7 @@ public final class Rota {
                         new AddNodeCommand(),
                         new ReplaceNodeCommand(),
                         new RemoveNodeCommand(),
+                        new TestAccountCommand(),
                         new BackupsCommand(),
                         new RestoreCommand(),
                         new ModulesCommand(),

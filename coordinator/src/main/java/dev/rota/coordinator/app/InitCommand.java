@@ -47,6 +47,14 @@ final class InitCommand implements Callable<Integer> {
     private boolean yes;
 
     @Option(
+            names = "--test-account",
+            negatable = true,
+            description =
+                    "With --local: create an unprivileged account in each product that allows it, with which Rota tests logins."
+                            + " Default: ask on a terminal; otherwise do not.")
+    private @Nullable Boolean testAccount;
+
+    @Option(
             names = "--data",
             paramLabel = "DIR",
             description = "The coordinator's data directory. Default: /var/lib/rota.")
@@ -110,8 +118,8 @@ final class InitCommand implements Callable<Integer> {
         String coordinator = name == null ? LocalHost.shortName() : name;
         if (local) {
             return setUpLocal(directory, coordinator);
-        } else if (yes) {
-            throw new ParameterException(spec.commandLine(), "--yes needs --local");
+        } else if (yes || testAccount != null) {
+            throw new ParameterException(spec.commandLine(), (yes ? "--yes" : "--test-account") + " needs --local");
         }
         List<String> hosts = addresses == null ? FirstSetup.hostAddresses() : addresses;
         if (data != null && config == null) {
@@ -159,7 +167,7 @@ final class InitCommand implements Callable<Integer> {
             return ExitCode.OK.code();
         }
         out.flush();
-        return LocalSetup.joinAll(setup, yes, noStart);
+        return LocalSetup.joinAll(setup, yes, noStart, Optional.ofNullable(testAccount));
     }
 
     private FirstSetup setup(Path directory, String coordinator, List<String> hosts, String socket) throws IOException {

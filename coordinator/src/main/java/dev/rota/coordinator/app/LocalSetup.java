@@ -57,7 +57,8 @@ final class LocalSetup {
     }
 
     /** Runs {@code rota-agent join-all} on this terminal, and returns its exit code. */
-    static int joinAll(FirstSetup setup, boolean yes, boolean noStart) throws IOException, InterruptedException {
+    static int joinAll(FirstSetup setup, boolean yes, boolean noStart, Optional<Boolean> testAccount)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty(PROGRAMS, ""), "rota-agent").toString(),
                 "join-all",
@@ -65,6 +66,7 @@ final class LocalSetup {
                 "--coordinator=" + setup.address(),
                 "--directory=" + setup.config().getParent(),
                 "--data=" + setup.data() + "-agents"));
+        testAccount.ifPresent(wanted -> command.add(wanted ? "--test-account" : "--no-test-account"));
         if (yes) {
             command.add("--yes");
         }

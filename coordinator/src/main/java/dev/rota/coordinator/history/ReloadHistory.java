@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.ModuleDigests;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
@@ -114,6 +115,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
             Optional<Reload> reload = r.plan().reload();
             if (reload.isPresent()) {
                 reload.get().changes().forEach((node, changes) -> read(r, node, changes));
+                readUnselected(r, reload.get());
             } else if (r.plan().operation().restartsInPlace()) {
                 r.facts().verified().stream()
                         .filter(node -> !r.plan().reloads(node))
@@ -123,6 +125,21 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
                 r.plan().members().stream()
                         .filter(m -> !m.version().equals(left.get(m.node())))
                         .forEach(m -> forget(m.node()));
+            }
+        }
+
+        /** A node that was left out is presumed to run what the others ran before, until its agent is asked. */
+        private void readUnselected(RolloutState r, Reload reload) {
+            for (Plan.Member member : r.plan().members()) {
+                if (r.plan().rollbackOf().isEmpty()
+                        && !r.plan().options().selection().includes(member.node())) {
+                    reload.changes().values().stream()
+                            .flatMap(List::stream)
+                            .filter(c -> !c.before().isEmpty())
+                            .forEach(c -> modules.computeIfAbsent(c.name(), x -> new Module())
+                                    .runs
+                                    .putIfAbsent(member.node(), c.before()));
+                }
             }
         }
 

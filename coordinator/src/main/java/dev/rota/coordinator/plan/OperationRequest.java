@@ -116,8 +116,13 @@ public sealed interface OperationRequest {
      * @param archive digest of an uploaded archive, or empty
      * @param rollout an earlier reload whose modules and files are reused, or empty
      */
-    record Reload(List<String> names, String archive, Optional<Version> release, String rollout)
+    record Reload(List<String> names, String archive, Optional<Version> release, String rollout, boolean attended)
             implements OperationRequest {
+        /** A reload that no operator follows. */
+        public Reload(List<String> names, String archive, Optional<Version> release, String rollout) {
+            this(names, archive, release, rollout, false);
+        }
+
         public Reload {
             names = List.copyOf(names);
         }

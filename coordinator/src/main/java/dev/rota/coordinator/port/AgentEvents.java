@@ -9,6 +9,7 @@ import dev.rota.wire.agent.v1.RehearsalProgress;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
+import dev.rota.wire.agent.v1.TestAccountResult;
 import java.util.Optional;
 
 /**
@@ -48,6 +49,9 @@ public interface AgentEvents {
 
     /** The agent has listed its backups. */
     void backups(String node, BackupList list);
+
+    /** The agent has answered a request about a test account. */
+    void testAccount(String node, TestAccountResult result);
 
     /** The agent has listed the modules of its product. */
     void modules(String node, ModuleList list);

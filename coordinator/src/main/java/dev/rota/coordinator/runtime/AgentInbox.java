@@ -21,6 +21,7 @@ import dev.rota.wire.agent.v1.RehearsalProgress;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
+import dev.rota.wire.agent.v1.TestAccountResult;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -132,6 +133,12 @@ final class AgentInbox implements AgentEvents {
     public void backups(String node, BackupList list) {
         nodes.seen(node);
         agentQueries.answered(node, list);
+    }
+
+    @Override
+    public void testAccount(String node, TestAccountResult result) {
+        nodes.seen(node);
+        agentQueries.answered(node, result);
     }
 
     @Override

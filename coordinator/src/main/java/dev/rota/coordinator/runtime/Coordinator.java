@@ -498,7 +498,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Builds the diagnosis that surveys the nodes. */
     public ServiceDoctor newServiceDoctor() {
-        return new ServiceDoctor(state, agents, observer);
+        return new ServiceDoctor(state, config, agents, observer);
     }
 
     /** Builds the diagnosis of the calendar and the clocks. */

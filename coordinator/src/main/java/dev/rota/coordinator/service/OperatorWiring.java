@@ -6,6 +6,7 @@ import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
+import dev.rota.coordinator.runtime.inventory.TestAccounts;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
@@ -141,7 +142,8 @@ public final class OperatorWiring {
                         streams,
                         executor),
                 new MembershipService(gate, c.memberChanges(), coordinators),
-                new InventoryService(gate, c.nodeChanges()),
+                new InventoryService(
+                        gate, c.nodeChanges(), config, new TestAccounts(state, config, c.agents(), c.agentQueries())),
                 new CalendarService(gate, state, config, c.calendar(), new WindowPreviews(state, c.forecasts()), clock),
                 new CalendarImportService(gate, config, c.newCalendarImports(executor), clock),
                 notifications,

@@ -54,6 +54,7 @@ final class RoleTableTest {
             Enrollment/Enroll                x x x x x x  audited
             Enrollment/GetAuthority          x x x x x x
             NodeInventory/AddNode            - - x - - -  audited
+            NodeInventory/ChangeTestAccounts - - x - - -  audited
             NodeInventory/RemoveNode         - - x - - -  audited
             NodeInventory/ReplaceNode        - - x - - -  audited
             Operator/AcceptNodes             - x x - - -  audited

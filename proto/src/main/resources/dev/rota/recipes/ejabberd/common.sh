@@ -162,7 +162,7 @@ refuse_namesake() {
   fi
 }
 
-# program FILE [Name=value]...: the Erlang expressions of a file, with the names bound to strings.
+# program FILE [Name=value]...: the Erlang expressions of a file, with the names bound to strings. Those of the file $preamble come first.
 program() {
   body=$1
   shift
@@ -174,6 +174,7 @@ program() {
     esac
   done
   echo 'RotaRun(fun() ->'
+  [ -z "${preamble:-}" ] || cat "$preamble"
   sed '$s/\.$/ end)./' "$body"
 }
 

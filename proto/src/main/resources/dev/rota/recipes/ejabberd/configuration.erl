@@ -1,28 +1,14 @@
-%% Lists the configuration, compares it with the running node, and reloads it. Bound: Command, Changed (one path on each line), Spool.
-Text = fun(Atom) when is_atom(Atom) -> atom_to_binary(Atom, utf8); (Other) -> Other end,
+%% Lists the configuration, compares it with the running node, and reloads it. Follows written.erl.
+%% Bound: Command, Changed (one path on each line), Spool.
 %% In the form in which the agent names it.
 Absolute = fun(Name) ->
     filename:join(lists:reverse(lists:foldl(fun("..", [_, _ | _] = Parts) -> tl(Parts); (Part, Parts) -> [Part | Parts] end, [],
         filename:split(filename:absname(unicode:characters_to_list(Text(Name), file:native_name_encoding()))))))
 end,
 Expand = fun(Patterns) -> lists:flatmap(fun filelib:wildcard/1, Patterns) end,
-All = fun(Key, Options) -> [Value || is_list(Options), Value <- lists:flatten(proplists:get_all_values(Key, Options))] end,
-Accepted = fun
-    ({ok, Result}) -> Result;
-    (Error) -> Fail("ejabberd rejects ~ts: ~ts", [ejabberd_config:path(), string:slice(ejabberd_config:format_error(Error), 0, 180)])
-end,
 Edited = string:lexemes(Changed, "\n"),
 
-%% The steps of ejabberd_config that change nothing in the VM. They accept the options of any release.
-{ok, _} = application:ensure_all_started(yconf),
-Roots = [ejabberd_config:path() | ext_mod:modules_configs()],
-Macros = [{list_to_atom(Name), Value} || "EJABBERD_MACRO_" ++ Variable <- os:getenv(), [Name, Yaml] <- [string:split(Variable, "=")],
-    {ok, [Value]} <- [fast_yaml:decode(unicode:characters_to_binary(Yaml))]],
-Written = case lists:member(filename:extension(hd(Roots)), [<<".yml">>, <<".yaml">>]) of
-    true -> lists:append([Accepted(econf:parse(Root, #{'_' => econf:any()},
-        [plain_as_atom, replace_macros, include_files, {additional_macros, Macros}])) || Root <- Roots]);
-    false -> Accepted(econf:replace_macros(Accepted(ejabberd_old_config:read_file(hd(Roots)))))
-end,
+Written = ReadWritten(),
 Includes = fun Read(Path) ->
     [Absolute(Path) | [File || {ok, [Options]} <- [fast_yaml:decode_from_file(Path)], Entry <- All(<<"include_config_file">>, Options),
         File <- Read(case Entry of {Included, _} -> Included; _ -> Entry end)]]
@@ -60,11 +46,18 @@ Failed = fun() ->
         ++ [io_lib:format("the listener on port ~0p", [Port]) || {{Port, _, _} = Endpoint, _, _} <- Listening(), not lists:member(Endpoint, Open)]
 end,
 
+%% Rooms keep these from their own start, and a module does not move its data to another backend.
+KeptByProcesses = fun(Module, Option) ->
+    lists:member(Option, [<<"db_type">>, <<"ram_db_type">>]) orelse
+        (Module =:= <<"mod_muc">> andalso re:run(Option, "^(access(_admin|_create|_persistent|_mam|_register)?|history_size|room_shaper|queue_type)$") =/= nomatch)
+end,
 %% Each option as {Name, Place, Value}.
 Settings = fun Flatten(Place, Options) ->
     lists:flatmap(fun
         ({Key, Hosts}) when Key =:= host_config; Key =:= append_host_config -> lists:append([Flatten({Key, Host}, Own) || {Host, Own} <- Hosts]);
-        ({modules, Modules}) -> [{["module ", Text(Module)], Place, Own} || {Module, Own} <- Modules];
+        ({modules, Modules}) -> [{["module ", Text(Module)], Place, Own} || {Module, Own} <- Modules]
+            ++ [{["module ", Text(Module), " option ", Text(Option)], Place, Value} || {Module, Own} <- Modules, is_list(Own), {Option, Value} <- Own,
+                KeptByProcesses(Text(Module), Text(Option))];
         ({Key, Value}) -> [{Text(Key), Place, Value}]
     end, Options)
 end,
@@ -76,8 +69,25 @@ end,
 %% A reload stores these options, but keeps the connections, programs, tables and log handlers that they configure.
 NeedsRestart = fun(Name) ->
     re:run(Name, ["^((sql|redis)_(?!pool_size|query_timeout)|new_sql_schema|default_(ram_)?db|(sm|router|oauth)_db_type|cluster_|queue_dir",
-        "|extauth_program|extauth_pool_name|ext_api_http_pool_size|rest_proxy",
+        "|module .* option |extauth_program|extauth_pool_name|ext_api_http_pool_size|rest_proxy",
         ["|log_rotate_|log_burst_" || not erlang:function_exported(ejabberd_logger, config_reloaded, 0)], ")"]) =/= nomatch
+end,
+%% A reload can start or stop a whole module, whatever its options are.
+Stays = fun(["module ", Module | _], Options) -> lists:keymember(["module ", Module], 1, Settings(global, Options)); (_, _) -> true end,
+
+Close = fun(Module, {ok, Socket}) -> Module:close(Socket); (_, Error) -> Error end,
+%% The node tries the ports itself, because only it has the capabilities and the network of its unit.
+UnusablePorts = fun() ->
+    Held = [{Port, Transport} || {{Port, _, Transport}, _, _} <- ejabberd_option:listen(), persistent_term:get(rota_drained, false)]
+        ++ [{Port, Transport} || {{Port, _, Transport}, Pid, _, _} <- supervisor:which_children(ejabberd_listener), is_pid(Pid)],
+    [io_lib:format("port ~b (~s)", [Port, inet:format_error(Why)])
+        || {listen, [_ | _] = Listeners} <- Written, Listener <- Listeners, Port <- All(port, Listener), is_integer(Port),
+            Transport <- [binary_to_atom(Text(proplists:get_value(transport, Listener, tcp)), utf8)], not lists:member({Port, Transport}, Held),
+            {ok, Ip} <- [inet:parse_address(unicode:characters_to_list(Text(proplists:get_value(ip, Listener, <<"0.0.0.0">>))))],
+            {error, Why} <- [case Transport of
+                udp -> Close(gen_udp, gen_udp:open(Port, [{ip, Ip}]));
+                _ -> Close(gen_tcp, gen_tcp:listen(Port, [{ip, Ip}, {reuseaddr, true}]))
+            end]]
 end,
 
 %% The certificate that a client of the first virtual host gets. The connection does not leave the host.
@@ -104,18 +114,21 @@ case Command of
     "list" ->
         [Say("file=~ts", [Path]) || Path <- Files],
         [Say("certificate=~ts", [lists:join("|", Group)]) || [_ | _] = Group <- [Certfiles | [[Path] || {_, Path} <- Separate]]];
-    %% One unusable file keeps ejabberd from starting. Prints the changed files that are not certificates.
-    "certificates" ->
+    %% One unusable file or port keeps ejabberd from starting. Prints the changed files that are not certificates.
+    "usable" ->
+        [Fail("ejabberd cannot listen on ~ts", [lists:join(", ", Ports)]) || whereis(ejabberd_listener) =/= undefined, [_ | _] = Ports <- [UnusablePorts()]],
         Pems = Expand(Certfiles) ++ [Path || {_, Path} <- Separate],
         %% Only the node itself has the groups and mounts of its unit.
         [Fail("ejabberd cannot use ~ts: ~ts", [Path, pkix:format_error(Why)])
             || Path <- Pems, whereis(ejabberd_pkix) =/= undefined orelse lists:member(Path, Edited), {false, Why} <- [pkix:is_pem_file(Path)]],
         [Say("~ts", [Path]) || Path <- Edited -- Pems];
+    "files" -> [Say("~ts", [Path]) || Path <- Expand(Files ++ Certfiles) ++ [Path || {_, Path} <- Separate]];
     "status" ->
         Types = maps:from_list([{'_', econf:any()} | [{Key, ejabberd_options:opt_type(Key)} || Key <- [hosts, loglevel, version]]]),
         Wanted = Accepted(ejabberd_config_transformer:map_reduce(econf:group_dups(Accepted(econf:validate(econf:options(Types, []), Written))))),
         Loaded = ejabberd_config:get_option(yaml_config),
-        Restart = lists:filter(NeedsRestart, Differing(Wanted, persistent_term:get({rota_started_with, ejabberd_config:get_node_start()}, Loaded))),
+        Started = persistent_term:get({rota_started_with, ejabberd_config:get_node_start()}, Loaded),
+        Restart = [Name || Name <- Differing(Wanted, Started), NeedsRestart(Name), Stays(Name, Wanted), Stays(Name, Started)],
         Reload = (Differing(Wanted, Loaded) -- Restart) ++ Failed(),
         InUse = Stored(),
         Offered = Content(Expand(Certfiles) ++ Acme()),

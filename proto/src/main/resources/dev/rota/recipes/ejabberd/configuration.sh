@@ -6,7 +6,7 @@ set -eu
 erlang_file=$1
 cache=$ROTA_STATE/configuration-list
 
-ask() { "$1" "$erlang_file" "Command=$2" "Changed=${ROTA_CHANGED:-}" "Spool=$ROTA_SPOOL"; }
+ask() (preamble=$ROTA_WRITTEN_ERL && "$1" "$erlang_file" "Command=$2" "Changed=${ROTA_CHANGED:-}" "Spool=$ROTA_SPOOL")
 
 # The list is cached while its sources are unchanged, because starting a VM for it would prolong a full stop.
 list() {
@@ -23,7 +23,7 @@ list() {
 
 # Loading the options changes a VM, so that needs one of its own. Certificates alone do not.
 validate() {
-  others=$(if [ -n "$vm" ]; then ask evaluate certificates; else ask evaluate_installed certificates; fi)
+  others=$(if [ -n "$vm" ]; then ask evaluate usable; else ask evaluate_installed usable; fi)
   [ -n "$others" ] && [ "$ROTA_VALIDATE" = yes ] || return 0
   if same_release "$1" "$2"; then
     evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate Calls=

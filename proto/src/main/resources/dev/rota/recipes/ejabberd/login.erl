@@ -1,23 +1,35 @@
-%% Logs in to this node as a client, and receives a message through it and through up to three other nodes. Bound: Account, Password.
+%% Logs in to this node with each password mechanism that it offers, and says those that fail. The first session receives a message
+%% through this node and through up to three others. Bound: Account, Password.
 Utf8 = fun(Text) -> unicode:characters_to_binary(Text, unicode, file:native_name_encoding()) end,
 {User, Host} = case catch jid:tolower(jid:decode(Utf8(Account))) of
     {Local, Domain, <<>>} when Local =/= <<>> -> {Local, Domain};
     _ -> Fail("the parameter test_account must have the form user@host", [])
 end,
 lists:member(Host, ejabberd_option:hosts()) orelse Fail("the test account's host ~ts is not served here", [Host]),
-%% Failed logins would get this address banned by mod_fail2ban.
-ejabberd_auth:check_password(User, <<>>, Host, Utf8(Password)) orelse Fail("the password of the test account ~ts is refused", [Account]),
-{Port, Ip, Direct} = case [{Number, Address, maps:get(tls, Options, false)} || {{Number, Address, tcp}, ejabberd_c2s, Options} <- ejabberd_option:listen(),
-        is_integer(Number), not maps:get(use_proxy_protocol, Options, false)] of
-    [Listener | _] -> Listener;
-    [] -> Fail("there is no TCP client listener without the PROXY protocol to log in to", [])
+Secret = Utf8(Password),
+%% A wrong password must not reach mod_fail2ban.
+ejabberd_auth:check_password(User, <<>>, Host, Secret) orelse Fail("the password of the test account ~ts is refused", [Account]),
+{Port, Ip, Options} = case lists:keysort(1, [{maps:get(use_proxy_protocol, Own, false), {Number, Address, Own}}
+        || {{Number, Address, tcp}, ejabberd_c2s, Own} <- ejabberd_option:listen(), is_integer(Number)]) of
+    [{_, Listener} | _] -> Listener;
+    [] -> Fail("there is no TCP client listener to log in to", [])
 end,
+%% A broken mechanism fails again and again. The ban then hits this address, and not that of a local proxy.
+Source = {127, 82, 79, 84},
+catch mod_fail2ban:unban(<<"127.82.79.84">>),
 Addresses = case lists:sum(tuple_to_list(Ip)) of 0 -> [{127, 0, 0, 1}, {0, 0, 0, 0, 0, 0, 0, 1}]; _ -> [Ip] end,
-Tcp = (fun Connect([]) -> Fail("cannot connect to port ~b", [Port]);
-    Connect([Next | Rest]) -> case gen_tcp:connect(Next, Port, [binary, {active, false}], 2000) of {ok, Opened} -> Opened; _ -> Connect(Rest) end
-end)(Addresses),
+Dial = fun Connect([]) -> Fail("cannot connect to port ~b", [Port]);
+    Connect([Next | Rest]) ->
+        case gen_tcp:connect(Next, Port, [binary, {active, false}, {nodelay, true} | [{ip, Source} || tuple_size(Next) =:= 4]], 2000) of
+            {ok, Opened} ->
+                [gen_tcp:send(Opened, ["PROXY TCP4 127.82.79.84 127.0.0.1 1024 ", integer_to_list(Port), "\r\n"])
+                    || maps:get(use_proxy_protocol, Options, false)],
+                Opened;
+            _ -> Connect(Rest)
+        end
+end,
 %% The connection does not leave the host.
-Encrypt = fun() ->
+Encrypt = fun(Tcp) ->
     case ssl:connect(Tcp, [{verify, verify_none}, {server_name_indication, binary_to_list(Host)}], 4000) of
         {ok, Secured} -> {ssl, Secured};
         {error, Why} -> Fail("the TLS handshake on port ~b fails: ~0P", [Port, Why, 8])
@@ -26,35 +38,117 @@ end,
 Exchange = fun({Transport, Socket}, Request, Expected, What) ->
     Transport:send(Socket, Request),
     (fun Read(Received) ->
-        case re:run(Received, Expected) =:= nomatch andalso Transport:recv(Socket, 0, 3000) of
-            false -> Received;
-            {ok, More} -> Read(iolist_to_binary([Received, More]));
-            {error, Why} -> Fail("the test account did not get ~ts (~0p) ~s", [What, Why, string:slice(binary_to_list(Received), 0, 200)])
+        case {re:run(Received, Expected), re:run(Received, "<(failure|stream:error)[ >].*</(failure|stream:error)>", [dotall])} of
+            {{match, _}, _} -> Received;
+            {_, {match, _}} -> Fail("the test account did not get ~ts: ~s", [What, string:slice(binary_to_list(Received), 0, 200)]);
+            _ ->
+                case Transport:recv(Socket, 0, 3000) of
+                    {ok, More} -> Read(iolist_to_binary([Received, More]));
+                    {error, Why} -> Fail("the test account did not get ~ts (~0p) ~s", [What, Why, string:slice(binary_to_list(Received), 0, 200)])
+                end
         end
     end)(<<>>)
 end,
-Open = fun(Connection) ->
-    Exchange(Connection, ["<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='", Host, "'>"],
-        "</stream:features>", "an XMPP stream")
+Capture = fun(Text, Pattern) ->
+    case re:run(Text, Pattern, [global, dotall, {capture, [1], binary}]) of {match, Found} -> lists:append(Found); nomatch -> [] end
 end,
+Open = fun(Connection) ->
+    Exchange(Connection, ["<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='", Host,
+        "' from='", User, "@", Host, "'>"], "</stream:features>", "an XMPP stream")
+end,
+%% Calls Use with a connection that is ready to authenticate, and its features.
+Connected = fun(Use) ->
+    Tcp = Dial(Addresses),
+    try
+        First = case maps:get(tls, Options, false) of true -> Encrypt(Tcp); false -> {gen_tcp, Tcp} end,
+        Offered = Open(First),
+        {{Transport, Socket} = Client, Features} = case re:run(Offered, "<starttls") of
+            nomatch -> {First, Offered};
+            _ -> Exchange(First, "<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed[^>]*>", "TLS"), Tls = Encrypt(Tcp), {Tls, Open(Tls)}
+        end,
+        Result = Use(Client, Features),
+        Transport:send(Socket, "</stream:stream>"),
+        Transport:close(Socket),
+        Result
+    after gen_tcp:close(Tcp)
+    end
+end,
+
+%% A mechanism is its first message, and a function for the answer to each challenge.
+Hex = fun(Bytes) -> iolist_to_binary([io_lib:format("~2.16.0b", [Byte]) || <<Byte>> <= Bytes]) end,
+Nonce = Hex(crypto:strong_rand_bytes(12)),
+Scram = fun(Hash, Header, Binding) ->
+    Mac = fun(Key, Data) -> try crypto:mac(hmac, Hash, Key, Data) catch error:undef -> crypto:hmac(Hash, Key, Data) end end,
+    Bare = ["n=", string:replace(string:replace(User, "=", "=3D", all), ",", "=2C", all), ",r=", Nonce],
+    Prepared = stringprep:resourceprep(Secret),
+    {[Header, Bare], [fun(Challenge) ->
+        [Combined, Salt, Rounds] = [hd(Capture(Challenge, ["(?:^|,)", Key, "=([^,]*)"])) || Key <- ["r", "s", "i"]],
+        Salted = try crypto:pbkdf2_hmac(Hash, Prepared, base64:decode(Salt), binary_to_integer(Rounds), byte_size(crypto:hash(Hash, <<>>)))
+        catch error:_ ->
+            Start = Mac(Prepared, [base64:decode(Salt), <<1:32>>]),
+            element(2, lists:foldl(fun(_, {Last, Sum}) -> Next = Mac(Prepared, Last), {Next, crypto:exor(Sum, Next)} end,
+                {Start, Start}, lists:seq(2, binary_to_integer(Rounds))))
+        end,
+        ClientKey = Mac(Salted, "Client Key"),
+        Final = ["c=", base64:encode(iolist_to_binary([Header, Binding])), ",r=", Combined],
+        [Final, ",p=", base64:encode(crypto:exor(ClientKey, Mac(crypto:hash(Hash, ClientKey), [Bare, ",", Challenge, ",", Final])))]
+    end]}
+end,
+Digest = fun(Challenge) ->
+    [Theirs] = Capture(Challenge, "nonce=\"([^\"]*)"),
+    Md5 = fun(Parts) -> erlang:md5(lists:join(":", Parts)) end,
+    Uri = ["xmpp/", Host],
+    ["username=\"", User, "\",realm=\"", Host, "\",nonce=\"", Theirs, "\",cnonce=\"", Nonce, "\",nc=00000001,qop=auth,digest-uri=\"", Uri,
+        "\",charset=utf-8,response=",
+        Hex(Md5([Hex(Md5([Md5([User, Host, Secret]), Theirs, Nonce])), Theirs, "00000001", Nonce, "auth", Hex(Md5(["AUTHENTICATE", Uri]))]))]
+end,
+Hashes = #{<<"SCRAM-SHA-1">> => sha, <<"SCRAM-SHA-256">> => sha256, <<"SCRAM-SHA-512">> => sha512},
+%% The channel binding of RFC 5929 that needs only the certificate.
+EndPoint = fun({ssl, Socket}) ->
+    {ok, Der} = ssl:peercert(Socket),
+    Signed = catch public_key:pkix_sign_types(element(2, element(3, public_key:pkix_decode_cert(Der, plain)))),
+    crypto:hash(case Signed of {Strong, _} when Strong =:= sha384; Strong =:= sha512 -> Strong; _ -> sha256 end, Der)
+end,
+Steps = fun
+    (<<"PLAIN">>, _) -> {[0, User, 0, Secret], []};
+    (<<"DIGEST-MD5">>, _) -> {"", [Digest, fun(_) -> "" end]};
+    (Name, _) when is_map_key(Name, Hashes) -> Scram(maps:get(Name, Hashes), "n,,", "");
+    (Name, Client) -> Scram(maps:get(binary:replace(Name, <<"-PLUS">>, <<>>), Hashes), "p=tls-server-end-point,,", EndPoint(Client))
+end,
+Usable = fun(Name, Features) ->
+    lists:member(Name, [<<"PLAIN">>, <<"DIGEST-MD5">> | maps:keys(Hashes)]) orelse
+        (is_map_key(binary:replace(Name, <<"-PLUS">>, <<>>), Hashes) andalso re:run(Features, "tls-server-end-point") =/= nomatch)
+end,
+Encoded = fun(Data) -> base64:encode(iolist_to_binary(Data)) end,
+%% The profile is sasl, or sasl2 of XEP-0388.
+Authenticate = fun(Client, Profile, Name) ->
+    {Initial, Answers} = Steps(Name, Client),
+    {Namespace, Request} = case Profile of
+        sasl -> {"urn:ietf:params:xml:ns:xmpp-sasl", ["<auth xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='", Name, "'>", Encoded(Initial), "</auth>"]};
+        sasl2 -> {"urn:xmpp:sasl:2", ["<authenticate xmlns='urn:xmpp:sasl:2' mechanism='", Name, "'>",
+            [["<initial-response>", Encoded(Initial), "</initial-response>"] || Initial =/= ""], "</authenticate>"]}
+    end,
+    (fun Continue(Sent, Left) ->
+        Received = Exchange(Client, Sent, "</challenge>|<success[^>]*/>|</success>", "its login accepted"),
+        case {Capture(Received, "<challenge[^>]*>([^<]*)"), Left} of
+            {[], _} -> ok;
+            {[Challenge], [Answer | Later]} -> Continue(["<response xmlns='", Namespace, "'>", Encoded(Answer(base64:decode(Challenge))), "</response>"], Later);
+            _ -> Fail("the server sends an unexpected challenge", [])
+        end
+    end)(Request, Answers)
+end,
+
 Resource = ["rota-", integer_to_list(rand:uniform(1000000000))],
 Message = fun(Id) ->
     iolist_to_binary(["<message xmlns='jabber:client' type='headline' id='", Id, [["' ", Side, "='", User, "@", Host, "/", Resource] || Side <- ["from", "to"]],
         "'><body>smoke test</body><no-store xmlns='urn:xmpp:hints'/></message>"])
 end,
 Delivered = fun(Id) -> ["<message(?=[^>]* type='headline')[^>]* id='", Id, "'"] end,
-try
-    First = case Direct of true -> Encrypt(); false -> {gen_tcp, Tcp} end,
-    Offered = Open(First),
-    {Client, Features} = case re:run(Offered, "<starttls") of
-        nomatch -> {First, Offered};
-        _ -> Exchange(First, "<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed[^>]*>", "TLS"), Tls = Encrypt(), {Tls, Open(Tls)}
-    end,
-    re:run(Features, ">PLAIN<") =/= nomatch orelse Fail("the test needs the SASL mechanism PLAIN, which port ~b does not offer", [Port]),
-    Exchange(Client, ["<auth xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='PLAIN'>", base64:encode(iolist_to_binary([0, User, 0, Utf8(Password)])),
-        "</auth>"], "<success", "its login accepted"),
+Session = fun(Client) ->
     Open(Client),
     Exchange(Client, ["<iq type='set' id='bind'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'><resource>", Resource, "</resource></bind></iq>"], "</jid>", "a session"),
+    %% What a client does first, so that the modules behind it log their errors.
+    Exchange(Client, "<iq type='get' id='roster'><query xmlns='jabber:iq:roster'/></iq><presence/>", "id='roster'", "an answer to its roster request"),
     Exchange(Client, Message("own"), Delivered("own"), "its own message"),
     {Before, After} = lists:splitwith(fun(Node) -> Node < node() end, lists:sort(mnesia:system_info(running_db_nodes) -- [node()])),
     [begin
@@ -62,8 +156,25 @@ try
         Eventually(2000, fun() -> is_pid(Call(ejabberd_sm, get_session_pid, [User, Host, iolist_to_binary(Resource)])) end),
         Call(ejabberd_router, route, [Call(xmpp, decode, [fxml_stream:parse_element(Message("peer"))])]),
         Exchange(Client, "", Delivered("peer"), ["a message from ", atom_to_list(Peer)])
-    end || Peer <- lists:sublist(After ++ Before, 3), Serves(Peer)],
-    (element(1, Client)):send(element(2, Client), "</stream:stream>"),
-    (element(1, Client)):close(element(2, Client))
-after gen_tcp:close(Tcp)
+    end || Peer <- lists:sublist(After ++ Before, 3), Serves(Peer)]
+end,
+
+Mechanisms = Connected(fun(_, Features) ->
+    [{Profile, Name} || {Profile, Element} <- [{sasl, "mechanisms"}, {sasl2, "authentication"}],
+        List <- Capture(Features, ["<", Element, " (.*?)</", Element, ">"]), Name <- Capture(List, "<mechanism>([^<]*)"), Usable(Name, Features)]
+end),
+Attempts = [{Mechanism, spawn_monitor(fun() ->
+    exit(try Connected(fun(Client, _) -> Authenticate(Client, Profile, Name) end) of _ -> passed
+    catch throw:{rota, Why} -> {failed, Why}; _:Reason -> {failed, io_lib:format("~0P", [Reason, 3])} end)
+end)} || {Profile, Name} = Mechanism <- Mechanisms],
+Results = [receive {'DOWN', Monitor, _, _, Result} -> {Mechanism, Result} end || {Mechanism, {_, Monitor}} <- Attempts],
+Title = fun({sasl, Name}) -> Name; ({sasl2, Name}) -> [Name, " over SASL2"] end,
+try
+    case {[Name || {{sasl, Name}, passed} <- Results], Results} of
+        {[Working | _], _} -> Connected(fun(Client, _) -> Authenticate(Client, sasl, Working), Session(Client) end);
+        {[], []} -> Fail("port ~b offers no mechanism for a password", [Port]);
+        {[], [{Mechanism, {failed, Why}} | _]} -> Fail("no login works; with ~s, ~ts", [Title(Mechanism), Why])
+    end,
+    [Say("failed: ~s: ~ts", [Title(Mechanism), Why]) || {Mechanism, {failed, Why}} <- Results]
+after FlushLog()
 end.

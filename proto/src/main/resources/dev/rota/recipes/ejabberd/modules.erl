@@ -13,13 +13,25 @@ Digest = fun(File) ->
 end,
 Running = fun(M) -> case code:is_loaded(M) of false -> none; _ -> M:module_info(md5) end end,
 Main = filename:dirname(code:which(ejabberd)),
-%% Where the product takes the module from; a module that is new here belongs to ejabberd itself.
-Place = fun(M) ->
+Chosen = [list_to_atom(Name) || Name <- string:lexemes(Names, " ")],
+In = fun(Directory) -> [list_to_atom(filename:basename(F, ".beam")) || F <- filelib:wildcard(filename:join(Directory, "*.beam"))] end,
+Arriving = [M || Offered =/= "", M <- In(Offered), Chosen =:= [] orelse lists:member(M, Chosen)],
+Chunk = fun(File, Name) -> case beam_lib:chunks(File, [Name]) of {ok, {_, [{_, Entries}]}} -> Entries; _ -> [] end end,
+Found = fun(M) ->
     case code:which(M) of
         File when is_list(File), File =/= [] -> File;
-        non_existing ->
-            case code:where_is_file(atom_to_list(M) ++ ".beam") of non_existing -> Beam(Main, M); File -> File end;
+        non_existing -> code:where_is_file(atom_to_list(M) ++ ".beam");
         _ -> ""
+    end
+end,
+%% Where the product takes the module from. A new one goes beside a module that calls it, or else beside those that came with it.
+Place = fun(M) ->
+    case Found(M) of
+        non_existing ->
+            Others = lists:keysort(1, [{not lists:keymember(M, 1, Chunk(Beam(Offered, Other), imports)), filename:dirname(File)}
+                || Other <- Arriving, [_ | _] = File <- [Found(Other)]]),
+            Beam(hd([Directory || {_, Directory} <- Others] ++ [Main]), M);
+        File -> File
     end
 end,
 Owner = fun(File) ->
@@ -105,8 +117,33 @@ Compare = fun(M, New) ->
         {_, Was, Is} ->
             case Differ(Definitions(Was), Definitions(Is)) of
                 [] -> {"code", ""};
-                Found -> {"structure", lists:join("; ", Found)}
+                Differences -> {"structure", lists:join("; ", Differences)}
             end
+    end
+end,
+%% Whether a function exists once the reload is done. Nothing is loaded to find out.
+Provided = fun({M, F, A}) ->
+    case {lists:member(M, Arriving), code:is_loaded(M), Found(M)} of
+        {true, _, _} -> lists:member({F, A}, Chunk(Beam(Offered, M), exports));
+        {_, false, non_existing} -> false;
+        {_, Loaded, File} ->
+            erlang:function_exported(M, F, A) orelse erlang:is_builtin(M, F, A) orelse
+                ((Loaded =:= false orelse Offered =:= "") andalso lists:member({F, A}, Chunk(File, exports)))
+    end
+end,
+%% The running code may have such calls too, for optional libraries. A module that looks for a function first may never make the call.
+Calls = fun(M, New, Otherwise) ->
+    Imports = Chunk(New, imports),
+    Old = case Running(M) of none -> Place(M); Sum -> Source(M, Sum) end,
+    Earlier = [Call || Old =/= none, Call <- Chunk(Old, imports)],
+    Guarded = Old =:= none orelse lists:any(fun({Module, F, _}) -> Module =:= code orelse F =:= function_exported end, Imports -- Earlier),
+    Missing = [io_lib:format("~s:~s/~b", tuple_to_list(Call)) || Call <- Imports -- Earlier, not Provided(Call)],
+    Detail = ["it calls ", lists:join(", ", lists:sublist(Missing, 3)), ", which this node does not have"],
+    case Otherwise of
+        _ when Missing =:= [] -> Otherwise;
+        _ when not Guarded -> {"broken", Detail};
+        {"structure", _} -> Otherwise;
+        _ -> {"unknown", Detail}
     end
 end,
 Change = fun(M, New) ->
@@ -117,8 +154,8 @@ Change = fun(M, New) ->
         {none, _} when Offered =:= "" -> {"none", "not loaded yet: ejabberd loads the file when it first needs it"};
         {Loaded, _} ->
             case {lists:flatten(Broken(M, New)), Loaded} of
-                {"", none} -> {"code", "not loaded yet"};
-                {"", _} -> Compare(M, New);
+                {"", none} -> Calls(M, New, {"code", "not loaded yet"});
+                {"", _} -> Calls(M, New, Compare(M, New));
                 {Why, _} -> {"broken", Why}
             end
     end
@@ -127,8 +164,6 @@ Listed = fun() ->
     {ok, _, Updated, _, _, _} = ejabberd_update:update_info(),
     Updated
 end,
-Chosen = [list_to_atom(Name) || Name <- string:lexemes(Names, " ")],
-In = fun(Directory) -> [list_to_atom(filename:basename(F, ".beam")) || F <- filelib:wildcard(filename:join(Directory, "*.beam"))] end,
 Sessions = fun(When) -> Say("fact: sessions.~s=~b", [When, length(ejabberd_sm:dirty_get_my_sessions_list())]) end,
 Next = fun(M) -> case filelib:is_regular(Beam(Offered, M)) of true when Offered =/= "" -> Beam(Offered, M); _ -> Place(M) end end,
 
@@ -144,7 +179,9 @@ List = fun() ->
         {What, Detail} = Change(M, New),
         Says = case lists:member(M, Updated) of true -> "yes"; false -> "" end,
         Offer = case Offered of "" -> none; _ -> Digest(New) end,
-        Say("~s\t~s\t~s\t~s\t~s\t~s\t~s\t~ts", [M, Hex(Running(M)), Hex(Digest(File)), Hex(Offer), What, Says, Owner(File), Detail])
+        {Runs, Installed} = {Running(M), Digest(File)},
+        Undo = ["no" || not lists:member(Runs, [none, Installed])],
+        Say("~s\t~s\t~s\t~s\t~s\t~s\t~s\t~s\t~ts", [M, Hex(Runs), Hex(Installed), Hex(Offer), What, Says, Owner(File), Undo, Detail])
     end || M <- All, filelib:is_regular(Place(M)) orelse (Offered =/= "" andalso filelib:is_regular(Beam(Offered, M)))]
 end,
 
@@ -233,7 +270,18 @@ ProveBack = fun() ->
     Sessions("after")
 end,
 
+%% The chosen modules are those whose files are not the release's. A package may also have replaced all files under the running node.
+Fixes = fun() ->
+    [Say("~s ~s file", [M, Hex(Digest(Beam(Main, M)))]) || M <- Chosen, filelib:is_regular(Beam(Main, M))],
+    Started = calendar:gregorian_seconds_to_datetime(calendar:datetime_to_gregorian_seconds(calendar:local_time()) - element(1, statistics(wall_clock)) div 1000 - 1),
+    Touched = fun(File) -> case file:read_file_info(File) of {ok, Info} -> element(7, Info) >= Started; _ -> true end end,
+    Own = ordsets:from_list(In(Main)),
+    [Say("~s ~s memory", [M, Hex(Running(M))]) || not Touched(filename:join(Main, "ejabberd.app")), {M, File} <- code:all_loaded(), is_list(File),
+        ordsets:is_element(M, Own), not lists:member(M, Chosen), File =/= Beam(Main, M) orelse Touched(File), Running(M) =/= Digest(Beam(Main, M))]
+end,
+
 case Command of
+    "fixes" -> Fixes();
     "list" -> List();
     "check" -> Check();
     "load" -> Load(), Restarts();

@@ -128,7 +128,7 @@ case $1 in
   version | members) status "$1" ;;
   health) status health && sh "$ROTA_DATABASE" health ;;
   sizes) tables sizes ;;
-  census) evaluate "$2" "Ignored=$ROTA_IGNORED_TABLES" ;;
+  census) preamble=$ROTA_WRITTEN_ERL && evaluate "$2" "Ignored=$ROTA_IGNORED_TABLES" ;;
   check) status listening && status stream && tables check ;;
   survey)
     unsupported=$(if in_compose; then container_problem; else runs || sh "$ROTA_INSTALLATION" survey ejabberd "$ROTA_SPOOL" . '^-mnesia$'; fi)

@@ -17,6 +17,8 @@ Serves = fun(Node) ->
         _ -> false
     end
 end,
+%% The log is buffered, and the agent reads it after the smoke tests.
+FlushLog = fun() -> catch [catch logger_std_h:filesync(Handler) || Handler <- logger:get_handler_ids()] end,
 RotaRun = fun(Script) ->
     try Script(), io:format("rota:done~n")
     catch

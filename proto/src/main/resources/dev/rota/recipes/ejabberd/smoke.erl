@@ -51,4 +51,5 @@ end,
 catch
     throw:{rota, Message} -> Say("failed: ~s: ~ts", [Kind, Message]);
     _:Reason -> Say("failed: ~s: they cannot be read (~0P); see ejabberd's log", [Kind, Reason, 2])
-end || {Kind, Read} <- [{accounts, Accounts}, {rosters, Rosters}, {rooms, Rooms}]].
+end || {Kind, Read} <- [{accounts, Accounts}, {rosters, Rosters}, {rooms, Rooms}]],
+FlushLog().

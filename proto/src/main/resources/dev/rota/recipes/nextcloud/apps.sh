@@ -38,6 +38,14 @@ give() { has=$(who_has "$1") && { [ "$has" = "$2" ] || occ config:app:set "$1" e
 # maintenance mode, would mean everybody; admin is always there.
 set_up() { if [ "$2" = yes ]; then occ app:enable "$1"; else occ app:enable "$1" --groups=admin; fi; }
 switch_on() { { ! is_off "$1" || set_up "$1" "$2"; } && give "$1" "$2" || fail "cannot enable $1 for $2"; }
+# The plan has asked about the login apps that declare themselves incompatible, but not about one that fails although it does not.
+require_without_login() {
+  path=$(answer "/.*/$1" occ app:getpath "$1" 2>/dev/null) && info=$(tr -d '\n' <"$path/appinfo/info.xml") && now=$(installed_version) || return 0
+  newest=$(printf '%s\n' "$info" | sed -n 's/.*<nextcloud[^>]*max-version=.\([0-9]*\).*/\1/p')
+  case $info in *'<authentication'*) [ "${newest:-${now%%.*}}" -lt "${now%%.*}" ] ||
+    fail "$1 cannot be enabled again, so its users could not log in; fix that, or accept it with 'occ config:app:delete rota $1', and retry" ;;
+  esac
+}
 old_code() {
   path=$(cat "$kept/$1.path") || exit 1
   rm -rf "${path:?}.rota" && cp -a "$kept/$1" "$path.rota" && rm -rf "${path:?}" && mv "$path.rota" "$path" || fail "cannot restore $path"
@@ -89,7 +97,7 @@ case $command in
       if is_off "$app"; then
         # Without the app store it stays what it is, and may be ready all the same.
         occ app:update "$app"
-        set_up "$app" "$who" || continue
+        set_up "$app" "$who" || { require_without_login "$app"; continue; }
       fi
       give "$app" "$who" || fail "cannot enable $app for $who"
     done
@@ -113,7 +121,9 @@ case $command in
       if [ -z "$app" ]; then continue; fi
       if ! is_off "$app"; then
         occ config:app:delete rota "$app" || fail "cannot clear the record of $app"
+        [ -z "$kept" ] || echo "fact: notice.app.$app="
       elif [ "$rollout" = "$kept" ]; then
+        echo "fact: notice.app.$app=the app $app is still disabled; install a compatible version and enable it"
         echo "$app is still disabled after the upgrade. When a compatible version exists, run 'rota reload $names --modules $app'; after fixing another cause, run 'occ app:enable $app'"
       fi
     done

@@ -1,6 +1,7 @@
 <?php
 // Reads Nextcloud's configuration without running Nextcloud: php config.php ROOT COMMAND
 //   settings            prints settings as NAME=VALUE lines
+//   facts               prints facts for the survey, and each app that is not shipped as app=NAME|NEWEST RELEASE|login or nothing
 //   credentials         prints the database's password file, or its option file for MySQL
 //   isolate LOG PORT    rewrites the copy's configuration so that it needs nothing but the private database server
 
@@ -58,6 +59,24 @@ if ($command === 'credentials') {
     echo "\n[client]\n";
     foreach (['user' => $user, 'password' => $password] + $server as $key => $value) {
         echo "$key=\"", addcslashes($value, "\\\"\n"), "\"\n";
+    }
+    exit(0);
+}
+
+if ($command === 'facts') {
+    say('php', PHP_MAJOR_VERSION . '.' . PHP_MINOR_VERSION);
+    say('imaginary', in_array('OC\Preview\Imaginary', $config['enabledPreviewProviders'] ?? []) ? 'yes' : 'no');
+    say('prefix', $config['dbtableprefix'] ?? 'oc_');
+    $shipped = json_decode((string) @file_get_contents("$root/core/shipped.json"), true)['shippedApps'] ?? [];
+    foreach ($config['apps_paths'] ?? [['path' => "$root/apps"]] as $apps) {
+        foreach (glob("{$apps['path']}/*/appinfo/info.xml") ?: [] as $file) {
+            $app = basename(dirname($file, 2));
+            $info = preg_replace('/<!--.*?-->/s', '', (string) @file_get_contents($file));
+            if (!in_array($app, $shipped) && !in_array($app, $config['app_install_overwrite'] ?? [])) {
+                $newest = preg_match('/<nextcloud\s[^>]*max-version=["\']([\d.]+)/', $info, $found) ? $found[1] : '';
+                say('app', "$app|$newest|" . (preg_match('/<(authentication|two-factor-providers)\b/', $info) ? 'login' : ''));
+            }
+        }
     }
     exit(0);
 }

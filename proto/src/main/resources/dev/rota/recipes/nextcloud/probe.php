@@ -3,7 +3,8 @@
 // With PATH, it prints that page or fails. Without, it requests the login page and prints one line that begins with "works",
 // "blocked" (the web server did not pass the request on), "unavailable" or "broken".
 // Every connection goes to the host of URL: a redirect's host may be another node, or an identity provider.
-// Optional variables: ROTA_HOST (the virtual host), ROTA_AUTHORIZATION (that header), ROTA_LOG (nextcloud.log).
+// Optional variables: ROTA_HOST (the virtual host), ROTA_AUTHORIZATION (that header), ROTA_LOG (nextcloud.log), ROTA_SOURCE (the
+// address to connect from), ROTA_UPLOAD (a text to store at PATH), ROTA_FORM (USER:PASSWORD to enter into the form at PATH).
 
 $path = $argv[3] ?? '';
 
@@ -33,30 +34,58 @@ function authority(array $url)
     return $url['host'] . (isset($url['port']) ? ":{$url['port']}" : '');
 }
 
-/** Requests $page from $server, both as from parse_url. Returns status, headers and body, or null without an answer. */
-function request(array $server, array $page, $seconds)
+/** Requests $page from $server, both as from parse_url. Returns status, headers, body and $server, or null without an answer. */
+function request(array $server, array $page, $seconds, array $form = [])
 {
     global $path;
+    $browser = !$path || getenv('ROTA_FORM');
+    $upload = getenv('ROTA_UPLOAD');
     $headers = ['Host: ' . authority($page), "X-Forwarded-Proto: {$page['scheme']}", 'Connection: close'];
     // Nextcloud redirects a browser to its login page, instead of refusing a wrong token.
-    array_push($headers, ...($path ? ['Accept: */*', 'OCS-APIRequest: true'] : ['Accept: text/html']));
+    array_push($headers, ...($browser ? ['Accept: text/html'] : ['Accept: */*', 'OCS-APIRequest: true']));
+    array_push($headers, ...($form['headers'] ?? ($upload ? ['Content-Type: text/plain'] : [])));
     $authorization = getenv('ROTA_AUTHORIZATION');
     // The certificate matters only if a secret leaves this host.
-    $verify = $authorization && $server['host'] !== '127.0.0.1';
+    $verify = ($authorization || $form) && $server['host'] !== '127.0.0.1';
     $context = stream_context_create([
         'http' => [
             'header' => array_merge($headers, $authorization ? ["Authorization: $authorization"] : []),
             'user_agent' => 'Rota', 'protocol_version' => 1.1, 'follow_location' => 0, 'ignore_errors' => true, 'timeout' => $seconds,
+            'method' => $form ? 'POST' : ($upload ? 'PUT' : 'GET'), 'content' => $form['body'] ?? (string) $upload,
         ],
+        'socket' => getenv('ROTA_SOURCE') ? ['bindto' => getenv('ROTA_SOURCE') . ':0'] : [],
         'ssl' => ['peer_name' => $page['host'], 'verify_peer' => $verify, 'verify_peer_name' => $verify],
     ]);
     // The query asks single sign-on apps for the local form.
-    $stream = @fopen("{$server['scheme']}://" . authority($server) . $page['path'] . ($path ? '' : '?direct=1&noredir=1'), 'r', false, $context);
+    $stream = @fopen("{$server['scheme']}://" . authority($server) . $page['path'] . ($browser ? '?direct=1&noredir=1' : ''), 'r', false, $context);
     if (!$stream) {
         return null;
     }
     $headers = stream_get_meta_data($stream)['wrapper_data'];
-    return [(int) explode(' ', $headers[0])[1], implode("\n", $headers), stream_get_contents($stream, 4 << 20)];
+    return [(int) explode(' ', $headers[0])[1], implode("\n", $headers), stream_get_contents($stream, 4 << 20), $server];
+}
+
+/** Submits the login form of an answer. Nextcloud returns to the form if it refuses the password. */
+function log_in(array $answer, array $page, $seconds)
+{
+    list(, $headers, $body, $server) = $answer;
+    preg_match('/data-requesttoken="([^"]*)"/', $body, $token) || result('blocked', 'has no login form');
+    preg_match_all('/^Set-Cookie:\s*([^=]+)=([^;\r\n]*)/mi', $headers, $set);
+    $cookies = array_combine($set[1], $set[2]);
+    list($user, $password) = explode(':', getenv('ROTA_FORM'), 2);
+    $next = request($server, $page, $seconds, [
+        'headers' => [
+            'Content-Type: application/x-www-form-urlencoded',
+            "Origin: {$page['scheme']}://" . authority($page),
+            'Cookie: ' . implode('; ', array_map(function ($name, $value) { return "$name=$value"; }, array_keys($cookies), $cookies)),
+        ],
+        'body' => http_build_query(['user' => $user, 'password' => $password, 'requesttoken' => html_entity_decode($token[1])]),
+    ]);
+    $next || result('unavailable', 'does not answer the form');
+    preg_match('/^Location:\s*([^?\s]+)/mi', $next[1], $location)
+        || result('broken', "answers the form with $next[0]" . ($next[0] === 500 ? logged_error() : ''));
+    same_page(parse_url($location[1]) ?: [], $page) && result('broken', 'refuses the password');
+    exit(0);
 }
 
 function same_page(array $one, array $other)
@@ -73,7 +102,10 @@ $page['host'] = getenv('ROTA_HOST') ?: $page['host'];
 $answer = request($node, $page, $seconds);
 for ($redirects = 0; $answer; $redirects++) {
     list($status, $headers, $body) = $answer;
-    if ($status === 200 && $path) {
+    if ($status === 200 && getenv('ROTA_FORM')) {
+        log_in($answer, $page, $seconds);
+    }
+    if (($status === 200 && $path) || (getenv('ROTA_UPLOAD') && in_array($status, [201, 204]))) {
         exit("\n$body\n");
     }
     if ($status === 200) {

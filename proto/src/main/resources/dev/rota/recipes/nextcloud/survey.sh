@@ -1,7 +1,10 @@
 # shellcheck shell=sh
-# Refusals and warnings for a plan: sh survey PHP ROOT URL PROBE WEB-CONFIG WEB-SCRIPT WEB DATA INSTALLATION-SCRIPT ARGUMENT...
+# Refusals and warnings for a plan: sh survey PHP ROOT URL PROBE WEB-CONFIG WEB-SCRIPT WEB DATA
+#   FACTS-SCRIPT CONFIG-SCRIPT KIND DATABASE SECRET INSTALLATION-SCRIPT ARGUMENT...
 php=$1 root=$2 url=$3 probe=$4 web_config=$5 web_script=$6 web=$7 data=$8
 shift 8
+facts_script=$1 config_script=$2 kind=$3 database=$4 secret=$5
+shift 5
 
 # The web server in front of PHP, by the header Server. Another proxy may have added its own.
 # shellcheck disable=SC2016 # PHP code
@@ -35,6 +38,12 @@ elif ! unsupported=$(sh "$@") || [ -n "$unsupported" ]; then
 else
   sh "$web_script" survey "$web" && "$php" "$web_config" survey "$root" || exit 1
 fi
+sh "$facts_script" "$php" "$root" "$config_script" "$web" "$kind" "$database" "$secret"
+# Only the shipped .htaccess sets this header for a static file.
+# shellcheck disable=SC2016 # PHP code
+"$php" -d allow_url_fopen=1 -r '$http = ["header" => "Host: " . (getenv("ROTA_HOST") ?: "localhost"), "follow_location" => 0, "timeout" => 4];
+  $headers = implode("\n", @get_headers("$argv[1]/robots.txt", false, stream_context_create(["http" => $http])) ?: []);
+  if (preg_match("/^Server: Apache/mi", $headers) && preg_match("/^X-Robots-Tag/mi", $headers)) { echo "\nhtaccess=used\n"; }' -- "$url" </dev/null
 if grep -qszE '^(taskprocessing|background-job):worke[r]$' /proc/[0-9]*/cmdline; then
   echo "warning=a permanent occ worker runs: stop its unit before the rollout starts, and until it has ended"
 fi

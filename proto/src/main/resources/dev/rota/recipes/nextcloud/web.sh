@@ -1,10 +1,30 @@
 # shellcheck shell=sh
-# The systemd units that serve the site: sh web discover | survey UNIT | check UNIT
+# The systemd units that serve the site: sh web discover | survey UNIT | check UNIT | startable UNIT
 # Unless the unit that runs PHP is restarted, its code cache keeps the old release.
 command=$1 web=${2:-}
 system=${ROTA_SYSTEM_ROOT:-} # tests supply their own /run and /etc
 
 [ -d "$system/run/systemd/system" ] || exit 0
+
+# The unit reads its files only when it starts. These tests run without root, so a file that they may not read proves nothing.
+if [ "$command" = startable ]; then
+  PATH=$PATH:/usr/sbin
+  case ${web%.service} in
+    apache2) said=$(apache2ctl -t 2>&1) ;;
+    httpd) said=$(httpd -t 2>&1) ;;
+    php[0-9]*-fpm)
+      series=${web#php} && series=${series%%-*}
+      [ -r "$system/etc/php/$series/fpm/php-fpm.conf" ] && trial=$(mktemp) || exit 0
+      trap 'rm -f "$trial"' EXIT
+      printf '[global]\ninclude=%s\n[global]\nerror_log=/dev/null\n' "$system/etc/php/$series/fpm/php-fpm.conf" >"$trial"
+      said=$("php-fpm$series" --test --force-stderr --fpm-config "$trial" 2>&1)
+      ;;
+    *) exit 0 ;;
+  esac && exit 0
+  case $said in *'Permission denied'* | *'not found'* | *'does not exist or is empty'* | *'Unable to create or open'*) exit 0 ;; esac
+  echo "error: $web would not start again: $(printf '%s\n' "$said" | grep -v 'AH00558\|NOTICE' | head -n 2 | paste -sd ' ')"
+  exit 1
+fi
 active=$(systemctl list-units --state=active --plain --no-legend '*php*fpm*.service' apache2.service httpd.service nginx.service) || exit 1
 running() { printf '%s\n' "$active" | sed -nE "s/^($1)\.service .*/\1/p"; }
 apache_loads() { grep -qsRE "^[[:space:]]*LoadModule[[:space:]]+($1)_module" "$system/etc/apache2/mods-enabled" "$system/etc/httpd/conf.modules.d"; }

@@ -91,4 +91,19 @@ public record DataLayout(Path data) {
     public Path backups() {
         return data.resolve("backups");
     }
+
+    /** The name and the secrets of the node's test account. */
+    public Path testAccount() {
+        return data.resolve("test-account.properties");
+    }
+
+    /** Exists after a restore has removed the test account from the product. */
+    public Path lostTestAccount() {
+        return data.resolve("test-account-lost");
+    }
+
+    /** The kinds of error that the product had logged before the node's last turn. */
+    public Path knownErrors() {
+        return data.resolve("known-errors");
+    }
 }

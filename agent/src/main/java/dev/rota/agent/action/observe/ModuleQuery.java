@@ -19,7 +19,7 @@ public final class ModuleQuery {
     public static final Duration LIMIT = Duration.ofMinutes(1);
 
     private static final List<String> GROUPS =
-            List.of("name", "loaded", "installed", "offered", "change", "detail", "listed", "owner");
+            List.of("name", "loaded", "installed", "offered", "change", "detail", "listed", "owner", "undo");
     private static final Pattern ERROR = Pattern.compile("^error: (.+)\\s*\\z", Pattern.MULTILINE);
     private static final Pattern PROBLEM = Pattern.compile("^problem: (.+)$", Pattern.MULTILINE);
 

@@ -178,7 +178,7 @@ public final class ProductQueries {
                 answer);
     }
 
-    private Matcher ask(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
+    Matcher ask(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
         Pattern pattern = Pattern.compile(context.values().pattern(query.pattern()), Pattern.MULTILINE);
         Duration limit = query.source() instanceof Work.Http ? HTTP_LIMIT : commandLimit;
         return pattern.matcher(answer(query, deadline, limit, what));

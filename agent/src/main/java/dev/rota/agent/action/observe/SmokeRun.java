@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One run of a node's smoke tests, within the limits of {@code agent.proto}.
@@ -82,6 +84,20 @@ public record SmokeRun(List<String> tests, SortedMap<String, String> failures) {
             }
         });
         return found;
+    }
+
+    /** Runs one test. */
+    public static SmokeRun of(SmokeTest test, StepContext context) throws InterruptedException {
+        return new SmokeRun(List.of(test.name()), new TreeMap<>(run(test, context)));
+    }
+
+    /** Why a test failed or has no result; empty if it passed, or only some of its items failed. */
+    public Optional<String> failureOfWhole() {
+        return tests.stream()
+                .flatMap(test -> Stream.of(test, test + TIME_LIMIT))
+                .map(failures::get)
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     private static Map<String, String> run(SystemdUnits units) throws IOException, InterruptedException {

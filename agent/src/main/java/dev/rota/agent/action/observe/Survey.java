@@ -7,6 +7,7 @@ import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
+import dev.rota.wire.agent.v1.AddOn;
 import dev.rota.wire.agent.v1.Mount;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ import java.util.concurrent.FutureTask;
  *
  * @param error why the recipe's query failed; empty when it succeeded
  */
-public record Survey(SortedMap<String, String> facts, List<String> warnings, List<Mount> mounts, String error) {
+public record Survey(
+        SortedMap<String, String> facts, List<String> warnings, List<Mount> mounts, List<AddOn> addOns, String error) {
     /** The fact whose value says why the recipe cannot manage this installation. */
     public static final String UNSUPPORTED = "unsupported_installation";
 
@@ -32,6 +34,8 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Lis
 
     private static final String WARNING = "warning";
     private static final String MOUNT = "rota_mount";
+    private static final String ADD_ON = "add_on";
+    private static final int MAX_ADD_ONS = 200;
     private static final int MAX_FACTS = 64;
     private static final int MAX_FACT = 255;
     private static final int MAX_WARNINGS = 20;
@@ -41,6 +45,7 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Lis
         SortedMap<String, String> facts = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
         List<Mount> mounts = new ArrayList<>();
+        List<AddOn> addOns = new ArrayList<>();
         String error = "";
         try {
             for (Map.Entry<String, String> pair : query(context)) {
@@ -50,6 +55,12 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Lis
                             .setName(fields[0])
                             .setSize(fields[1])
                             .setShared(!fields[2].isEmpty())
+                            .build());
+                } else if (pair.getKey().equals(ADD_ON) && fields.length == 3) {
+                    addOns.add(AddOn.newBuilder()
+                            .setName(ProductObserver.cut(fields[0], MAX_FACT))
+                            .setNewest(ProductObserver.cut(fields[1], MAX_FACT))
+                            .setLogin(fields[2].equals("login"))
                             .build());
                 } else if (!pair.getKey().equals(WARNING) && facts.size() < MAX_FACTS) {
                     facts.put(
@@ -68,7 +79,8 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Lis
             omitted.clear();
             warnings.add(summary);
         }
-        return new Survey(facts, warnings, mounts, error);
+        return new Survey(
+                facts, warnings, mounts, addOns.stream().limit(MAX_ADD_ONS).toList(), error);
     }
 
     private static List<Map.Entry<String, String>> query(StepContext context)

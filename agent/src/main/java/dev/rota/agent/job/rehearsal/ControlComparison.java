@@ -1,20 +1,17 @@
 package dev.rota.agent.job.rehearsal;
 
+import dev.rota.agent.action.observe.ErrorKinds;
 import dev.rota.internal.census.Census;
 import dev.rota.internal.census.CensusItem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the listings of the stages {@code census} and {@code errors} with those of the control runs. */
 final class ControlComparison {
-    /** Times, ids and line numbers differ between two occurrences of an error. */
-    private static final Pattern VARIABLE = Pattern.compile("\\w*\\d\\w*");
-
     private final Set<String> knownErrors = new HashSet<>();
     private @Nullable Census control;
 
@@ -48,7 +45,7 @@ final class ControlComparison {
     List<String> newErrors(String listing) {
         List<String> errors = new ArrayList<>();
         for (String line : listing.lines().map(String::strip).toList()) {
-            if (!line.isEmpty() && knownErrors.add(VARIABLE.matcher(line).replaceAll("#"))) {
+            if (!line.isEmpty() && knownErrors.add(ErrorKinds.of(line))) {
                 errors.add(line);
             }
         }

@@ -119,6 +119,11 @@ public final class CommandContext {
         }
     }
 
+    /** Whether an operator sees the output and can answer a question. */
+    public boolean attended() {
+        return session.input().interactive() && session.terminal().interactive() && !json();
+    }
+
     public String requestId() {
         return session.requestIds().get();
     }

@@ -2,10 +2,12 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.ManualStepPrompt;
 import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Rollout;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -48,6 +50,9 @@ final class ApplyOptions {
             context.show(client, plan, explain::preview);
         }
 
-        return context.follow(client, ApplyCommand.start(context, client, plan.getId(), noWait));
+        Rollout started = ApplyCommand.start(context, client, plan.getId(), noWait);
+        return context.attended() && plan.getManualCount() > 0
+                ? new ManualStepPrompt(context, client, plan).follow(started, true)
+                : context.follow(client, started);
     }
 }

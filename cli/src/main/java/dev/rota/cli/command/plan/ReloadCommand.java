@@ -127,6 +127,7 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         CreatePlanRequest.Builder request = request().setRequestId(context().requestId());
         source.into(request.getReloadBuilder(), client, context(), cluster);
+        request.getReloadBuilder().setAttended(context().attended());
         return applyOptions.run(context(), client, request);
     }
 }

@@ -117,6 +117,8 @@ public final class StatusView {
     }
 
     private static void attention(Cluster cluster, Text text) {
+        cluster.getHotFixesList()
+                .forEach(fix -> text.line("").field("hot fix", TextWidth.printable(cluster.getName() + ": " + fix)));
         if (cluster.hasMixedSince()) {
             text.line("")
                     .field(

@@ -79,6 +79,7 @@ public final class PlanView {
                     .field("downtime", DowntimeForecast.of(plan))
                     .field("also stops", PlanSummary.neighbours(plan))
                     .field("smoke tests", PlanSummary.smokeTests(plan))
+                    .field("untested", plan.getOversight().getUntested())
                     .field("census", PlanSummary.census(plan))
                     .field("on failure", PlanSummary.failure(plan));
             text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))

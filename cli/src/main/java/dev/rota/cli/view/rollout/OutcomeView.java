@@ -41,8 +41,13 @@ public final class OutcomeView {
         return rollout.getState().equals("succeeded") && rollout.getSkippedCount() > 0;
     }
 
-    /** Adds one unwrapped line that ends with any next command; nothing if the rollout is complete or has not succeeded. */
+    /** Adds the notices, and one unwrapped line that ends with any next command unless the rollout is complete or has not succeeded. */
     static void add(Rollout rollout, Text text) {
+        if (rollout.getNoticesCount() > 0) {
+            text.line("");
+            rollout.getNoticesList()
+                    .forEach(notice -> text.line(text.page().paint(Tone.WARN, TextWidth.printable("Note: " + notice))));
+        }
         boolean partial = rollout.getRemainingCount() > 0;
         if (!rollout.getState().equals("succeeded") || (!partial && !finalizePending(rollout))) {
             return;

@@ -39,6 +39,7 @@ public final class MonitoringPolicyCodec {
         o.metrics().ifPresent(m -> b.setMetrics(encode(m)));
         return b.addAllSmokeTests(o.smokeTests())
                 .addAllCensus(o.census())
+                .setUntested(o.untested())
                 .addAllKnown(encodeKnown(o.known()))
                 .build();
     }
@@ -59,7 +60,8 @@ public final class MonitoringPolicyCodec {
                 decodeKnown(r.getKnownList()),
                 r.hasMetrics() ? Optional.of(decode(r.getMetrics())) : Optional.empty(),
                 r.getSmokeTestsList(),
-                r.getCensusList());
+                r.getCensusList(),
+                r.getUntested());
     }
 
     private static MetricPolicyRecord encode(MetricPolicy policy) {

@@ -5,8 +5,11 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.inventory.AddOn;
 import dev.rota.coordinator.domain.inventory.BackupInventory;
 import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.coordinator.domain.inventory.HotFix;
+import dev.rota.coordinator.domain.inventory.LoggedError;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
@@ -72,7 +75,10 @@ public final class ObservationCodec {
                         .map(s -> new SmokeReport(
                                 List.copyOf(s.getTestsList()),
                                 sorted(s.getFailuresMap()),
-                                List.copyOf(s.getFailedChecksList()))),
+                                List.copyOf(s.getFailedChecksList()),
+                                s.getErrorsList().stream()
+                                        .map(e -> new LoggedError(e.getKind(), e.getRollout(), e.getText()))
+                                        .toList())),
                 new GroupId(o.getRole(), o.getShard()),
                 List.copyOf(o.getStopCausesList()),
                 o.getExited(),
@@ -80,7 +86,10 @@ public final class ObservationCodec {
                 Version.tryParse(o.getInstalledVersion()),
                 Optional.of(Duration.ofMillis(o.getUptimeMs())).filter(any -> o.hasUptimeMs()),
                 CensusBaseline.parse(o.getCensusMap()),
-                o.hasConfiguration() ? Optional.of(configuration(o.getConfiguration())) : Optional.empty());
+                o.hasConfiguration() ? Optional.of(configuration(o.getConfiguration())) : Optional.empty(),
+                o.getHotFixesList().stream()
+                        .map(fix -> new HotFix(fix.getName(), fix.getDigest(), fix.getOnlyLoaded()))
+                        .toList());
     }
 
     private static ObservedConfiguration configuration(ConfigurationReport c) {
@@ -122,7 +131,13 @@ public final class ObservationCodec {
                                                 m.getShared(),
                                                 Set.copyOf(m.getMissingFromList())))
                                         .toList())),
-                Version.tryParse(o.getDataVersion())));
+                Version.tryParse(o.getDataVersion()),
+                o.getAddOnsList().stream()
+                        .flatMap(
+                                a -> Version.tryParse(a.getNewest())
+                                        .map(newest -> new AddOn(a.getName(), newest, a.getLogin()))
+                                        .stream())
+                        .toList()));
     }
 
     /**

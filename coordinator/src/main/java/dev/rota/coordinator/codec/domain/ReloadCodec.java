@@ -40,7 +40,8 @@ public final class ReloadCodec {
                                 ObservedModule.Change.of(m.getChange()),
                                 m.getDetail(),
                                 m.getListed(),
-                                m.getOwner()))
+                                m.getOwner(),
+                                m.getIrreplaceable()))
                         .toList(),
                 list.getProblemsList());
     }

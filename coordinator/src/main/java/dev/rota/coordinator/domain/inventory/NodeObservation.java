@@ -34,6 +34,7 @@ import org.immutables.value.Value;
  * @param uptime since the host's boot, if it was requested; not stored in the journal
  * @param census the queries that succeeded, by title, if they were requested; not stored in the journal
  * @param configuration empty unless it was requested and the recipe names one; not stored in the journal
+ * @param hotFixes not stored in the journal
  */
 @Value.Builder
 public record NodeObservation(
@@ -62,7 +63,8 @@ public record NodeObservation(
         Optional<Version> installed,
         Optional<Duration> uptime,
         SortedMap<String, Census> census,
-        Optional<ObservedConfiguration> configuration)
+        Optional<ObservedConfiguration> configuration,
+        List<HotFix> hotFixes)
         implements WithNodeObservation {
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -110,7 +112,8 @@ public record NodeObservation(
                 Optional.empty(),
                 Optional.empty(),
                 Collections.emptySortedMap(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Whether the product reports a version or is healthy. A product that does not answer may still be serving; see {@link NodeStatus}. */

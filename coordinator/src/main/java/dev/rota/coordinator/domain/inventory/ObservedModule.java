@@ -12,6 +12,7 @@ import java.util.Arrays;
  * @param detail describes the change, or what could not be compared
  * @param listed the product itself reports the module as changed
  * @param owner the component it belongs to; empty for the product itself
+ * @param irreplaceable the node has no file with the running code, so a rollback could not load it again
  */
 public record ObservedModule(
         String name,
@@ -21,7 +22,21 @@ public record ObservedModule(
         Change change,
         String detail,
         boolean listed,
-        String owner) {
+        String owner,
+        boolean irreplaceable) {
+    /** A module whose running code can be loaded again. */
+    public ObservedModule(
+            String name,
+            String loaded,
+            String installed,
+            String offered,
+            Change change,
+            String detail,
+            boolean listed,
+            String owner) {
+        this(name, loaded, installed, offered, change, detail, listed, owner, false);
+    }
+
     /** The effect of loading a module. */
     public enum Change {
         NONE("none"),

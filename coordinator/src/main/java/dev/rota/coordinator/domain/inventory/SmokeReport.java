@@ -9,17 +9,27 @@ import java.util.stream.Stream;
  *
  * @param failures the causes, by {@code TEST} or {@code TEST/ITEM}
  * @param failedChecks the failures among the recipe's {@code doctor} checks, if those were requested
+ * @param errors the recent errors in the product's log
  */
-public record SmokeReport(List<String> tests, SortedMap<String, String> failures, List<String> failedChecks) {
+public record SmokeReport(
+        List<String> tests, SortedMap<String, String> failures, List<String> failedChecks, List<LoggedError> errors) {
+    /** The report of a node without an error log. */
+    public SmokeReport(List<String> tests, SortedMap<String, String> failures, List<String> failedChecks) {
+        this(tests, failures, failedChecks, List.of());
+    }
+
     /** The item under which agents report that a test ran out of time. */
     private static final String TIME_LIMIT = "/time limit";
 
     /** The item under which they report a census query that failed. */
     private static final String NO_RESULT = "/no result";
 
+    /** The failure of an error log that can no longer be read. */
+    private static final String UNREADABLE_LOG = "error log/unreadable";
+
     /** Whether a failure only says that the test has no result. */
     public static boolean inconclusive(String failure) {
-        return failure.endsWith(TIME_LIMIT) || failure.endsWith(NO_RESULT);
+        return failure.endsWith(TIME_LIMIT) || failure.endsWith(NO_RESULT) || failure.equals(UNREADABLE_LOG);
     }
 
     /** The name of an {@linkplain #inconclusive inconclusive} test. */
@@ -43,6 +53,9 @@ public record SmokeReport(List<String> tests, SortedMap<String, String> failures
 
     /** Describes a failure of a node's test. */
     public static String sentence(String node, String failure, String cause) {
+        if (failure.equals(UNREADABLE_LOG)) {
+            return "the error log of " + node + " cannot be read: " + cause;
+        }
         if (failure.endsWith(TIME_LIMIT)) {
             return node + " is not tested: the smoke test '" + untested(failure) + "' ran out of time";
         }

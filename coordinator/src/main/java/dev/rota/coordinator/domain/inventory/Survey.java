@@ -27,7 +27,8 @@ public record Survey(
         List<Version> rollbackVersions,
         Optional<Version> installed,
         Optional<BackupInventory> backups,
-        Optional<Version> dataVersion) {
+        Optional<Version> dataVersion,
+        List<AddOn> addOns) {
     public Survey {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
         warnings = List.copyOf(warnings);
@@ -42,7 +43,16 @@ public record Survey(
             String rollbackObstacle,
             List<Version> rollbackVersions,
             Optional<Version> installed) {
-        this(facts, warnings, error, rollbackObstacle, rollbackVersions, installed, Optional.empty(), Optional.empty());
+        this(
+                facts,
+                warnings,
+                error,
+                rollbackObstacle,
+                rollbackVersions,
+                installed,
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     /** Whether a backup is proven to be gone from the node's disk. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param metrics the metric gates, if any
  * @param smokeTests the names of the nodes' tests at planning
  * @param census the titles of their census queries; without those or tests, the rollout has no smoke gates
+ * @param untested says on which nodes no login is tested; empty if there are none
  */
 public record MonitoringPolicy(
         Optional<ProbePlan> probe,
@@ -28,7 +29,8 @@ public record MonitoringPolicy(
         List<BaselineProblem> known,
         Optional<MetricPolicy> metrics,
         List<String> smokeTests,
-        List<String> census) {
+        List<String> census,
+        String untested) {
     /** The default for {@code blockedLimit}. */
     public static final Duration BLOCKED_LIMIT = Duration.ofHours(1);
 
@@ -46,22 +48,30 @@ public record MonitoringPolicy(
             Duration blockedLimit,
             Optional<Duration> between,
             List<BaselineProblem> known) {
-        this(probe, budget, blockers, blockedLimit, between, known, Optional.empty(), List.of(), List.of());
+        this(probe, budget, blockers, blockedLimit, between, known, Optional.empty(), List.of(), List.of(), "");
     }
 
     public MonitoringPolicy withMetrics(Optional<MetricPolicy> gates) {
-        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, gates, smokeTests, census);
+        return new MonitoringPolicy(
+                probe, budget, blockers, blockedLimit, between, known, gates, smokeTests, census, untested);
     }
 
     /** Adds smoke gates for these tests, and records those that already fail. */
     public MonitoringPolicy withSmokeTests(List<String> tests, List<BaselineProblem> failing) {
         List<BaselineProblem> all =
                 Stream.concat(known.stream(), failing.stream()).toList();
-        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, all, metrics, tests, census);
+        return new MonitoringPolicy(
+                probe, budget, blockers, blockedLimit, between, all, metrics, tests, census, untested);
     }
 
     public MonitoringPolicy withCensus(List<String> titles) {
-        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, metrics, smokeTests, titles);
+        return new MonitoringPolicy(
+                probe, budget, blockers, blockedLimit, between, known, metrics, smokeTests, titles, untested);
+    }
+
+    public MonitoringPolicy withUntested(String sentence) {
+        return new MonitoringPolicy(
+                probe, budget, blockers, blockedLimit, between, known, metrics, smokeTests, census, sentence);
     }
 
     public boolean takesCensus() {

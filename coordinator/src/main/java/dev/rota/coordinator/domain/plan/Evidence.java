@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.notes.Citation;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,6 +63,21 @@ public record Evidence(
                 .filter(s -> s.batch() == batch)
                 .flatMap(s -> s.statements().stream())
                 .toList();
+    }
+
+    Evidence withManual(List<ManualStep> steps) {
+        List<ManualStep> numbered = new ArrayList<>();
+        steps.stream()
+                .sorted(Comparator.comparingInt(ManualStep::beforeBatch))
+                .forEach(step -> numbered.add(new ManualStep(
+                        "m" + (numbered.size() + 1),
+                        step.beforeBatch(),
+                        step.title(),
+                        step.lines(),
+                        step.cited(),
+                        step.only(),
+                        step.sql())));
+        return new Evidence(findings, numbered, assumed, override, again, detected, warnings, sql, review);
     }
 
     Evidence warning(List<String> more) {

@@ -354,6 +354,11 @@ public record Plan(
         return withId("").withEvidence(evidence.warning(more));
     }
 
+    /** Replaces the manual steps, numbers them in the order in which they are due, and clears the id. */
+    public Plan withManual(List<ManualStep> steps) {
+        return steps.equals(evidence.manual()) ? this : withId("").withEvidence(evidence.withManual(steps));
+    }
+
     /** Replaces the monitoring policy and clears the id. */
     public Plan withOversight(MonitoringPolicy policy) {
         return withId("").withOptions(options.with(policy));

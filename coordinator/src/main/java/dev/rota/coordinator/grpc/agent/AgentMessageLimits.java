@@ -49,6 +49,10 @@ final class AgentMessageLimits {
             case RESULT -> bounds.result(message.getResult());
             case BACKUPS -> bounds.backups(message.getBackups());
             case MODULES -> bounds.modules(message.getModules());
+            case TEST_ACCOUNT -> {
+                bounds.text("test_account.account", message.getTestAccount().getAccount(), NAME);
+                bounds.text("test_account.error", message.getTestAccount().getError(), SENTENCE);
+            }
             case HEARTBEAT -> bounds.time("heartbeat.at", message.getHeartbeat().getAt());
             case REHEARSAL_PROGRESS, REHEARSAL_RESULT -> {
                 // The receiver truncates them: a refused result would be sent again on every reconnect.
@@ -109,6 +113,16 @@ final class AgentMessageLimits {
         text("observation.rollback_obstacle", o.getRollbackObstacle(), 500);
         texts("observation.rollback_versions", o.getRollbackVersionsList(), 64, WORD);
         texts("observation.backups", o.getBackups().getArchivesList(), 2000, VALUE);
+        count("observation.smoke.errors", o.getSmoke().getErrorsCount(), 100);
+        o.getSmoke()
+                .getErrorsList()
+                .forEach(e ->
+                        texts("observation.smoke.errors", List.of(e.getKind(), e.getRollout(), e.getText()), 3, 500));
+        count("observation.hot_fixes", o.getHotFixesCount(), 100);
+        o.getHotFixesList()
+                .forEach(fix -> texts("observation.hot_fixes", List.of(fix.getName(), fix.getDigest()), 2, NAME));
+        count("observation.add_ons", o.getAddOnsCount(), 200);
+        o.getAddOnsList().forEach(a -> texts("observation.add_ons", List.of(a.getName(), a.getNewest()), 2, NAME));
         ConfigurationReport c = o.getConfiguration();
         time("observation.configuration.last_good", c.getLastGood());
         for (var texts : List.of(

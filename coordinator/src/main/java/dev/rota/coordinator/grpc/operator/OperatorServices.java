@@ -95,7 +95,8 @@ public final class OperatorServices {
         return new ServiceTable(NodeInventoryGrpc.getServiceDescriptor())
                 .unary(NodeInventoryGrpc.getAddNodeMethod(), service::add)
                 .unary(NodeInventoryGrpc.getReplaceNodeMethod(), service::replace)
-                .unary(NodeInventoryGrpc.getRemoveNodeMethod(), service::remove);
+                .unary(NodeInventoryGrpc.getRemoveNodeMethod(), service::remove)
+                .unary(NodeInventoryGrpc.getChangeTestAccountsMethod(), service::changeTestAccounts);
     }
 
     public static BindableService reviews(ReviewService service) {

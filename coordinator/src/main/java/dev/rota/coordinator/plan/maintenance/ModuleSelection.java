@@ -200,6 +200,15 @@ final class ModuleSelection {
                 .toList();
     }
 
+    /** The modules whose running code would be gone for good. */
+    List<String> irreplaceable() {
+        return chosen().map(NodeModule::module)
+                .filter(ObservedModule::irreplaceable)
+                .map(ObservedModule::name)
+                .distinct()
+                .toList();
+    }
+
     /** Manual steps for the modules whose changes could not be compared. */
     List<ManualStep> toCompare(int beforeBatch) {
         List<ManualStep> steps = new ArrayList<>();

@@ -3,12 +3,18 @@ package dev.rota.coordinator.plan.maintenance;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.monitoring.LoginCoverage;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
@@ -18,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Plans a module reload. All nodes prepare, then each loads and is verified in turn without leaving service. Returns a
@@ -25,12 +32,16 @@ import java.util.TreeMap;
  */
 public final class ReloadPlanner {
 
+    private final PlanInputs in;
+    private final PlanRequest request;
     private final Inventory.Cluster cluster;
     private final Choice choice;
     private final Recipe.Modules modules;
     private final ReloadPlanBuilder loading;
 
     private ReloadPlanner(PlanInputs in, PlanRequest request, Choice choice, Recipe.Modules modules) {
+        this.in = in;
+        this.request = request;
         this.cluster = in.cluster();
         this.choice = choice;
         this.modules = modules;
@@ -73,12 +84,41 @@ public final class ReloadPlanner {
             return refused.get();
         }
         Reload reload = new Reload(selection.changes(), choice.offered(), Optional.empty());
-        return loading.plan(new ReloadPlanBuilder.Subject(
+        PlanResult result = loading.plan(new ReloadPlanBuilder.Subject(
                 reload,
                 reasons(reload, selection),
                 selection.toCompare(loading.firstTurn()),
-                undo(),
+                undo(selection.irreplaceable()),
                 Optional.empty()));
+        return result instanceof PlanResult.Planned planned
+                ? new PlanResult.Planned(withLoginQuestion(planned.plan(), reload))
+                : result;
+    }
+
+    /** An operator who is present takes the place of a missing login test, unless the plan pauses there anyway. */
+    private Plan withLoginQuestion(Plan plan, Reload reload) {
+        boolean attended = request.operation() instanceof OperationRequest.Reload asked && asked.attended();
+        if (!attended
+                || reload.changes().size() < 2
+                || request.options().canaries().pauseAfter()
+                || request.options().binding().isPresent()) {
+            return plan;
+        }
+        String first = plan.batches().get(loading.firstTurn()).lanes().get(0).node();
+        List<NodeObservation> own =
+                Stream.ofNullable(in.observations().get(first)).toList();
+        if (LoginCoverage.untested(in.recipe(), cluster.name(), own).isEmpty()) {
+            return plan;
+        }
+        ManualStep question = new ManualStep(
+                "",
+                loading.firstTurn() + 1,
+                "check that users can log in on " + first + ", which Rota does not test",
+                List.of("If they cannot, do not confirm. 'rota recover " + cluster.name()
+                        + "' then undoes the reload."),
+                Optional.empty());
+        return plan.withManual(Stream.concat(plan.evidence().manual().stream(), Stream.of(question))
+                .toList());
     }
 
     private List<Reason> reasons(Reload reload, ModuleSelection selection) {
@@ -92,7 +132,20 @@ public final class ReloadPlanner {
         return reasons;
     }
 
-    private List<RollbackNote> undo() {
+    private List<RollbackNote> undo(List<String> irreplaceable) {
+        if (modules.phases().containsKey(Phase.STAGE) && choice.offered().isEmpty()) {
+            return List.of(new RollbackNote(
+                    false,
+                    "the previous files were not kept, because they were replaced before the rollout started",
+                    Optional.empty()));
+        }
+        if (!irreplaceable.isEmpty()) {
+            return List.of(new RollbackNote(
+                    false,
+                    "no file has the running code of " + NameLists.text(irreplaceable)
+                            + ", so it cannot be loaded again",
+                    Optional.empty()));
+        }
         Phase first = modules.phases().containsKey(Phase.INSTALL) ? Phase.INSTALL : Phase.RELOAD;
         boolean back = modules.rollback().containsKey(first);
         return List.of(
@@ -100,7 +153,7 @@ public final class ReloadPlanner {
                         back,
                         back
                                 ? "a node that fails reloads its previous modules, automatically unless --on-failure is hold"
-                                : "a node that fails cannot be rolled back: the recipe does not define how to reload its previous modules",
+                                : "the recipe does not define how to reload the previous modules (modules: rollback)",
                         Optional.empty()),
                 new RollbackNote(
                         true,

@@ -69,9 +69,14 @@ public final class ReloadRollbackPlanner {
         if (plan.rollbackOf().isPresent()) {
             return Optional.of("it is itself the rollback of a reload");
         }
-        if (plan.hops().get(0).undo().stream().limit(1).noneMatch(RollbackNote::possible)) {
-            return Optional.of("the recipe does not define how to reload the previous modules (modules: rollback)");
+        List<RollbackNote> notes = plan.hops().get(0).undo();
+        if (notes.isEmpty() || !notes.get(0).possible()) {
+            return Optional.of(
+                    notes.isEmpty()
+                            ? "its plan names no way back"
+                            : notes.get(0).sentence());
         }
+        // Plans of earlier releases do not say this themselves.
         boolean fetches = plan.batches().stream()
                 .flatMap(b -> b.lanes().stream())
                 .flatMap(l -> l.steps().stream())

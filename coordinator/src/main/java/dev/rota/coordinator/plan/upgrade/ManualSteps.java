@@ -91,6 +91,9 @@ public final class ManualSteps {
                 .filter(f -> statements || f.kind() != Finding.Kind.DATABASE_CHANGE)
                 .filter(f ->
                         f.action().filter(a -> automated.include(a.commands())).isEmpty())
+                .filter(f -> f.action()
+                        .filter(a -> NeedlessSteps.include(recipe, a, notes.assumed()))
+                        .isEmpty())
                 .sorted(Comparator.comparingInt((Finding f) -> files.indexOf(f.file()))
                         .thenComparingInt(Finding::firstLine))
                 .forEach(steps::take);

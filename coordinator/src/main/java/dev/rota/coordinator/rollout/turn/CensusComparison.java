@@ -3,6 +3,8 @@ package dev.rota.coordinator.rollout.turn;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences.Peer;
@@ -52,7 +54,7 @@ public final class CensusComparison {
     static CensusComparison afterTurn(RolloutState s, Map<String, NodeObservation> view, List<String> turn) {
         CensusComparison c = new CensusComparison(s, view);
         Optional<CensusBaseline> finalized = CensusBaselines.ofFinalize(s);
-        if (s.census().isEmpty() || finalized.isPresent()) {
+        if (!s.plan().monitoringPolicy().takesCensus() || finalized.isPresent()) {
             finalized.ifPresent(totals -> turn.stream()
                     .flatMap(node -> Optional.ofNullable(view.get(node)).stream())
                     .forEach(own -> totals.queries()
@@ -67,6 +69,9 @@ public final class CensusComparison {
             boolean inTurn = turn.contains(own.node());
             if (!inTurn && !(s.changed(own.node()) && s.facts().serving(own.node()))) {
                 continue;
+            }
+            if (inTurn) {
+                c.requireComparable(own);
             }
             c.baseline(own.node()).forEach((query, before) -> {
                 List<Peer> controls = untouched.peers(own, query);
@@ -84,6 +89,37 @@ public final class CensusComparison {
             });
         }
         return c;
+    }
+
+    /**
+     * The plan has promised a comparison of each of its queries. One that fails is reported with the smoke tests, and a node that was down
+     * or failed a query at the start has no baseline for it. A recovery compares only what its origin knew.
+     */
+    private void requireComparable(NodeObservation own) {
+        String node = own.node();
+        if (state.plan().operation().recovers()
+                || !own.answers()
+                || state.monitoring().known(node, HoldCode.NODE_UNHEALTHY)) {
+            return;
+        }
+        for (String query : state.plan().monitoringPolicy().census()) {
+            String failure = SmokeReport.failureOfCensus(query);
+            boolean reported = own.smoke()
+                            .filter(report -> report.failures().containsKey(failure))
+                            .isPresent()
+                    || state.monitoring().known().stream()
+                            .anyMatch(k -> k.node().equals(node) && k.test().equals(failure))
+                    || SmokeEvaluation.tolerated(state)
+                            .test(new BaselineProblem(node, BaselineProblem.SMOKE_FAILED, "", failure));
+            boolean before = baseline(node).containsKey(query);
+            if (!reported && before != own.census().containsKey(query)) {
+                add(
+                        FACT + node + "/" + query,
+                        node,
+                        "the census '" + query + "' of " + node + " was not compared: it has no result from "
+                                + (before ? "after" : "before") + " its turn");
+            }
+        }
     }
 
     /** Whether the node has started before the others of its group in a full stop, so that they will copy from it. */

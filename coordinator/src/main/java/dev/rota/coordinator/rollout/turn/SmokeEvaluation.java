@@ -82,6 +82,7 @@ public final class SmokeEvaluation {
                         HoldCode.NODE_UNHEALTHY, node + " does not answer (" + o.unhealthyReason() + ")", node));
             } else {
                 BaselineProblem.smoke(o).stream().filter(tolerated.negate()).forEach(failures::add);
+                failures.addAll(NewErrors.of(state, view, node));
                 if (finished && !o.healthy()) {
                     unavailable.add(new GateProblem(
                             HoldCode.NODE_UNHEALTHY, node + " is not serving (" + o.unhealthyReason() + ")", node));

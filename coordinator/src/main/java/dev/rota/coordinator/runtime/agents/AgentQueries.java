@@ -4,10 +4,12 @@ import dev.rota.contract.Recipe;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.ChangeTestAccount;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.ListBackups;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.ModuleList;
+import dev.rota.wire.agent.v1.TestAccountResult;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 
-/** Queries agents for their backups, modules and packages. Thread-safe. */
+/** Queries agents for their backups, modules and packages, and has them change their test accounts. Thread-safe. */
 public final class AgentQueries {
     /** The timeout for listing backups. An agent of an older version may never respond. */
     private static final Duration FOR_BACKUPS = Duration.ofSeconds(5);
@@ -27,14 +29,19 @@ public final class AgentQueries {
     /** Includes refreshing the package lists. The command line waits 50 seconds for a plan. */
     private static final Duration FOR_PACKAGES = Duration.ofSeconds(45);
 
+    /** The agent changes the account and logs in with it. An agent of an older version never responds. */
+    public static final Duration FOR_TEST_ACCOUNTS = Duration.ofSeconds(40);
+
     private final QueryRound.Table<BackupList> backups;
     private final QueryRound.Table<ModuleList> modules;
+    private final QueryRound.Table<TestAccountResult> testAccounts;
     private final LongSupplier term;
 
     /** {@code timers} ends the rounds in which an agent does not respond. {@code term} supplies the leader's term. */
     public AgentQueries(AgentLinks links, ScheduledExecutorService timers, LongSupplier term) {
         this.backups = new QueryRound.Table<>(links, timers, FOR_BACKUPS);
         this.modules = new QueryRound.Table<>(links, timers, FOR_MODULES);
+        this.testAccounts = new QueryRound.Table<>(links, timers, FOR_TEST_ACCOUNTS);
         this.term = term;
     }
 
@@ -94,6 +101,30 @@ public final class AgentQueries {
                         .build());
     }
 
+    /**
+     * Lets an agent create its test account, or remove that of a node. The result is empty if it does not respond within the limit.
+     *
+     * @param remove that node; empty to create
+     */
+    public CompletableFuture<Optional<TestAccountResult>> changeTestAccount(
+            String agent, String remove, Duration limit) {
+        return testAccounts
+                .ask(
+                        List.of(agent),
+                        limit,
+                        id -> CoordinatorMessage.newBuilder()
+                                .setChangeTestAccount(ChangeTestAccount.newBuilder()
+                                        .setRequestId(id)
+                                        .setTerm(term.getAsLong())
+                                        .setRemove(remove))
+                                .build())
+                .thenApply(answers -> Optional.ofNullable(answers.get(agent)));
+    }
+
+    public void answered(String node, TestAccountResult result) {
+        testAccounts.answered(node, result.getRequestId(), result);
+    }
+
     public void answered(String node, BackupList list) {
         backups.answered(node, list.getRequestId(), list);
     }
@@ -106,5 +137,6 @@ public final class AgentQueries {
     public void gone(String node) {
         backups.gone(node);
         modules.gone(node);
+        testAccounts.gone(node);
     }
 }

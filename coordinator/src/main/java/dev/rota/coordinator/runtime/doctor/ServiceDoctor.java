@@ -3,11 +3,13 @@ package dev.rota.coordinator.runtime.doctor;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.inventory.HotFix;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.monitoring.LoginCoverage;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.history.ConfigurationHistory;
@@ -19,6 +21,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.wire.agent.v1.Observe;
 import java.time.Duration;
@@ -38,10 +41,12 @@ public final class ServiceDoctor {
     private static final int MAX_EXTRA_MINUTES = 10;
 
     private final StateReader state;
+    private final ClusterConfig config;
     private final AgentRegistry agents;
     private final ClusterObserver observer;
 
-    public ServiceDoctor(StateReader state, AgentRegistry agents, ClusterObserver observer) {
+    public ServiceDoctor(StateReader state, ClusterConfig config, AgentRegistry agents, ClusterObserver observer) {
+        this.config = config;
         this.state = state;
         this.agents = agents;
         this.observer = observer;
@@ -118,6 +123,12 @@ public final class ServiceDoctor {
             inService.forEach(this::node);
             configuration();
             mixed(cluster, report).ifPresent(warnings::add);
+            config.recipes()
+                    .find(cluster.recipe())
+                    .flatMap(recipe -> LoginCoverage.off(
+                            recipe, cluster.name(), report.nodes().values()))
+                    .ifPresent(sentence -> warnings.add(cluster.name() + ": " + sentence));
+            HotFix.sentences(report.nodes().values()).forEach(sentence -> warnings.add("a hot fix " + sentence));
             warnings.addAll(new MemberDifferences(report.nodes().values()).warnings());
             state.get().inOrder().stream()
                     .filter(r -> r.plan().cluster().equals(cluster.name()))

@@ -42,6 +42,7 @@ public final class ModuleMonitor {
     private final Clock clock;
     private final Map<String, Said> said = new ConcurrentHashMap<>();
     private volatile Instant next = Instant.MIN;
+    private volatile long endedBefore;
 
     public ModuleMonitor(
             Supplier<Inventory> inventory,
@@ -87,10 +88,14 @@ public final class ModuleMonitor {
     /** Queries the agents of clusters whose nodes differ, once the polling interval has passed. */
     public void poll() {
         Instant now = clock.now();
-        if (now.isBefore(next)) {
+        long ended =
+                state.get().inOrder().stream().filter(r -> r.status().ended()).count();
+        // What a reload has left is partly presumed, so it is checked at once.
+        if (now.isBefore(next) && ended == endedBefore) {
             return;
         }
         next = now.plus(PAUSE);
+        endedBefore = ended;
         for (Inventory.Cluster c : inventory.get().clusters()) {
             SortedSet<String> names = new TreeSet<>();
             ReloadHistory.of(state.get(), c.name())

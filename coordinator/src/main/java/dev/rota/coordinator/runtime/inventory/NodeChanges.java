@@ -184,13 +184,22 @@ public final class NodeChanges {
         });
     }
 
-    /** Removes a node; the last one takes its cluster with it. */
-    public CompletableFuture<Result> remove(String requestId, String node, String by) {
+    /** Fails as the removal of the node would, and changes nothing. */
+    public CompletableFuture<Boolean> checkRemoval(String node) {
+        return proposer.submit(Optional::empty, () -> {
+            check(clusterOf(node).name(), removing(config.changes(), node, new ArrayList<>()));
+            return true;
+        });
+    }
+
+    /** Removes a node; the last one takes its cluster with it. {@code account} says what became of its test account. */
+    public CompletableFuture<Result> remove(String requestId, String node, Optional<String> account, String by) {
         return proposer.submit(() -> repeated(requestId), () -> {
             Cluster cluster = clusterOf(node);
             List<String> hints = new ArrayList<>();
             hints.add("the product on " + node
                     + " was not touched: take it out of the product's cluster and the load balancer yourself");
+            account.ifPresent(hints::add);
             InventoryChanges changes = removing(config.changes(), node, hints);
             leftovers(cluster, node).ifPresent(hints::add);
             neededBackup(cluster, node).ifPresent(hints::add);

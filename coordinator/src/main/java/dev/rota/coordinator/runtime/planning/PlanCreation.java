@@ -8,8 +8,10 @@ import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.monitoring.LoginCoverage;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
+import dev.rota.coordinator.history.ConfirmedSteps;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -30,6 +32,8 @@ import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.plan.layout.TurnCommandLayout;
 import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
+import dev.rota.coordinator.plan.maintenance.HotFixWarnings;
+import dev.rota.coordinator.plan.upgrade.AddOnWarnings;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
@@ -268,12 +272,15 @@ public final class PlanCreation {
             throw new FetchAdvice(config.releases(), recipe)
                     .addedTo(preconditions.refusal(no, cluster, seen.nodes()), request);
         }
-        Plan laidOut = TurnCommandLayout.added(((PlanResult.Planned) result).plan(), preconditions::timeLimit);
+        Plan asking = AddOnWarnings.added(
+                ConfirmedSteps.removed(((PlanResult.Planned) result).plan(), recipe, s), seen.nodes());
+        Plan laidOut = TurnCommandLayout.added(asking, preconditions::timeLimit);
         if (!laidOut.options().commands().isEmpty()) {
             requireLevel(FeatureLevel.COMMANDS, "commands in its turns");
             preconditions.hasCommands(laidOut);
         }
-        Plan made = ConfigurationWarnings.added(laidOut, seen.nodes());
+        Plan made = withUntested(
+                HotFixWarnings.added(ConfigurationWarnings.added(laidOut, seen.nodes()), seen.nodes()), recipe, seen);
         PlanPreconditions.notReplaced(s, made);
         Plan tested = SmokeBaseline.planned(
                 made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
@@ -287,6 +294,16 @@ public final class PlanCreation {
         // Fills the cache, so that the check on the loop need not expand recurrence rules.
         plan.options().binding().ifPresent(binding -> forecasts.of(plan));
         return plan;
+    }
+
+    /** An older coordinator would drop the field, so below its level the sentence is a warning. */
+    private Plan withUntested(Plan plan, Recipe recipe, ClusterObserver.Report seen) {
+        return LoginCoverage.untested(recipe, plan.cluster(), seen.nodes().values())
+                .filter(any -> !plan.operation().onlyCompensates())
+                .map(sentence -> featureLevel.getAsInt() < FeatureLevel.COMMANDS
+                        ? plan.withWarnings(List.of(sentence))
+                        : plan.withOversight(plan.monitoringPolicy().withUntested(sentence)))
+                .orElse(plan);
     }
 
     private RestorePolicy restores(

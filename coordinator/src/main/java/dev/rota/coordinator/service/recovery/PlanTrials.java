@@ -127,12 +127,15 @@ public record PlanTrials(StateReader state, ClusterConfig config, PlanCreation p
                 .flatMap(PastFailure::of)
                 .filter(f -> f.repeatedBy(plan) && !f.mended(s, plan))
                 .toList();
-        choice.failures =
-                repeated.stream()
-                        .collect(Collectors.toMap(f -> f.rollout().id(), PastFailure::count, Math::max))
-                        .values()
-                        .stream()
-                        .reduce(0, Integer::sum);
+        // Failures of different phases are different accidents.
+        choice.failures = repeated.stream()
+                .collect(Collectors.groupingBy(
+                        f -> f.step().phase(), Collectors.toMap(f -> f.rollout().id(), PastFailure::count, Math::max)))
+                .values()
+                .stream()
+                .mapToInt(byRollout -> byRollout.values().stream().reduce(0, Integer::sum))
+                .max()
+                .orElse(0);
         repeated.stream().findFirst().ifPresent(f -> choice.assuming(HoldCode.STEP_FAILED.name(), f.task()));
         s.upgrade()
                 .flatMap(u -> s.hazards().doubt(u.rollout()))

@@ -173,6 +173,6 @@ public final class PlanRequests {
         }
         Optional<Version> release =
                 c.getRelease().isEmpty() ? Optional.empty() : Optional.of(Requests.version(c.getRelease()));
-        return new OperationRequest.Reload(c.getNamesList(), c.getArtifact(), release, c.getRollout());
+        return new OperationRequest.Reload(c.getNamesList(), c.getArtifact(), release, c.getRollout(), c.getAttended());
     }
 }

@@ -41,6 +41,7 @@ public final class MonitoringViews {
                 .setBetweenStableMs((int) o.betweenStable().toMillis())
                 .addAllSmokeTests(o.smokeTests())
                 .addAllCensus(o.census())
+                .setUntested(o.untested())
                 .addAllAlreadyBroken(wire(o.known()));
         o.probe().ifPresent(p -> b.setProbe(wire(p)));
         o.metrics().ifPresent(m -> {

@@ -12,6 +12,7 @@ import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.ConfigurationHistory;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.history.RolloutNotices;
 import dev.rota.coordinator.history.TimeBreakdown;
 import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.rollout.engine.CanaryPause;
@@ -77,6 +78,7 @@ public final class RolloutViews {
                 .addAllRemaining(PlanViews.remaining(p, s::leftOut))
                 .addAllSkipped(RolloutDescriptions.skips(s))
                 .setCensus(CensusResult.summary(s))
+                .addAllNotices(RolloutNotices.of(s))
                 .addAllAcceptedDifferences(CensusResult.accepted(s).values())
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));

@@ -5,6 +5,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.inventory.HotFix;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -188,6 +189,7 @@ public final class StatusViews {
             Finalization.pending(state.get(), c.name()).ifPresent(r -> b.setFinalizePending(r.id()));
         }
         modules.alarms().forEach(alarm -> alarm.addTo(b));
+        b.addAllHotFixes(HotFix.sentences(seen.values()));
         releases().withdrawn(c).forEach(sentence -> new Alarm(RefusalCode.RELEASE_WITHDRAWN.name(), sentence).addTo(b));
         mixed(c, versions.size()).ifPresent(m -> {
             b.setMixedSince(TimeCodec.timestamp(m.since()))

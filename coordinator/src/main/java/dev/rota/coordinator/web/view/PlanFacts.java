@@ -98,6 +98,7 @@ public final class PlanFacts {
                         + setting(gate.getWaitMs()));
         ConfigurationSummary.changes(plan).forEach(line -> add("Configuration", line));
         add("Smoke tests", PlanSummary.smokeTests(plan));
+        add("Untested", plan.getOversight().getUntested());
         add("Census", PlanSummary.census(plan));
         add("Commands", PlanSummary.turnCommands(plan));
         add("On failure", PlanSummary.failure(plan));

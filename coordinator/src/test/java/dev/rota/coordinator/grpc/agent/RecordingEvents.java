@@ -8,6 +8,7 @@ import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
+import dev.rota.wire.agent.v1.TestAccountResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,4 +67,7 @@ public final class RecordingEvents implements AgentEvents {
     public long term() {
         return 7;
     }
+
+    @Override
+    public void testAccount(String node, TestAccountResult result) {}
 }

@@ -124,7 +124,8 @@ class LocalRollbackTest {
                 KEPT.rollbackVersions(),
                 Optional.empty(),
                 Optional.of(new BackupInventory(Set.of(), false, mounts)),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         Plan plan = ((PlanResult.Planned) rollback(d, observed(d).surveyed(survey))).plan();
 
         assertThat(PlannedMounts.spared(plan, "n1")).contains("web:/downloads|web:/extra");

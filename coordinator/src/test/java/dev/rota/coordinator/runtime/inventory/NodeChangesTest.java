@@ -128,9 +128,10 @@ class NodeChangesTest {
 
     @Test
     void aRepeatedRequestGetsItsFirstAnswer() {
-        changes.remove("same", "n3", "ada").join();
+        changes.remove("same", "n3", Optional.empty(), "ada").join();
 
-        assertThat(changes.remove("same", "n3", "ada").join().nodes()).containsExactly("n1", "n2");
+        assertThat(changes.remove("same", "n3", Optional.empty(), "ada").join().nodes())
+                .containsExactly("n1", "n2");
     }
 
     @Test
@@ -367,7 +368,7 @@ class NodeChangesTest {
     }
 
     private CompletableFuture<NodeChanges.Result> remove(String node) {
-        return changes.remove(id(), node, "ada");
+        return changes.remove(id(), node, Optional.empty(), "ada");
     }
 
     private CompletableFuture<String> admit(String node, String recipe, String cluster) {

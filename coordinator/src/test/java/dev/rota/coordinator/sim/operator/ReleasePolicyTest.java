@@ -241,7 +241,8 @@ class ReleasePolicyTest {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         LiveNode node = new LiveNode(
                 true,
                 Optional.empty(),

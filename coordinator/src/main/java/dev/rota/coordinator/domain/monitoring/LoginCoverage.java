@@ -1,0 +1,50 @@
+package dev.rota.coordinator.domain.monitoring;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.internal.RecipeExtensions.TestAccountCommands;
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** Says where the recipe's login test would not notice a lock-out. */
+public final class LoginCoverage {
+    private LoginCoverage() {}
+
+    /** The sentence for the nodes on which the test is off. Empty if there are none, or the recipe has no such test. */
+    public static Optional<String> off(Recipe recipe, String cluster, Collection<NodeObservation> nodes) {
+        return sentence(recipe, nodes, (test, report) -> !report.tests().contains(test))
+                .map(begin -> begin + "; 'rota nodes test-account " + cluster + "' turns that on");
+    }
+
+    /** The same, or else for the nodes on which it already fails, because a rollout tolerates that. */
+    public static Optional<String> untested(Recipe recipe, String cluster, Collection<NodeObservation> nodes) {
+        return off(recipe, cluster, nodes)
+                .or(() -> sentence(
+                                recipe,
+                                nodes,
+                                (test, report) -> report.failures().containsKey(test))
+                        .map(begin -> begin + ", because that test already fails; see 'rota doctor " + cluster + "'"));
+    }
+
+    private static Optional<String> sentence(
+            Recipe recipe, Collection<NodeObservation> nodes, BiPredicate<String, SmokeReport> lacks) {
+        Optional<String> test = recipe.extensions().testAccount().map(TestAccountCommands::test);
+        List<String> without = nodes.stream()
+                .filter(o -> test.isPresent()
+                        && o.smoke()
+                                .filter(report -> lacks.test(test.get(), report))
+                                .isPresent())
+                .map(NodeObservation::node)
+                .sorted()
+                .toList();
+        if (without.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "logins are not tested" + (without.size() == nodes.size() ? "" : " on " + NameLists.text(without)));
+    }
+}

@@ -1,0 +1,35 @@
+package dev.rota.coordinator.history;
+
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.internal.NoticeFacts;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What a rollout that has succeeded did not test, or has left switched off. */
+public final class RolloutNotices {
+    private RolloutNotices() {}
+
+    /** One sentence each. Nodes that report the same have one together. */
+    public static List<String> of(RolloutState s) {
+        if (!(s.status() instanceof RolloutStatus.Succeeded)) {
+            return List.of();
+        }
+        // A later hop replaces or clears what an earlier one said.
+        SortedMap<String, String> latest = new TreeMap<>();
+        s.history().stream()
+                .filter(r -> r.outcome() == StepReport.Outcome.DONE)
+                .forEach(r -> r.facts().forEach((name, sentence) -> {
+                    if (name.startsWith(NoticeFacts.PREFIX)) {
+                        latest.put(name + " " + r.node(), sentence);
+                    }
+                }));
+        return Stream.concat(Stream.of(s.plan().monitoringPolicy().untested()), latest.values().stream())
+                .filter(sentence -> !sentence.isEmpty())
+                .distinct()
+                .toList();
+    }
+}
