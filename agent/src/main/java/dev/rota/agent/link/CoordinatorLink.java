@@ -139,7 +139,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     @Override
     public void ended(StepResult result) {
-        onThread(() -> Optional.ofNullable(observations).ifPresent(ObservationQueue::stepEnded));
+        onThread(() -> Optional.ofNullable(observations).ifPresent(queue -> queue.stepEnded(result.getId())));
         sendIfWelcomed(AgentMessage.newBuilder().setResult(result).build());
     }
 

@@ -1,5 +1,7 @@
 package dev.rota.agent.link;
 
+import dev.rota.contract.Phase;
+import dev.rota.wire.agent.v1.StepId;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
@@ -107,13 +109,15 @@ final class ObservationQueue {
         idle.forget();
     }
 
-    /** Call it when a step has ended, because it may have changed anything. */
-    void stepEnded() {
-        invalidate();
-        hotFixes.invalidate();
-    }
+    /** Call it when a step has ended. The phase {@code verify} follows every change of the modules. */
+void stepEnded(StepId step) {
+invalidate();
+if (step.getPhase().equals(Phase.VERIFY.label())) {
+hotFixes.invalidate();
+}
+}
 
-    /** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
+/** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
     void request(Observe request) {
         if (request.getRequestId() != 0) {
             invalidate();
@@ -219,7 +223,7 @@ final class ObservationQueue {
         Optional<Future<StopChecks.Objection>> objection =
                 also.getOkToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
         Optional<Future<Optional<String>>> fixes =
-                asksForHotFixes(also) ? Optional.of(pool.submit(() -> hotFixes.refresh(context))) : Optional.empty();
+                also.getSurvey() || hotFixes.due(clock.instant()) ? Optional.of(pool.submit(() -> hotFixes.refresh(context))) : Optional.empty();
         Observation.Builder b =
                 encode(new ProductObserver(context, pool).observe(also.getReplicas(), also.getMaster()));
         b.setExited(b.hasNotStopped() && b.getNotStopped().isEmpty() && StopChecks.provesExit(context));
@@ -325,12 +329,6 @@ final class ObservationQueue {
             }
         }
         return b.build();
-    }
-
-    /** The frequent observations of a health gate reuse the last answer. */
-    private boolean asksForHotFixes(Observe also) {
-        boolean unhurried = also.getSmoke() || also.equals(Observe.getDefaultInstance());
-        return also.getSurvey() || (unhurried && hotFixes.due(clock.instant()));
     }
 
     /** Starts what the request needs to know of the configuration. An unsolicited observation keeps its last good copy current. */

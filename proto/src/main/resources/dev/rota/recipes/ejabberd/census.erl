@@ -32,7 +32,8 @@ DomainStays = fun(Host, Module) ->
         || {Name, Own} <- Plain(Modules), Name =:= Text(Module), is_list(Own)] end,
     ModuleStays(Host, Module) andalso (not Known orelse Of(All(modules, Written)) =:= Of(All(modules, Read)))
 end,
-Unless = fun(Stays) -> ["volatile: " || not Stays] end,
+%% No other node is a control for such an item.
+Unless = fun(Stays) -> ["node, volatile: " || not Stays] end,
 Domains = [{Domain, DomainStays(Host, Module)} || {Host, Module, #{hosts := _, host := _} = Own} <- Modules, Domain <- gen_mod:get_opt_hosts(Own)],
 %% The configured listeners, because a drain closes them. Releases move Unix sockets, and STUN's port, which clients discover.
 Listeners = [{[[integer_to_list(Port), "/"] || is_integer(Port), Module =/= ejabberd_stun] ++ atom_to_list(Transport), Module, Options, ListenerStays(Port)}
@@ -78,7 +79,7 @@ Sql = [Table(Type =/= sqlite, binary_to_list(Name), [" in the database of ", Hos
     || {[Type | _], Host} <- lists:ukeysort(1, [{Address(Host), Host} || Host <- SqlHosts]), [Name, Rows] <- Estimates(Host, Type)],
 
 %% ejabberd does not start if a configured module fails, so one that is gone after an upgrade was dropped by the release.
-Marks = fun(Mark, Stays) -> [["volatile, " || not Stays], Mark, ": "] end,
+Marks = fun(Mark, Stays) -> [["node, volatile, " || not Stays], Mark, ": "] end,
 Lines = [[Unless(HostStays(Host)), "host ", Host] || Host <- Hosts]
     ++ [[Unless(MethodStays(Host, Method)), "authentication ", atom_to_list(Method), " on ", Host] || {Host, Method} <- Methods]
     ++ [[Marks("versioned", lists:any(fun(Host) -> ModuleStays(Host, Module) end, Hosts)), "module ", atom_to_list(Module)]

@@ -7,11 +7,11 @@ set -eu
 ask() (preamble=$ROTA_WRITTEN_ERL && evaluate "$ROTA_CONFIGURATION_ERL" "Command=$1" Changed= "Spool=$ROTA_SPOOL")
 unit_has() { [ -n "$ROTA_UNIT" ] && systemctl show "$ROTA_UNIT" | grep -qE "$1"; }
 
-# The fence makes systemd read the unit's files again.
+# The fence makes systemd read the unit's files again, so they count, and not what it has loaded.
 check_unit() {
-  [ "$(unit_property NeedDaemonReload)" = yes ] || return 0
-  problems=$(systemd-analyze verify --man=no -- "$ROTA_UNIT" 2>&1) ||
-    fail "the edited unit $ROTA_UNIT would not start: $(printf '%s\n' "$problems" | grep -F "${ROTA_UNIT%.service}" | head -n 1)"
+  said=$(systemd-analyze verify --man=no -- "$ROTA_UNIT" 2>&1) && return
+  problem=$(printf '%s\n' "$said" | grep -F "${ROTA_UNIT%.service}.service" | tail -n 1)
+  [ -z "$problem" ] || fail "the unit would not start: $problem"
 }
 
 # The unit's ejabberdctl reads the name from its files, where Rota's own commands give it as an option. Mnesia accepts only one name.

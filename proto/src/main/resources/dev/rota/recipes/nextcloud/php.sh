@@ -21,5 +21,5 @@ done
 owner=$(stat -c %u:%g "$ROTA_CONFIG/config.php") || exit 1
 # shellcheck disable=SC2086 # a place may be two words
 exec sh "$ROTA_COMPOSE" $place --user "$owner" ${ROTA_HOST:+--env ROTA_HOST} ${ROTA_LOG:+--env ROTA_LOG} \
-  ${ROTA_AUTHORIZATION:+--env ROTA_AUTHORIZATION} ${NC_maintenance:+--env NC_maintenance} ${OC_PASS:+--env OC_PASS} \
+  ${ROTA_AUTHORIZATION:+--env ROTA_AUTHORIZATION} ${NC_maintenance:+--env NC_maintenance} ${OC_PASS:+--env OC_PASS --env NC_PASS} \
   ${ROTA_UPLOAD:+--env ROTA_UPLOAD} ${ROTA_FORM:+--env ROTA_FORM} ${ROTA_SOURCE:+--env ROTA_SOURCE} -- "$([ -n "${ROTA_SHELL:-}" ] && echo sh || echo php)" "$@"

@@ -16,9 +16,11 @@ if [ "$command" = remove ]; then
   exit
 fi
 
+# The commands disagree on the name of the variable.
+export OC_PASS="$ROTA_ACCOUNT_PASSWORD" NC_PASS="$ROTA_ACCOUNT_PASSWORD"
 if exists; then set -- user:resetpassword; else set -- user:add --display-name "Rota test account"; fi
-said=$(export OC_PASS="$ROTA_ACCOUNT_PASSWORD" && occ "$@" --password-from-env "$ROTA_ACCOUNT" 2>&1) || fail "occ cannot create the account: $(last_line)"
-token=$(export OC_PASS="$ROTA_ACCOUNT_PASSWORD" && answer '[A-Za-z0-9]{25,}' occ user:add-app-password --password-from-env "$ROTA_ACCOUNT" 2>/dev/null) ||
+said=$(occ "$@" --password-from-env "$ROTA_ACCOUNT" 2>&1) || fail "occ cannot create the account: $(last_line)"
+token=$(answer '[A-Za-z0-9]{25,}' occ user:add-app-password --password-from-env "$ROTA_ACCOUNT" 2>/dev/null) ||
   fail "occ cannot create an app password"
 # An installation may forbid uploads to such an account. The login is then tested without a file.
 ROTA_AUTHORIZATION="Bearer $token" ROTA_UPLOAD='Rota downloads this file to test the storage.' \

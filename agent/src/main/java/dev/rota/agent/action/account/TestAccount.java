@@ -92,20 +92,32 @@ public final class TestAccount {
         if (known.isPresent() && logIn().failures().isEmpty()) {
             return;
         }
-        provide(
-                known.map(StoredAccount::name).orElse(name),
-                known.map(StoredAccount::password).orElseGet(TestAccount::password));
-        // A failure of one mechanism becomes part of the baseline, and the others are still tested.
-        Optional<String> failure = logIn().failureOfWhole();
-        if (failure.isPresent()) {
-            if (known.isEmpty()) {
-                var unused = remove(name, true);
-            }
-            throw new ActionFailure(StepCode.NOT_PROVEN, "the test account cannot log in: " + failure.get());
-        }
-    }
+        try {
+provide(known.map(StoredAccount::name).orElse(name), known.map(StoredAccount::password).orElseGet(TestAccount::password));
+// A failure of one mechanism becomes part of the baseline, and the others are still tested.
+Optional<String> failure = logIn().failureOfWhole();
+if (failure.isPresent()) {
+throw new ActionFailure(StepCode.NOT_PROVEN, "the test account cannot log in: " + failure.get());
+}
+} catch (ActionFailure e) {
+if (known.isEmpty()) {
+discard(name);
+}
+throw e;
+}
+}
 
-    /**
+/** The cause of the failed creation matters more than that of a failed removal. */
+private void discard(String name) throws IOException, InterruptedException {
+try {
+var unused = remove(name, true);
+} catch (ActionFailure e) {
+LOG.warn("cannot remove the unusable test account {}: {}", name, e.message());
+Files.deleteIfExists(contexts.get().places().testAccount());
+}
+}
+
+/**
      * Removes an account.
      *
      * @param own it is this node's

@@ -106,4 +106,9 @@ public record DataLayout(Path data) {
     public Path knownErrors() {
         return data.resolve("known-errors");
     }
+
+/** The kinds of error that have begun with a turn. */
+public Path blamedErrors() {
+return data.resolve("blamed-errors");
+}
 }

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import java.util.LinkedHashSet;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.RememberedValue;
@@ -40,7 +41,7 @@ public final class ErrorLog {
     private static final Logger LOG = LoggerFactory.getLogger(ErrorLog.class);
     /** The name under which it appears among the smoke tests. */
     private static final String TEST = "error log";
-    /** An error that has not recurred for this long has ended. A gate that keeps trying then passes. */
+    /** An error that has not recurred for this long has ended. A gate fails only after 30 s, so it takes several occurrences. */
     private static final Duration QUIET = Duration.ofSeconds(12);
     /** How long after its turn an error can begin, and how long other nodes remember one for the comparison. */
     private static final Duration RECENT = Duration.ofMinutes(10);
@@ -57,14 +58,16 @@ public final class ErrorLog {
     /** The kinds that were reported as new. Once they were repaired, they must not count as old in a later turn. */
     private final Set<String> blamed = new HashSet<>();
 
-    private boolean following;
+    /** All that were ever reported, so that a restarted agent does not take them for old when it reads the log again. */
+private final Set<String> everBlamed = new LinkedHashSet<>();
+private boolean following;
     private String rollout;
     private Set<String> known;
     private Instant changedAt;
 
-    private record Sighting(String text, int count, Instant first, Instant last) {
+    private record Sighting(String text, Instant first, Instant last) {
         Sighting and(Sighting later) {
-            return new Sighting(text, count + later.count, first, later.last);
+            return new Sighting(text, first, later.last);
         }
     }
 
@@ -75,6 +78,7 @@ public final class ErrorLog {
         List<String> stored = RememberedValue.read(places.knownErrors()).lines().toList();
         this.rollout = stored.isEmpty() ? "" : stored.get(0);
         this.known = stored.stream().skip(1).collect(Collectors.toSet());
+RememberedValue.read(places.blamedErrors()).lines().forEach(everBlamed::add);
         this.changedAt = clock.instant();
     }
 
@@ -137,15 +141,16 @@ public final class ErrorLog {
                 errors.add(LoggedError.newBuilder().setKind(kind).build());
             }
         });
-        results.addTests(TEST).addAllErrors(errors.subList(0, Math.min(errors.size(), MAX_REPORTED)));
+        if (everBlamed.addAll(blamed)) {
+RememberedValue.write(places.blamedErrors(), everBlamed.stream().skip(Math.max(0, everBlamed.size() - MAX_REPORTED)).collect(Collectors.joining("\n")));
+}
+results.addTests(TEST).addAllErrors(errors.subList(0, Math.min(errors.size(), MAX_REPORTED)));
     }
 
     private boolean recursSinceTurn(String kind, Sighting sighting, Instant now) {
         boolean beganWithTurn =
                 !rollout.isEmpty() && !known.contains(kind) && sighting.first().isBefore(changedAt.plus(RECENT));
-        return beganWithTurn
-                && sighting.count() > 1
-                && sighting.last().plus(QUIET).isAfter(now);
+        return beganWithTurn && sighting.last().plus(QUIET).isAfter(now);
     }
 
     private boolean read(StepContext context) throws IOException {
@@ -161,14 +166,14 @@ public final class ErrorLog {
         String added = follower.read(file.get());
         // The age of what the log already had is unknown.
         Instant at = following ? clock.instant() : Instant.EPOCH;
-        int count = following ? 1 : 0;
-        following = true;
+        
+        Set<String> ignored = following ? Set.of() : everBlamed;
+following = true;
         Pattern.compile(context.values().pattern(log.orElseThrow().pattern()), Pattern.MULTILINE)
                 .matcher(added)
                 .results()
                 .map(ErrorLog::text)
-                .filter(text -> !text.isEmpty())
-                .forEach(text -> seen.merge(kind(text), new Sighting(text, count, at, at), Sighting::and));
+                .filter(text -> !text.isEmpty() && !ignored.contains(kind(text))).forEach(text -> seen.merge(kind(text), new Sighting(text, at, at), Sighting::and));
         while (seen.size() > MAX_KINDS) {
             seen.remove(Collections.min(
                             seen.entrySet(),

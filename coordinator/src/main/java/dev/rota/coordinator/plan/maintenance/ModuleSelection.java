@@ -118,7 +118,7 @@ final class ModuleSelection {
                         noun + " " + p.module().name() + " cannot be loaded on " + p.node() + ": "
                                 + p.module().detail() + "; no node was changed. "
                                 + (offered
-                                        ? "Upload a complete file with --from, named after the module"
+                                        ? "Upload a complete file with --from, named after the module, and any new module that it calls"
                                         : "Replace it with a complete file, then plan again")));
     }
 

@@ -30,7 +30,7 @@ final class NewErrors {
                 .map(error -> new BaselineProblem(
                         node,
                         BaselineProblem.SMOKE_FAILED,
-                        node + " keeps logging an error that began with its turn: " + error.text(),
+                        node + " logs an error that began with its turn: " + error.text(),
                         "error log/" + error.kind()))
                 .filter(accepted.negate())
                 .toList();

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.drift;
 
+import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ModuleDigests;
@@ -146,7 +147,11 @@ public final class ModuleMonitor {
             a.runs().forEach((module, byNode) -> {
                 SortedMap<String, String> now = new TreeMap<>(byNode);
                 news.ifPresent(s -> s.lists()
-                        .forEach((node, list) -> list.module(module).ifPresent(m -> now.put(node, m.loaded()))));
+                        .forEach((node, list) -> {
+if (list.module(module).isPresent() || (list.code().isEmpty() && list.problems().isEmpty())) {
+now.put(node, list.module(module).map(ObservedModule::loaded).orElse(""));
+}
+}));
                 now.keySet().retainAll(c.nodeNames());
                 if (ModuleDigests.of(now).differ()) {
                     runs.put(module, now);
