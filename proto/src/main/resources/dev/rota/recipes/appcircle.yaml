@@ -39,7 +39,8 @@ procedure: full-stop
 full_stop: {strategy: stop-all}
 manual:
   - {what: "edit projects/PROJECT/global.yaml as the release notes require: the services are configured from it; do not change external.scheme, which needs a reset that deletes all data"}
-  - {when: {dmz: "yes"}, what: update the DMZ server together with this one}
+  - {when: {dmz: "yes"}, what: "stop the DMZ server with './ac-self-hosted-dmz.sh down': it is replaced after this one"}
+  - {when: {dmz: "yes"}, due: end, what: "replace the DMZ server's directory with the new projects/PROJECT/export/dmz, then configure and start it as Appcircle's manual says: the public store is down until then"}
   - {when: {proxy: "yes"}, what: "check that no_proxy names every service, including new ones"}
   - {when: {snapshot: "no"}, what: "take a snapshot of the machine, or of the volumes of its containers: the backup has them only where the parameter snapshot names a program that saves them"}
   - {release: "3.14.0", due: installed, what: "migrate MinIO: './ac-self-hosted.sh -n PROJECT minio-migrate mnsd snsd' asks questions, and needs free space of half of the local volumes; to leave it as it is, write 'type: mnsd' below 'minio:' in global.yaml, and call export"}
@@ -54,7 +55,7 @@ parameters:
   engine: {default: "", about: "docker or podman, if both are installed."}
   snapshot: {default: "", about: "Program that saves the volumes of the containers: it is called with take or restore, and a directory."}
   images: {default: "", about: "For a host without a registry: a directory with each release's offline images in a sub-directory named after its version."}
-  page: {default: "", about: "Address of the login page; empty: the subdomain my of external.mainDomain in global.yaml."}
+  page: {default: "", about: "Address of the login page; empty: the subdomain of webApp, by default my, below external.mainDomain in global.yaml."}
 user: "${user}"
 health:
   # Its exit code is undocumented.
@@ -125,6 +126,9 @@ phases:
         reject: ['Services are not started']
       - title: the login page is reachable
         run: [sh, "${script.page}", reachable, "${root}/projects/${project}/global.yaml", "${page}"]
+      - title: podman-compose is new enough
+        run: [sh, "${script.podman}", "${release.version}", "${engine}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the registry answers
         when: {images: ""}
         run: [sh, "${script.images}", registry, "${root}/projects/${project}/global.yaml", "${engine}"]
@@ -174,7 +178,7 @@ phases:
         dir: "${root}"
         within: 30m
       - title: write the settings of the services
-        run: ["${root}/ac-self-hosted.sh", -n, "${project}", export]
+        run: [sh, "${script.export}", "${root}", "${project}"]
         dir: "${root}"
         within: 10m
       - title: pull the images
@@ -233,13 +237,15 @@ rollback:
       - title: restore the projects
         run: [sh, -c, '. "$0" && [ -n "$2" ] && replace_path "$1/projects" "$2/projects"', "${script.replace-lib}", "${saved}/restored", "${root}"]
       - title: write the settings of the services
-        run: ["${root}/ac-self-hosted.sh", -n, "${project}", export]
+        run: [sh, "${script.export}", "${root}", "${project}"]
         dir: "${root}"
         within: 10m
       - remove: {paths: ["${saved}/restored", "${saved}/volumes-are-back.${hop.id}"]}
 scripts:
   replace-lib: {file: lib/replace.sh}
   census: {file: appcircle/census.sh}
+  export: {file: appcircle/export.sh}
+  podman: {file: appcircle/podman.sh}
   images: {file: appcircle/images.sh}
   page: {file: appcircle/page.sh}
   volumes: {file: appcircle/volumes.sh}

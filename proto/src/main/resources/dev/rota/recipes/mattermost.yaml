@@ -52,6 +52,7 @@ path:
 hazards:
   - {release: "5.36", when: {gossip: "off"}, why: "always uses gossip, which older nodes do not use when it is off"}
   - {release: "6.0", why: cannot run in one cluster with 5.x}
+  - {release: "11.0", why: "rehashes each password at login, after which older releases refuse it"}
 evidence:
   - {promised: "Mattermost's guide to high availability, on rolling upgrades", for: [soft]}
 manual:
@@ -112,7 +113,7 @@ secrets:
   - {file: "${root}/config/config.json", each: '"\w*(?:Password|Secret|SecretAccessKey|EncryptKey)": *"(?<value>(?:[^"\\]|\\.)++)"'}
 member: "${node.name}"
 members: none
-compose: {images: '(^|/)mattermost(-[a-z]+-edition)?$', skip: "${skip}", restore_shared: "${restore_shared}"}
+compose: {images: '(^|/)mattermost((-[a-z]+)+-edition)?$', skip: "${skip}", restore_shared: "${restore_shared}"}
 environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_ROOT: "${root}"

@@ -177,6 +177,64 @@ class AppcircleScriptsTest {
     }
 
     @Test
+    void theLoginPageIsAtTheConfiguredSubdomains() throws IOException, InterruptedException {
+        server.text("server/projects/spacetech/global.yaml", """
+                keycloak:
+                  external:
+                    subdomain: 'auth-ac' # since May
+                webApp:
+                # public
+                  external:
+                    subdomain: "my-ac"
+                  other:
+                    subdomain: wrong
+                storeWeb:
+                  external:
+                    subdomain: store
+                external:
+                  mainDomain: .ci.localhost
+                """);
+        server.program(
+                "curl", "case $* in *' auth-ac.ci.localhost::'*' http://my-ac.ci.localhost/') printf 200 ;; esac");
+        assertThat(server.proven(Phase.VERIFY, "the login page works")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.29.6, podman version 4.9.4, podman-compose version 1.4.1, false",
+        "3.30.0, podman version 4.9.4, podman-compose version: 1.0.6, false",
+        "3.29.6, podman version 4.9.4, podman-compose version 1.5.0, true",
+        "3.29.6, podman version 4.9.4, podman-compose version 1.10.0, true",
+        "3.29.6, podman version 4.9.4, not found, true",
+        "3.29.4, podman version 4.9.4, podman-compose version 1.2.0, true",
+        "3.29.6, Docker version 26.1.5, podman-compose version 1.2.0, true"
+    })
+    void newerReleasesNeedANewerPodmanCompose(String release, String engine, String compose, boolean passes)
+            throws IOException, InterruptedException {
+        server.program("docker", "echo " + engine);
+        server.program("podman-compose", "echo podman version 4.9.4; echo " + compose);
+        assertThat(server.with("release.version", release)
+                        .run(Phase.CHECK, "podman-compose is new enough")
+                        .asWanted())
+                .isEqualTo(passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INSTALL, false", "RESTORE, true"})
+    void aSiteWithADmzIsExportedWithItEvenAfterAFailedExport(Phase phase, boolean back)
+            throws IOException, InterruptedException {
+        String title = "write the settings of the services";
+        server.executable("server/ac-self-hosted.sh", "echo \"$*\"; rm -rf projects/$2/export; [ -e works ]");
+        assertThat(server.run(phase, back, title).output()).isEqualTo("-n spacetech export\n");
+
+        server.text("server/projects/spacetech/export/dmz/compose.yaml", "");
+        assertThat(server.run(phase, back, title)).isEqualTo(new RecipeRun.Ended(1, "-n spacetech export --dmz\n", false));
+        server.text("server/works", "");
+        assertThat(server.run(phase, back, title)).isEqualTo(new RecipeRun.Ended(0, "-n spacetech export --dmz\n", true));
+        assertThat(RecipeRun.tree(top.resolve("server/projects"))).containsOnlyKeys("spacetech/global.yaml");
+    }
+
+    @Test
     void aProgramSavesTheVolumesAndRestoresThem() throws IOException, InterruptedException {
         server.with(
                 "snapshot", server.program("snapshot", "echo \"$@\"; exit 3").toString());
@@ -218,7 +276,8 @@ class AppcircleScriptsTest {
                         .map(Recipe.Action::work)
                         .filter(Work.Run.class::isInstance)
                         .map(work -> ((Work.Run) work).command())
-                        .map(command -> command.get(command.size() - 1))
+                        .map(command ->
+                                command.contains("${script.export}") ? "export" : command.get(command.size() - 1))
                         .filter(List.of("-i", "export", "down", "upgrade", "up")::contains))
                 .containsExactly("down", "-i", "export", "upgrade", "up");
     }

@@ -371,6 +371,9 @@ class MattermostScriptsTest {
             11.7.3 | {"TeamSettings": {"Other": true, "ExperimentalViewArchivedChannels": false}} | ''                                                   | false
             11.7.3 | {"TeamSettings": {"ExperimentalViewArchivedChannels": true, "Other": false}} | ''                                                   | true
             11.7.3 | {"TeamSettings": {"ExperimentalViewArchivedChannels": true}}                 | MM_TEAMSETTINGS_EXPERIMENTALVIEWARCHIVEDCHANNELS=False | false
+            11.7.3 | {"ExperimentalSettings": {"ClientSideCertEnable": true}}                     | ''                                                   | false
+            11.7.3 | {"ExperimentalSettings": {"ClientSideCertEnable": false}}                    | ''                                                   | true
+            11.7.3 | {}                                                                           | MM_EXPERIMENTALSETTINGS_CLIENTSIDECERTENABLE=1       | false
             11.7.3 | {"ImageProxySettings": {"ImageProxyType": "atmos/camo"}}                     | ''                                                   | true
             12.0.0 | {"ImageProxySettings": {"ImageProxyType": "atmos/camo"}}                     | ''                                                   | false
             """)

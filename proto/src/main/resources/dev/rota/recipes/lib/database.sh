@@ -15,6 +15,7 @@ mysql_run() {
   program=$1
   shift
   [ "$program" != "${dumper:-mysqldump}" ] || set -- --loose-set-gtid-purged=OFF "$@"
+  if mariadb_default_tls_fails "$program"; then set -- --skip-ssl-verify-server-cert "$@"; fi
   database_program "$program" --defaults-extra-file="$secret" "$@"
 }
 
@@ -38,6 +39,21 @@ database_program() {
     case $1 in --defaults-extra-file=*) shift && set -- --defaults-extra-file="$PGPASSFILE" "$@" ;; esac
     "$(command -v "$0" || echo "$0" | sed "s/mysqldump/mariadb-dump/; s/mysql/mariadb/")" "$@"' "$@"
 }
+
+# From 11.4, MariaDB's programs refuse a server without TLS or with an unknown certificate. Without the verification they act like
+# earlier ones, and encrypt if the server can. That is allowed only if no option file mentions TLS and the verified connection fails.
+# A Compose service's programs match their server.
+mariadb_default_tls_fails() (
+  [ -z "${ROTA_DATABASE_SERVICE:-}" ] || exit 1
+  exec </dev/null
+  "$1" --version 2>/dev/null | grep -qE ' from (11\.([4-9]|[1-9][0-9])|1[2-9]|[2-9][0-9])\.[^ ]*MariaDB' || exit 1
+  configured=$("$1" --defaults-extra-file="$secret" --print-defaults 2>/dev/null) || exit 1
+  ! printf '%s\n' "$configured" | grep -qE '(^| )--((loose|skip|enable|disable)[-_])*(ssl|tls)' || exit 1
+  case ${1##*/} in
+    *dump*) "$1" --defaults-extra-file="$secret" --no-data --skip-lock-tables information_schema ENGINES ;;
+    *) "$1" --defaults-extra-file="$secret" --connect-timeout=10 ;;
+  esac 2>&1 >/dev/null | grep -qE '(ERROR|error:) 2026'
+)
 
 # Runs the statements on standard input, and prints the rows.
 database_sql() {

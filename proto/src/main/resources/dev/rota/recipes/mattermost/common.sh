@@ -123,7 +123,10 @@ $variables
 EOF
   cd "$root" || exit 1
   if [ "$1" = mysql ]; then
-    as_server mysql --no-defaults --batch --raw --skip-column-names --local-infile=0 --connect-timeout=10 ${MYSQL_TLS:+--loose-ssl} \
+    # From 11.4, MariaDB's client requires verified TLS unless told otherwise. The server does only if its data source says so.
+    unverified=
+    if [ -z "${MYSQL_VERIFY:-}" ] && mysql --version </dev/null 2>&1 | grep -q MariaDB; then unverified=--skip-ssl-verify-server-cert; fi
+    as_server mysql --no-defaults ${unverified:+"$unverified"} --batch --raw --skip-column-names --local-infile=0 --connect-timeout=10 ${MYSQL_TLS:+--loose-ssl} \
       "--protocol=$MYSQL_PROTOCOL" "--user=$MYSQL_USER" "--database=$MYSQL_DATABASE"
   elif [ -n "${ROTA_DATABASE_SERVICE:-}" ]; then
     # shellcheck disable=SC2046 # variable names are words

@@ -73,6 +73,7 @@ function mysql() {
   take("[)]")
   print "MYSQL_DATABASE=" take("/[^?]*", 1)
   if (/[?&]tls=/ && !/[?&]tls=false/) print "MYSQL_TLS=yes"
+  if (/[?&]tls=/ && !/[?&]tls=(false|skip-verify|preferred)/) print "MYSQL_VERIFY=yes"
   take("[?].*")
 }
 

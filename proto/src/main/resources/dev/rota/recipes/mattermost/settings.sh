@@ -15,6 +15,9 @@ case $1 in
     if at_least "$2" 11 && is TeamSettings ExperimentalViewArchivedChannels 'false|f|0'; then
       fail "Mattermost $2 does not start while TeamSettings.ExperimentalViewArchivedChannels is false; set it to true"
     fi
+    if at_least "$2" 11 && is ExperimentalSettings ClientSideCertEnable 'true|t|1'; then
+      fail "Mattermost $2 has no login by client certificate, and does not start while ExperimentalSettings.ClientSideCertEnable is true; set it to false"
+    fi
     if at_least "$2" 12 && is ImageProxySettings ImageProxyType atmos/camo; then
       fail "Mattermost $2 does not start with the image proxy atmos/camo; set ImageProxySettings.ImageProxyType to local"
     fi

@@ -23,7 +23,7 @@ as_new_release() (
   secret=$(mktemp) || exit 1
   trap 'rm -f "$secret"' EXIT
   # shellcheck disable=SC2119 # no options
-  option_file "$host" "$port" "$user" "$SEAFILE_MYSQL_DB_PASSWORD" >"$secret" && mysql_server_sql
+  { option_file "$host" "$port" "$user" "$SEAFILE_MYSQL_DB_PASSWORD" && own_tls; } >"$secret" && mysql_server_sql
 )
 
 # Exporting the right name would only move the failure: the new release reads .env when it starts.

@@ -41,11 +41,22 @@ option_file() {
 own_login() {
   if [ "${from%%.*}" -ge 13 ]; then
     option_file "${SEAFILE_MYSQL_DB_HOST:-db}" "${SEAFILE_MYSQL_DB_PORT:-}" "${SEAFILE_MYSQL_DB_USER:-seafile}" "${SEAFILE_MYSQL_DB_PASSWORD:-}"
+    own_tls
     return
   fi
   [ -n "$(ini_value seafile.conf user)" ] || return 1
   option_file "$(ini_value seafile.conf host)" "$(ini_value seafile.conf port)" "$(ini_value seafile.conf user)" "$(ini_value seafile.conf password)"
   ini_value seafile.conf unix_socket | sed -n 's/..*/socket="&"/p'
+  own_tls
+}
+
+# Where Seafile verifies its database's certificate, the option ssl keeps database.sh from connecting without verification.
+# MySQL's own programs no longer have that option, and do not read this section.
+own_tls() {
+  case $(ini_value seafile.conf use_ssl):$(ini_value seafile.conf skip_verify) in
+    *:true | *:1) ;;
+    true:* | 1:*) printf '%s\n' '[client-mariadb]' ssl ;;
+  esac
 }
 
 # keep_login FILE TEXT

@@ -149,6 +149,14 @@ class ProductPlanTest {
     }
 
     @Test
+    void mattermostTenCannotVerifyThePasswordsOfEleven() {
+        Situation chat =
+                Situation.of("mattermost", "10.12.1", "11.0.2", "n1", "n2").soft("11.0.2", true, "it looks harmless");
+        assertThat(of(chat.plan(), Code.SCHEMA_HAZARD).sentence()).contains("rehashes each password");
+        assertThat(chat.plan().mode()).isEqualTo(Mode.FULL_STOP);
+    }
+
+    @Test
     void withoutGossipMattermostDoesNotGoNodeByNodeToWhereItIsAlwaysOn() {
         Situation chat =
                 Situation.of("mattermost", "5.35.0", "5.36.0", "n1", "n2").soft("5.36.0", true, "so say its notes");
@@ -259,9 +267,8 @@ class ProductPlanTest {
     void whatOnlyAnOperatorCanDoForAppcircleIsWaitedForBeforeTheStart() {
         Situation far = Situation.of("appcircle", "3.13.2", "3.18.0", "n1");
         assertThat(manualSteps(far))
-                .contains(
-                        "1 edit projects/PROJECT/global.yaml",
-                        "1 update the DMZ server together with this one [only dmz=yes]")
+                .contains("1 edit projects/PROJECT/global.yaml", "1 stop the DMZ server")
+                .contains("5 replace the DMZ server's directory", "down until then [only dmz=yes]")
                 .contains("1 check that no_proxy names every service, including new ones [only proxy=yes]")
                 .contains("1 add the subdomain redis to DNS", "all runners to 1.7.0")
                 .as("it needs the new images, and the services must not have started without it")
