@@ -45,8 +45,13 @@ echo
 case $1 in
   start) start "$2" ;;
   stop) stop ;;
-  # There is no Python. Of "python3 - ARGUMENT...", only a program that adds an account is understood.
-  python-env) grep -q add_emailuser && "$2" "$install/seahub/thirdpart/bin/gunicorn" add_emailuser "${@:4}" ;;
+  # There is no Python. Of "python3 - ARGUMENT...", only the recipe's programs for accounts are understood.
+  python-env)
+    case $(cat) in
+      *rota-result*) "$2" "$install/seahub/thirdpart/bin/gunicorn" test_account "${@:4}" ;;
+      *add_emailuser*) "$2" "$install/seahub/thirdpart/bin/gunicorn" add_emailuser "${@:4}" ;;
+    esac
+    ;;
   restart) stop; start "$2" ;;
   *) echo "Usage: "; echo "  seahub.sh { start <port> | stop | restart <port> }"; exit 1 ;;
 esac

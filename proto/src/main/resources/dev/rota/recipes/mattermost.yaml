@@ -104,6 +104,8 @@ parameters:
   cluster: {default: "no", about: "yes when high availability is switched on, with two nodes or more."}
   token: {secret: true, default: "", about: "Access token of a system administrator, to query the cluster's state."}
   test_token: {secret: true, default: "", about: "Access token of an account whose teams the smoke test lists."}
+  test_user: {default: "", about: "Name or mail address with which the smoke test logs in; use one account for each node."}
+  test_password: {secret: true, default: "", about: That account's password.}
   releases: {default: "${root}.rota/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "${root}.rota/reloads", about: Where a reload saves the plugins that it replaces.}
 secrets:
@@ -142,6 +144,19 @@ smoke:
   - title: teams of the test account
     when: {test_token: .+}
     http: {get: "${url}/api/v4/users/me/teams", headers: {Authorization: "Bearer ${test_token}"}, expect: ['^\[']}
+  - title: login of the test account
+    when: {test_user: .+, test_password: .+}
+    run: [sh, "${script.account}", login, "${state.dir}", "${url}"]
+    env: {ROTA_USER: "${test_user}", ROTA_PASSWORD: "${test_password}"}
+test_account:
+  test: login of the test account
+  create: {run: [sh, "${script.account}", create, "${state.dir}"]}
+  remove: {run: [sh, "${script.account}", remove, "${state.dir}"]}
+# A plugin's id, the function that failed a request, or else the constant start of the message. The other parts name users and files.
+# Clients cause the statuses 4xx and 501, failed WebSocket and TLS handshakes, and the errors of requests that they abandon.
+error_log:
+  file: "${log}"
+  each: '^\{(?:"timestamp":"[^"]*",)?"level":"(?:error|critical|fatal|panic)"(?!.*(?:"http_code":(?:4\d\d|501)|"err_where":"connect"|broken pipe|context canceled))(?!(?=.*"source":"httpserver")(?!.*"msg":"http: panic))(?=(?:.*?"plugin_id":"(?<plugin>[\w.-]+)")?)(?:(?=.*"plugin_id":")|.*?"err_where":"(?<function>[A-Za-z][\w.]*)"|(?!.*"err_where":).*?"msg":"(?<error>http: panic|[A-Za-z][A-Za-z ''-]*))'
 census:
   - title: plugins
     run: [sh, "${script.census}", plugins]
@@ -578,6 +593,7 @@ modules:
           env: {TOKEN: "${token}"}
 scripts:
   replace-lib: {file: lib/replace.sh}
+  account: {file: mattermost/account.sh}
   common: {file: mattermost/common.sh}
   container: {file: mattermost/container.sh}
   configuration: {file: mattermost/configuration.sh}

@@ -109,6 +109,8 @@ parameters:
   restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   work: {default: "${top}", about: "Where the directory rota is made, for dumps and unpacked backups."}
   test_token: {secret: true, default: "", about: "API token of an account whose libraries the smoke test lists."}
+  test_user: {default: "", about: "With test_token and test_password: the account as which the smoke test first logs in."}
+  test_password: {secret: true, default: "", about: That account's password.}
   balancer: {default: "", about: "URL of haproxy's statistics page with administration enabled, or its admin socket; empty: the node is not drained."}
   balancer_authorization: {secret: true, default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
   balancer_backend: {default: seafile, about: haproxy's backend with the frontend nodes.}
@@ -154,7 +156,17 @@ smoke:
     run: [sh, "${script.curl}", -fsS, --max-time, "9", -o, /dev/null, "${url}/accounts/login/"]
   - title: libraries of the test account
     when: {url: .+, test_token: .+}
-    http: {get: "${url}/api2/repos/", headers: {Host: "${host}", Authorization: "Token ${test_token}"}, expect: ['^\[']}
+    run: [sh, "${script.account}", test, "${script.curl}", "${url}"]
+    env: {ROTA_TOKEN: "${test_token}", ROTA_USER: "${test_user}", ROTA_PASSWORD: "${test_password}"}
+test_account:
+  test: libraries of the test account
+  create: {run: [sh, "${script.account}", create, "${script.curl}", "${url}", "${top}", "${script.account-py}"]}
+  remove: {run: [sh, "${script.account}", remove, "${script.curl}", "${url}", "${top}", "${script.account-py}"]}
+# Django logs every answer with a status of 5xx. This takes the name of the API and the class of the exception, because messages and paths
+# name users and files. Seahub's own entries also report wrong passwords and bad requests, and an aborted upload is an UnreadablePostError.
+error_log:
+  file: "${top}/logs/seahub.log"
+  each: '^\[?\d{4}-\S+ \S+ \[ERROR\] django\.request:\d+ \w+ (?!.*+(?:\n(?!\[?\d{4}-).*+){0,300}?\n[\w.]*UnreadablePostError)(?<error>[A-Za-z ]+): (?:(?:/[\w-]+)?/api(?:2|/v2\.1)/(?<api>[a-z][a-z-]*)/)?.*+(?:\nTraceback .*+(?:\n .*+)*+\n(?:\w+\.)*+(?<exception>\w+)|(?!\nTraceback ))'
 census:
   - title: databases
     run: [sh, "${script.census}", "${client}", "${dump_options}", "${databases}", "${top}"]
@@ -620,6 +632,8 @@ rehearsal:
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
 scripts:
   replace-lib: {file: lib/replace.sh}
+  account: {file: seafile/account.sh}
+  account-py: {file: seafile/account.py}
   container: {file: seafile/container.sh}
   curl: |
     [ -z "${ROTA_HOST:-}" ] || set -- -H "Host: $ROTA_HOST" "$@"

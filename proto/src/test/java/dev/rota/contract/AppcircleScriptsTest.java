@@ -228,9 +228,11 @@ class AppcircleScriptsTest {
         assertThat(server.run(phase, back, title).output()).isEqualTo("-n spacetech export\n");
 
         server.text("server/projects/spacetech/export/dmz/compose.yaml", "");
-        assertThat(server.run(phase, back, title)).isEqualTo(new RecipeRun.Ended(1, "-n spacetech export --dmz\n", false));
+        assertThat(server.run(phase, back, title))
+                .isEqualTo(new RecipeRun.Ended(1, "-n spacetech export --dmz\n", false));
         server.text("server/works", "");
-        assertThat(server.run(phase, back, title)).isEqualTo(new RecipeRun.Ended(0, "-n spacetech export --dmz\n", true));
+        assertThat(server.run(phase, back, title))
+                .isEqualTo(new RecipeRun.Ended(0, "-n spacetech export --dmz\n", true));
         assertThat(RecipeRun.tree(top.resolve("server/projects"))).containsOnlyKeys("spacetech/global.yaml");
     }
 

@@ -397,6 +397,44 @@ class MattermostScriptsTest {
                 .isEqualTo(enabled);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "mattermost/mattermost-team-edition, true",
+        "mattermost/mattermost-enterprise-fips-edition, true",
+        "mattermost/mattermost-push-proxy, false"
+    })
+    void theImageOfEveryEditionIsRecognised(String image, boolean recognised) {
+        Matcher images = Pattern.compile("compose: \\{images: '([^']*)'").matcher(Recipes.resource("mattermost.yaml"));
+        assertThat(images.find()).isTrue();
+        assertThat(Pattern.compile(images.group(1)).matcher(image).find()).isEqualTo(recognised);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "?tls=skip-verify, true", "?tls=true, false"})
+    void mariaDbsClientVerifiesTlsOnlyIfTheServerDoes(String options, boolean unverified)
+            throws IOException, InterruptedException {
+        configure("{}", "MM_CONFIG=mysql://mm:pw@tcp(db:3306)/chat" + options);
+        chat.program("mysql", "echo \"$*\" >../arguments; echo mysql from 11.8.9-MariaDB");
+        chat.program("setpriv", "shift 6; exec \"$@\"");
+        assertThat(chat.script("settings", "uploads").code()).isZero();
+        assertThat(Files.readString(top.resolve("arguments")).contains("--skip-ssl-verify-server-cert"))
+                .isEqualTo(unverified);
+    }
+
+    @Test
+    void withoutLocalModeNoTestAccountIsCreated() throws IOException, InterruptedException {
+        Process server = new ProcessBuilder("cat").start();
+        try {
+            chat.program("systemctl", "echo MainPID=" + server.pid());
+            chat.text("chat/config/config.json", "{\"ServiceSettings\": {\"EnableLocalMode\": false}}");
+            Ended ended = chat.variable("ROTA_ACCOUNT", "a").script("account", "create", "${state.dir}");
+            assertThat(ended.code()).isOne();
+            assertThat(ended.output()).hasLineCount(1).startsWith("error: ").contains("EnableLocalMode to true");
+        } finally {
+            server.getOutputStream().close();
+        }
+    }
+
     private void configure(String json, String environment) throws IOException {
         Path file = chat.text("unit environment", environment);
         chat.program("systemctl", "echo MainPID=0; echo 'EnvironmentFiles=" + file + " (ignore_errors=no)'");

@@ -81,8 +81,8 @@ class RecipeSecretsTest {
     @ParameterizedTest
     @CsvSource({
         "ejabberd, balancer_authorization test_password",
-        "seafile, test_token balancer_authorization",
-        "mattermost, announce token test_token"
+        "seafile, test_token test_password balancer_authorization",
+        "mattermost, announce token test_token test_password"
     })
     void builtInRecipesMarkTheirSecrets(String name, String parameters) {
         assertThat(Recipes.load(null).find(name).orElseThrow().secretParameters())

@@ -138,6 +138,74 @@ class SeafileScriptsTest {
         assertThat(Files.getPosixFilePermissions(options)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false, true", "true, true, false", "false, false, false"})
+    void theLoginKeepsSeafilesVerificationOfTheDatabase(boolean tls, boolean skip, boolean kept)
+            throws IOException, InterruptedException {
+        settingsOf("12.0.14");
+        file("conf/seafile.conf", "[database]\nuser = files\nuse_ssl = " + tls + "\nskip_verify = " + skip + "\n");
+        assertThat(discover("", "").code()).isZero();
+        assertThat(Files.readString(top.resolve("database.cnf")).endsWith("[client-mariadb]\nssl\n"))
+                .isEqualTo(kept);
+    }
+
+    /** The program answers as those of MariaDB 11.8 do. */
+    @ParameterizedTest
+    @CsvSource({
+        "from 11.8.9-MariaDB, --user=files, false, true",
+        "from 12.1.2-MariaDB, --user=files, false, true",
+        "from 11.8.9-MariaDB, --user=files, true, false",
+        "from 11.8.9-MariaDB, --user=files --ssl, false, false",
+        "from 11.8.9-MariaDB, --loose_ssl_ca=/etc/ca.pem, false, false",
+        "from 11.3.2-MariaDB, --user=files, false, false",
+        "Ver 8.4.0 for Linux, --user=files, false, false"
+    })
+    void onlyMariaDbsOwnDefaultOfVerifiedTlsIsGivenUp(String version, String options, boolean verifies, boolean givenUp)
+            throws IOException, InterruptedException {
+        file("conf/rota-dump.cnf", "[client]\n");
+        seafile.with("databases", "files").program("mysqldump", """
+                case $* in
+                  --version) echo 'mysqldump %s, client 10.19' ;;
+                  *--print-defaults) echo '%s' ;;
+                  *--skip-ssl-verify-server-cert*) touch unverified ;;
+                  *) %s || { echo 'mysqldump: Got error: 2026: "TLS/SSL error"' >&2; exit 2; } ;;
+                esac""".formatted(version, options, verifies));
+        seafile.program("mysql", "echo 0");
+        Ended ended = seafile.run(Phase.CHECK, "the databases can be dumped");
+        assertThat(ended.asWanted()).as(ended.output()).isEqualTo(verifies || givenUp);
+        assertThat(Files.exists(top.resolve("unverified"))).isEqualTo(givenUp);
+    }
+
+    /** Runs the recipe's Python program against a module with the functions of Seafile's own. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            create | None                  | 0  | add a@example.invalid pw 0 1 | test_token=abc
+            create | SimpleNamespace(id=7) | 0  | update DB 7 pw 0 1           | test_password=pw
+            create | None                  | -1 | add a@example.invalid pw 0 1 | licence's user limit
+            remove | SimpleNamespace(id=7) | 0  | remove DB a@example.invalid  | removed
+            remove | SimpleNamespace(id=7) | -1 | remove DB a@example.invalid  | refuses to remove
+            """)
+    void theTestAccountIsChangedThroughThePythonApi(String command, String user, int result, String call, String said)
+            throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")));
+        file("seaserv.py", """
+                from types import SimpleNamespace
+                def call(name):
+                    return lambda *words: print(name, *words, file=open("called", "w"), flush=True) or %d
+                ccnet_api = SimpleNamespace(get_emailuser=lambda address: %s,
+                    add_emailuser=call("add"), update_emailuser=call("update"), remove_emailuser=call("remove"))
+                """.formatted(result, user));
+        seafile.executable("seafile-server-latest/seahub.sh", "shift; \"$@\"; echo Done.");
+        seafile.program("curl", "cat >/dev/null; printf '{\"token\":\"abc\"}\\n200'");
+        Ended ended = seafile.variable("ROTA_ACCOUNT", "a")
+                .variable("ROTA_ACCOUNT_PASSWORD", "pw")
+                .variable("PYTHON", "/usr/bin/python3")
+                .script("account", command, "${script.curl}", "${url}", "${top}", "${script.account-py}");
+        assertThat(ended.output()).contains(said);
+        assertThat(ended.asWanted()).isEqualTo(result == 0);
+        assertThat(top.resolve("called")).hasContent(call);
+    }
+
     @Test
     void theOperatorsOptionFileIsPreferred() throws IOException, InterruptedException {
         settingsOf("11.0.13");

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One node: its installation, its unit, and the programs its agent finds on the PATH. */
 final class MattermostNode {
@@ -120,7 +121,15 @@ final class MattermostNode {
 
     private Map<String, Object> settings(Postgres postgres) {
         Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("ServiceSettings", Map.of("ListenAddress", address));
+        settings.put(
+                "ServiceSettings",
+                new TreeMap<>(Map.of(
+                        "ListenAddress",
+                        address,
+                        "EnableLocalMode",
+                        true,
+                        "LocalModeSocketLocation",
+                        "logs/local.socket")));
         settings.put(
                 "SqlSettings", Map.of("DriverName", "postgres", "DataSource", MattermostDatabase.url(postgres, true)));
         settings.put("FileSettings", Map.of("Directory", "./data/"));

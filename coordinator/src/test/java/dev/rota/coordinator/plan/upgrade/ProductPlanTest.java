@@ -268,7 +268,7 @@ class ProductPlanTest {
         Situation far = Situation.of("appcircle", "3.13.2", "3.18.0", "n1");
         assertThat(manualSteps(far))
                 .contains("1 edit projects/PROJECT/global.yaml", "1 stop the DMZ server")
-                .contains("5 replace the DMZ server's directory", "down until then [only dmz=yes]")
+                .contains("6 replace the DMZ server's directory", "down until then [only dmz=yes]")
                 .contains("1 check that no_proxy names every service, including new ones [only proxy=yes]")
                 .contains("1 add the subdomain redis to DNS", "all runners to 1.7.0")
                 .as("it needs the new images, and the services must not have started without it")
