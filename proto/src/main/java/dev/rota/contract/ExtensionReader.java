@@ -7,6 +7,7 @@ import dev.rota.contract.internal.RecipeExtensions.TestAccountCommands;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -32,13 +33,17 @@ final class ExtensionReader {
     }
 
     private TestAccountCommands testAccount(YamlMap map, List<Recipe.SmokeTest> smoke) {
-        map.allowOnly("test", "create", "remove");
+        map.allowOnly("test", "when", "create", "remove");
         YamlNode test = map.require("test");
         String title = test.word();
         if (!title.isEmpty() && smoke.stream().noneMatch(one -> one.name().equals(title))) {
             test.problem("expected the title of a smoke test of this recipe");
         }
-        return new TestAccountCommands(title, command(map.require("create")), command(map.require("remove")));
+        return new TestAccountCommands(
+                title,
+                command(map.require("create")),
+                command(map.require("remove")),
+                map.get("when").map(templates::matches).orElse(Map.of()));
     }
 
     private Work.Run command(YamlNode node) {

@@ -177,10 +177,10 @@ test_account:
   test: login and message
   create: {run: [sh, "${script.account}", "${script.account-erl}", create]}
   remove: {run: [sh, "${script.account}", "${script.account-erl}", remove]}
-# The message, and the exception in the lines after it. Mnesia repeats a transaction that is aborted as cyclic.
+# The message, and the exception in the lines after it. A process id of another node marks that node's error, and Mnesia repeats a cyclic transaction.
 error_log:
   file: "${log}"
-  each: '^\d{4}-\S+ \S+ \[(?:error|critical|alert|emergency)\] (?!(?:.*\n){0,2}.*\{cyclic,)\S+ (?<error>.*)(?:(?:\n(?!\d{4}-).*){0,8}?exception (?:error|exit|throw): (?<exception>.*))?'
+  each: '^\d{4}-\S+ \S+ \[(?:error|critical|alert|emergency)\] (?!<[1-9])(?!(?:.*\n){0,2}.*\{cyclic,)\S+ (?<error>.*)(?:(?:\n(?!\d{4}-).*){0,8}?exception (?:error|exit|throw): (?<exception>.*))?'
 hot_fixes:
   run: [sh, "${script.modules}", fixes, "${reloads}/none", "", ""]
   each: '^(?<name>\S+) (?<digest>\w*) (?<place>file|memory)$'
@@ -253,7 +253,7 @@ phases:
         run: [sh, "${script.preflight}", "${release.version}", "${release.previous}"]
       - title: the node could start again
         when: {compose: "", wrapper: "no"}
-        run: [sh, "${script.next-start}"]
+        run: [sh, "${script.next-start}", "${release.version}", "${release.previous}"]
       - title: the node accepts clients and can leave without losing a table
         run: [sh, "${script.node}", check]
       - title: the node can be backed up

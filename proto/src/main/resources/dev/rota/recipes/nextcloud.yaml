@@ -246,14 +246,18 @@ phases:
       - title: the new release supports the database server
         run: [sh, "${script.backups}", supported, "${database}", "${database_name}", "${database_password}", "${release.version}"]
         unless: [{run: ["${php}", -r, 'exit((int) ((int) $argv[1] > (int) $argv[2]));', --, "${release.version}", "${release.previous}"]}]
+      - title: the database has no copy of a table
+        when: {database: mysql}
+        run: [sh, "${script.backups}", copies, "${database}", "${database_name}", "${database_password}"]
+        unless: [{run: [sh, -c, '[ "$${0%%.*}" -le "$${1%%.*}" ]', "${release.version}", "${release.previous}"]}]
       - title: the owner of the installation has write access
         when: {compose: ""}
         run: [sh, "${script.access}", "${root}", "${reloads}"]
       - title: Nextcloud can change its configuration
-        run: [sh, "${script.occ}", "${php}", "${root}", "${script.writable}"]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.writable}", "${script.config}"]
       - title: the web server could start again
         when: {compose: ""}
-        run: [sh, "${script.web}", startable, "${web}"]
+        run: [sh, "${script.web}", startable, "${web}", "${data}"]
       - title: there is space for the dump
         run: [sh, "${script.backups}", space, "${database}", "${database_name}", "${database_password}", "${dump}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]

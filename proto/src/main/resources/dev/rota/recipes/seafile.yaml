@@ -160,6 +160,7 @@ smoke:
     env: {ROTA_TOKEN: "${test_token}", ROTA_USER: "${test_user}", ROTA_PASSWORD: "${test_password}"}
 test_account:
   test: libraries of the test account
+  when: {url: .+}
   create: {run: [sh, "${script.account}", create, "${script.curl}", "${url}", "${top}", "${script.account-py}"]}
   remove: {run: [sh, "${script.account}", remove, "${script.curl}", "${url}", "${top}", "${script.account-py}"]}
 # Django logs every answer with a status of 5xx. This takes the name of the API and the class of the exception, because messages and paths

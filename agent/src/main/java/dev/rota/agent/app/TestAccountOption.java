@@ -44,6 +44,11 @@ final class TestAccountOption {
         if (!TestAccount.isWanted(settings.recipe(), settings.configured())) {
             return;
         }
+        ContextFactory contexts = Wiring.offline(settings);
+        var unused = Wiring.prepareQueries(contexts);
+        if (TestAccount.isExempt(contexts.observation())) {
+            return;
+        }
         if (wanted == null) {
             wanted = hasTerminal()
                     && ask(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), out);
@@ -53,8 +58,7 @@ final class TestAccountOption {
             out.println("Logins on " + settings.node() + " are not tested; " + later + " turns that on.");
             return;
         }
-        ContextFactory contexts = Wiring.offline(settings);
-        var unused = Wiring.prepareQueries(contexts);
+
         TestAccountResult result =
                 new TestAccountRequests(contexts, settings.tls().ca()).answer(ChangeTestAccount.getDefaultInstance());
         out.println(

@@ -51,7 +51,10 @@ final class ModuleSteps {
 
     /** Called after a successful step. The phase {@code verify} clears the stale mark of each module that it does not report as stale. */
     void done(RunStep order, Phase phase, Map<String, String> facts) throws IOException {
-        if (phase == Phase.VERIFY) {
+        if (phase == Phase.START && !order.getModules()) {
+            // A new process loads the files as they are.
+            stale.proven(stale.names());
+        } else if (phase == Phase.VERIFY) {
             Collection<String> proven = names(order).stream()
                     .filter(name -> !facts.getOrDefault("module." + name + ".stale", "no")
                             .equals("yes"))

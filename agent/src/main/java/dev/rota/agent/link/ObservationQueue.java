@@ -1,7 +1,5 @@
 package dev.rota.agent.link;
 
-import dev.rota.contract.Phase;
-import dev.rota.wire.agent.v1.StepId;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
@@ -25,12 +23,14 @@ import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
+import dev.rota.wire.agent.v1.StepId;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -110,14 +110,14 @@ final class ObservationQueue {
     }
 
     /** Call it when a step has ended. The phase {@code verify} follows every change of the modules. */
-void stepEnded(StepId step) {
-invalidate();
-if (step.getPhase().equals(Phase.VERIFY.label())) {
-hotFixes.invalidate();
-}
-}
+    void stepEnded(StepId step) {
+        invalidate();
+        if (step.getPhase().equals(Phase.VERIFY.label())) {
+            hotFixes.invalidate();
+        }
+    }
 
-/** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
+    /** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
     void request(Observe request) {
         if (request.getRequestId() != 0) {
             invalidate();
@@ -222,8 +222,9 @@ hotFixes.invalidate();
                 also.getVoters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
         Optional<Future<StopChecks.Objection>> objection =
                 also.getOkToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
-        Optional<Future<Optional<String>>> fixes =
-                also.getSurvey() || hotFixes.due(clock.instant()) ? Optional.of(pool.submit(() -> hotFixes.refresh(context))) : Optional.empty();
+        Optional<Future<Optional<String>>> fixes = also.getSurvey() || hotFixes.due(clock.instant())
+                ? Optional.of(pool.submit(() -> hotFixes.refresh(context)))
+                : Optional.empty();
         Observation.Builder b =
                 encode(new ProductObserver(context, pool).observe(also.getReplicas(), also.getMaster()));
         b.setExited(b.hasNotStopped() && b.getNotStopped().isEmpty() && StopChecks.provesExit(context));
@@ -255,6 +256,7 @@ hotFixes.invalidate();
             SmokeRun smoke = SmokeRun.of(contexts.observation(), pool, answers);
             b.getSmokeBuilder().addAllTests(smoke.tests()).putAllFailures(smoke.failures());
             errors.addTo(b.getSmokeBuilder(), context);
+            b.getSmokeBuilder().setWithoutLogins(TestAccount.isExempt(context));
         } else {
             var unused = errors.follow(context);
         }

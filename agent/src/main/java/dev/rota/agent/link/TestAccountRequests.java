@@ -37,7 +37,8 @@ public final class TestAccountRequests {
                 account.remove(TestAccount.name(node, authority), node.equals(contexts.node()))
                         .ifPresent(result::setAccount);
             } else if (TestAccount.isWanted(
-                    contexts.recipe(), contexts.parameters().configured())) {
+                            contexts.recipe(), contexts.parameters().configured())
+                    && !TestAccount.isExempt(contexts.observation())) {
                 account.create(TestAccount.name(contexts.node(), authority));
                 StoredAccount.read(contexts.places()).map(StoredAccount::name).ifPresent(result::setAccount);
             } else if (contexts.recipe().extensions().testAccount().isEmpty()) {

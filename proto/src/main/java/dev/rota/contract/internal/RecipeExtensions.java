@@ -3,6 +3,7 @@ package dev.rota.contract.internal;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Work;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -26,8 +27,16 @@ public record RecipeExtensions(
      *
      * @param test the title of the smoke test that logs in
      * @param create prints the parameters that turn that test on
+     * @param when the parameters of the nodes on which users log in
      */
-    public record TestAccountCommands(String test, Work.Run create, Work.Run remove) {}
+    public record TestAccountCommands(String test, Work.Run create, Work.Run remove, Map<String, String> when) {
+        /** Whether users log in on a node with these values. */
+        public boolean appliesTo(Map<String, String> values) {
+            return when.entrySet().stream()
+                    .allMatch(condition ->
+                            values.getOrDefault(condition.getKey(), "").matches(condition.getValue()));
+        }
+    }
 
     /** The product's log, and the pattern of an error in it. The pattern's groups describe the error. */
     public record ErrorPattern(String file, String pattern) {}

@@ -90,8 +90,8 @@ UnusablePorts = fun() ->
             end]]
 end,
 
-%% The certificate that a client of the first virtual host gets. The connection does not leave the host.
-Served = fun(Port, Ip, Direct) ->
+%% The certificate that a client gets for a name. The connection does not leave the host.
+Served = fun(Port, Ip, Direct, Name) ->
     Host = hd(ejabberd_option:hosts()),
     {ok, Tcp} = lists:foldl(fun(_, {ok, _} = Opened) -> Opened; (Address, _) -> gen_tcp:connect(Address, Port, [binary, {active, false}], 2000) end,
         none, case lists:sum(tuple_to_list(Ip)) of 0 -> [{127, 0, 0, 1}, {0, 0, 0, 0, 0, 0, 0, 1}]; _ -> [Ip] end),
@@ -102,12 +102,19 @@ Served = fun(Port, Ip, Direct) ->
         [begin ok = gen_tcp:send(Tcp, Request), Await(Expected, []) end || not Direct, {Request, Expected} <- [
             {["<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='", Host, "'>"], "</stream:features>"},
             {"<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed[^>]*>"}]],
-        {ok, Tls} = ssl:connect(Tcp, [{verify, verify_none}, {reuse_sessions, false}, {server_name_indication, binary_to_list(Host)}], 4000),
+        {ok, Tls} = ssl:connect(Tcp, [{verify, verify_none}, {reuse_sessions, false}, {server_name_indication, binary_to_list(Name)}], 4000),
         {ok, Der} = ssl:peercert(Tls),
         ssl:close(Tls),
         Der
     after gen_tcp:close(Tcp)
     end
+end,
+
+%% The first virtual host, and other names that have a certificate.
+Names = fun() ->
+    [First | _] = Hosts = ejabberd_option:hosts(),
+    [First | lists:sublist([Name || Name <- lists:usort(Hosts ++ ejabberd_router:get_all_routes()) -- [First],
+        re:run(Name, "^[a-z0-9.-]+$") =/= nomatch, ejabberd_pkix:get_certfile_no_default(Name) =/= error], 10)]
 end,
 
 case Command of
@@ -135,7 +142,7 @@ case Command of
         Outdated = ["certfiles" || not ordsets:is_subset(InUse, Offered)] ++ [["the certificate on port ", integer_to_list(Port)]
             || Edited =/= [], InUse =/= [], ordsets:is_subset(InUse, Offered), {{Port, Ip, tcp}, ejabberd_c2s, Options} <- Listening(), is_integer(Port),
                 not maps:get(use_proxy_protocol, Options, false), lists:member(true, maps:values(maps:with([tls, starttls, starttls_required], Options))),
-                not lists:member(catch Served(Port, Ip, maps:get(tls, Options, false)), InUse)],
+                lists:any(fun(Name) -> not lists:member(catch Served(Port, Ip, maps:get(tls, Options, false), Name), InUse) end, Names())],
         [Say("restart=~ts", [Name]) || Name <- Restart],
         [Say("reload=~ts", [Name]) || Name <- Reload ++ Outdated],
         Removed = [Path || Path <- Edited, not filelib:is_file(Path), lists:member(filename:extension(Path), [".yml", ".yaml", ".pem"])],
@@ -147,7 +154,12 @@ case Command of
     "reload" ->
         Known = [Path || Der <- Stored(), {ok, #{files := Places}} <- [catch pkix:get_cert_info(public_key:pkix_decode_cert(Der, otp))], {Path, _} <- Places],
         Automatic = Acme(),
+        Domains = fun() -> [Domain || {Domain, _} <- pkix:get_certfiles()] end,
+        Earlier = Domains() ++ ejabberd_router:get_all_routes(),
         [pkix:del_file(Path) || Path <- Known ++ Expand(Certfiles), not lists:member(Absolute(Path), Automatic)],
         case ejabberd_config:reload() of ok -> ok; Error -> Accepted(Error) end,
+        %% The TLS driver keeps a name that only the old certificate had, with a file that is gone, and prefers it to a wildcard.
+        [fast_tls:delete_certfile(Domain) || Domain <- lists:usort(Earlier) -- Domains()],
+        fast_tls:clear_cache(),
         [Fail("ejabberd could not activate ~ts", [lists:join(", ", Parts)]) || [_ | _] = Parts <- [Failed()]]
 end.

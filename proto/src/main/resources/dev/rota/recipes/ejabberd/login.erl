@@ -152,7 +152,12 @@ Session = fun(Client) ->
     Exchange(Client, Message("own"), Delivered("own"), "its own message"),
     {Before, After} = lists:splitwith(fun(Node) -> Node < node() end, lists:sort(mnesia:system_info(running_db_nodes) -- [node()])),
     [begin
-        Call = fun(Module, Function, Arguments) -> rpc:call(Peer, Module, Function, Arguments, 2000) end,
+        %% An error is logged on the node of the group leader, and must stay on the peer.
+        Call = fun(Module, Function, Arguments) ->
+            Leader = group_leader(),
+            [group_leader(Theirs, self()) || Theirs <- [rpc:call(Peer, erlang, whereis, [init], 2000)], is_pid(Theirs)],
+            try rpc:call(Peer, Module, Function, Arguments, 2000) after group_leader(Leader, self()) end
+        end,
         Eventually(2000, fun() -> is_pid(Call(ejabberd_sm, get_session_pid, [User, Host, iolist_to_binary(Resource)])) end),
         Call(ejabberd_router, route, [Call(xmpp, decode, [fxml_stream:parse_element(Message("peer"))])]),
         Exchange(Client, "", Delivered("peer"), ["a message from ", atom_to_list(Peer)])

@@ -136,9 +136,11 @@ Calls = fun(M, New, Otherwise) ->
     Imports = Chunk(New, imports),
     Old = case Running(M) of none -> Place(M); Sum -> Source(M, Sum) end,
     Earlier = [Call || Old =/= none, Call <- Chunk(Old, imports)],
-    Guarded = Old =:= none orelse lists:any(fun({Module, F, _}) -> Module =:= code orelse F =:= function_exported end, Imports -- Earlier),
-    Missing = [io_lib:format("~s:~s/~b", tuple_to_list(Call)) || Call <- Imports -- Earlier, not Provided(Call)],
-    Detail = ["it calls ", lists:join(", ", lists:sublist(Missing, 3)), ", which this node does not have"],
+    Missing = [Call || Call <- Imports -- Earlier, not Provided(Call)],
+    Guarded = lists:any(fun({Module, F, _}) -> Module =:= code orelse F =:= function_exported end, Imports -- Earlier)
+        orelse (Old =:= none andalso lists:all(fun({Module, _, _}) -> Found(Module) =:= non_existing end, Missing)),
+    Detail = ["it calls ", lists:join(", ", [io_lib:format("~s:~s/~b", tuple_to_list(Call)) || Call <- lists:sublist(Missing, 3)]),
+        ", which this node does not have"],
     case Otherwise of
         _ when Missing =:= [] -> Otherwise;
         _ when not Guarded -> {"broken", Detail};
@@ -276,7 +278,8 @@ Fixes = fun() ->
     Started = calendar:gregorian_seconds_to_datetime(calendar:datetime_to_gregorian_seconds(calendar:local_time()) - element(1, statistics(wall_clock)) div 1000 - 1),
     Touched = fun(File) -> case file:read_file_info(File) of {ok, Info} -> element(7, Info) >= Started; _ -> true end end,
     Own = ordsets:from_list(In(Main)),
-    [Say("~s ~s memory", [M, Hex(Running(M))]) || not Touched(filename:join(Main, "ejabberd.app")), {M, File} <- code:all_loaded(), is_list(File),
+    Kind = fun(M) -> case Digest(code:where_is_file(atom_to_list(M) ++ ".beam")) =:= Running(M) of true -> "file"; false -> "memory" end end,
+    [Say("~s ~s ~s", [M, Hex(Running(M)), Kind(M)]) || not Touched(filename:join(Main, "ejabberd.app")), {M, File} <- code:all_loaded(), is_list(File),
         ordsets:is_element(M, Own), not lists:member(M, Chosen), File =/= Beam(Main, M) orelse Touched(File), Running(M) =/= Digest(Beam(Main, M))]
 end,
 

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Refuses to stop a node that runs only because it started earlier: its next start would get another name, or lack a file or a port.
+# sh next-start VERSION PREVIOUS; both are equal when nothing is installed.
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
 . "$ROTA_COMMON"
@@ -20,6 +21,12 @@ check_name() {
   if [ -z "$script" ] || unit_has '^EnvironmentFiles=.|^Environment=.*(ERLANG_NODE|_PATH|_DIR)|^ExecStart=.*ejabberdctl.* (--|-[a-z] )'; then return; fi
   said=$(as_user "$script" status 2>&1) || true
   next=$(printf '%s\n' "$said" | sed -nE "s/.*([Tt]he node|to the node) '?([^' :]+@[^' :]+).*/\\2/p" | head -n 1)
+  # A package replaces ejabberdctl, and with it a name that only that script sets.
+  if [ "$ROTA_LAYOUT" = package ] && ! same_release "$1" "$2" && [ -f "$ROTA_WORK/staged$script" ] &&
+    ! grep -qsE '^[[:space:]]*(export )?ERLANG_NODE=' "$ROTA_CONFIG/ejabberdctl.cfg" /etc/default/ejabberd; then
+    next=$(sed -nE 's/^ERLANG_NODE="?([A-Za-z0-9_@.-]+)"?$/\1/p' "$ROTA_WORK/staged$script" | tail -n 1)
+    case $next in '' | *@*) ;; *) next=$next@$(uname -n | cut -d . -f 1) ;; esac
+  fi
   [ "${next:-$ROTA_NODE}" = "$ROTA_NODE" ] ||
     fail "the next start would be named $next, but the database belongs to $ROTA_NODE; set ERLANG_NODE=$ROTA_NODE in $ROTA_CONFIG/ejabberdctl.cfg"
 }
@@ -39,7 +46,7 @@ check_files() {
 
 if [ -n "$ROTA_UNIT" ]; then
   check_unit
-  check_name
+  check_name "$1" "$2"
 fi
 if [ "$ROTA_VALIDATE" = yes ]; then
   ask usable

@@ -1,4 +1,5 @@
 # shellcheck shell=sh
+# shellcheck disable=SC2030,SC2031 # a subshell changes the header for its own request
 # Logs in with the header in ROTA_AUTHORIZATION, and downloads FILE if there is one: sh account PHP PROBE URL FILE
 # With ROTA_TEST_USER and ROTA_TEST_PASSWORD, it also logs in with the password, as an app and as a browser.
 php=$1 probe=$2 url=$3 file=$4

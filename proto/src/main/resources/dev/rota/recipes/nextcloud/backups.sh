@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2119 # the options of database_check are optional
-# sh backups dumpable KIND DATABASE SECRET
+# sh backups dumpable|copies KIND DATABASE SECRET
 # sh backups supported KIND DATABASE SECRET RELEASE
 # sh backups space|dump KIND DATABASE SECRET DIRECTORY
 # sh backups check|restore|forget KIND DATABASE SECRET RESTORED DUMP HOP NODE DIRECTORY...
@@ -37,10 +37,23 @@ restore_files() {
   done
 }
 
+# A major release installs new apps, and Nextcloud refuses that while two of its tables have an index of the same name.
+refuse_copies() {
+  copies=$(database_sql <<'END' | paste -sd ' '
+SELECT DISTINCT copy.table_name FROM information_schema.statistics original JOIN information_schema.statistics copy
+  ON copy.table_schema = original.table_schema AND copy.index_name = original.index_name AND copy.table_name <> original.table_name
+    AND LEFT(copy.table_name, LENGTH(original.table_name)) = original.table_name
+  WHERE original.table_schema = DATABASE() AND original.index_name <> 'PRIMARY';
+END
+  )
+  [ -z "$copies" ] || fail "the upgrade would fail on the index names of $copies, which another table has too; if it is a copy, move it to another database"
+}
+
 restore_shared() { database_restore "$dumps/database.sql" && restore_files "$@"; }
 
 case $command-$type in
   dumpable-*) database_check ;;
+  copies-*) refuse_copies ;;
   supported-sqlite) ;;
   supported-*) database_require_version Nextcloud "$5" PostgreSQL:33=14 MySQL:35=8.4 MariaDB:35=10.11 ;;
   space-*) database_require_space "$5" ;;

@@ -2,6 +2,7 @@
 // Reads Nextcloud's configuration without running Nextcloud: php config.php ROOT COMMAND
 //   settings            prints settings as NAME=VALUE lines
 //   facts               prints facts for the survey, and each app that is not shipped as app=NAME|NEWEST RELEASE|login or nothing
+//   pinned              prints the other files that override the version or the maintenance mode of config.php
 //   credentials         prints the database's password file, or its option file for MySQL
 //   isolate LOG PORT    rewrites the copy's configuration so that it needs nothing but the private database server
 
@@ -59,6 +60,19 @@ if ($command === 'credentials') {
     echo "\n[client]\n";
     foreach (['user' => $user, 'password' => $password] + $server as $key => $value) {
         echo "$key=\"", addcslashes($value, "\\\"\n"), "\"\n";
+    }
+    // Where Nextcloud has options for TLS, database.sh must not connect without verification.
+    if (!empty($config['dbdriveroptions']) && defined('PDO::MYSQL_ATTR_SSL_CA') && isset($config['dbdriveroptions'][PDO::MYSQL_ATTR_SSL_CA])) {
+        echo "[client-mariadb]\nssl\n";
+    }
+    exit(0);
+}
+
+if ($command === 'pinned') {
+    foreach (array_slice(files($root), 1) as $file) {
+        if (array_intersect_key(load($file), ['version' => 0, 'maintenance' => 0])) {
+            say('pinned', basename($file));
+        }
     }
     exit(0);
 }

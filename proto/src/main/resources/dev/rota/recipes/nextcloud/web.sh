@@ -1,13 +1,28 @@
 # shellcheck shell=sh
-# The systemd units that serve the site: sh web discover | survey UNIT | check UNIT | startable UNIT
+# The systemd units that serve the site: sh web discover | survey UNIT | check UNIT | startable UNIT DATA
 # Unless the unit that runs PHP is restarted, its code cache keeps the old release.
 command=$1 web=${2:-}
 system=${ROTA_SYSTEM_ROOT:-} # tests supply their own /run and /etc
 
 [ -d "$system/run/systemd/system" ] || exit 0
 
+# Whether the unit's sandbox would hide a directory, or make it read-only. An exception in the unit is trusted.
+is_sandboxed() {
+  settings=$(systemctl show --property InaccessiblePaths,ReadOnlyPaths,ProtectHome,ReadWritePaths,BindPaths -- "$web") || return 1
+  ! printf '%s\n' "$settings" | grep -qE '^(ReadWritePaths|BindPaths)=.' || return 1
+  for path in $(printf '%s\n' "$settings" | sed -nE 's/^(InaccessiblePaths|ReadOnlyPaths)=//p; s,^ProtectHome=(yes|read-only|tmpfs)$,/home /root,p'); do
+    path=${path#[-+]}
+    case $(readlink -m "$1")/ in "${path%/}"/*) return 0 ;; esac
+  done
+  return 1
+}
+
 # The unit reads its files only when it starts. These tests run without root, so a file that they may not read proves nothing.
 if [ "$command" = startable ]; then
+  if [ -n "$web" ] && is_sandboxed "$3"; then
+    echo "error: after a restart, the settings of the unit $web would keep it from writing to $3; see 'systemctl cat $web'"
+    exit 1
+  fi
   PATH=$PATH:/usr/sbin
   case ${web%.service} in
     apache2) said=$(apache2ctl -t 2>&1) ;;

@@ -38,7 +38,6 @@ change() {
 
 case $command in
   create)
-    [ -n "$url" ] || fail "this node has no web interface to log in to; only the frontends need a test account"
     change create
     [ "$result" = 'done' ] || fail "Seafile refuses to add or activate $address; check the licence's user limit and logs/seafile.log"
     if ! log_in "$address" "$ROTA_ACCOUNT_PASSWORD"; then

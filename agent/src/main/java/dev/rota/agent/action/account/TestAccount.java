@@ -77,6 +77,15 @@ public final class TestAccount {
         return test(recipe).filter(test -> !test.appliesTo(configured)).isPresent();
     }
 
+    /** Whether the recipe says that no user logs in on this node. */
+    public static boolean isExempt(StepContext context) {
+        return context.recipe()
+                .extensions()
+                .testAccount()
+                .filter(commands -> !commands.appliesTo(context.values().asMap()))
+                .isPresent();
+    }
+
     private static Optional<Recipe.SmokeTest> test(Recipe recipe) {
         return recipe.extensions()
                 .testAccount()
@@ -93,31 +102,33 @@ public final class TestAccount {
             return;
         }
         try {
-provide(known.map(StoredAccount::name).orElse(name), known.map(StoredAccount::password).orElseGet(TestAccount::password));
-// A failure of one mechanism becomes part of the baseline, and the others are still tested.
-Optional<String> failure = logIn().failureOfWhole();
-if (failure.isPresent()) {
-throw new ActionFailure(StepCode.NOT_PROVEN, "the test account cannot log in: " + failure.get());
-}
-} catch (ActionFailure e) {
-if (known.isEmpty()) {
-discard(name);
-}
-throw e;
-}
-}
+            provide(
+                    known.map(StoredAccount::name).orElse(name),
+                    known.map(StoredAccount::password).orElseGet(TestAccount::password));
+            // A failure of one mechanism becomes part of the baseline, and the others are still tested.
+            Optional<String> failure = logIn().failureOfWhole();
+            if (failure.isPresent()) {
+                throw new ActionFailure(StepCode.NOT_PROVEN, "the test account cannot log in: " + failure.get());
+            }
+        } catch (ActionFailure e) {
+            if (known.isEmpty()) {
+                discard(name);
+            }
+            throw e;
+        }
+    }
 
-/** The cause of the failed creation matters more than that of a failed removal. */
-private void discard(String name) throws IOException, InterruptedException {
-try {
-var unused = remove(name, true);
-} catch (ActionFailure e) {
-LOG.warn("cannot remove the unusable test account {}: {}", name, e.message());
-Files.deleteIfExists(contexts.get().places().testAccount());
-}
-}
+    /** The cause of the failed creation matters more than that of a failed removal. */
+    private void discard(String name) throws IOException, InterruptedException {
+        try {
+            var unused = remove(name, true);
+        } catch (ActionFailure e) {
+            LOG.warn("cannot remove the unusable test account {}: {}", name, e.message());
+            Files.deleteIfExists(contexts.get().places().testAccount());
+        }
+    }
 
-/**
+    /**
      * Removes an account.
      *
      * @param own it is this node's

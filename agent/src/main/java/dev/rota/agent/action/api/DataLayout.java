@@ -107,8 +107,8 @@ public record DataLayout(Path data) {
         return data.resolve("known-errors");
     }
 
-/** The kinds of error that have begun with a turn. */
-public Path blamedErrors() {
-return data.resolve("blamed-errors");
-}
+    /** The kinds of error that have begun with a turn. */
+    public Path blamedErrors() {
+        return data.resolve("blamed-errors");
+    }
 }

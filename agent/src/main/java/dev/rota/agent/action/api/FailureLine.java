@@ -12,6 +12,9 @@ public final class FailureLine {
     private static final Pattern ERROR = Pattern.compile("(?i:\\b(?:error|fatal|panic|failed|failure|cannot|can't"
             + "|could not|unable to|denied|refused|not found|no such|no space left|already in use)\\b)"
             + "|[a-z](?:Exception|Error)\\b");
+    /** A closing line such as "Update failed", which follows the one with the cause. */
+    private static final Pattern VERDICT = Pattern.compile("\\w+ failed[.!]?");
+
     private static final Pattern STACK_FRAME = Pattern.compile("at \\S+\\(.*|\\.\\.\\. \\d+ .*");
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]");
 
@@ -28,7 +31,11 @@ public final class FailureLine {
 
     /** The last line that looks like an error. */
     public static Optional<String> error(String output) {
-        return last(lines(output).stream().filter(ERROR.asPredicate()).toList());
+        List<String> errors = lines(output).stream().filter(ERROR.asPredicate()).toList();
+        return last(errors.stream()
+                        .filter(line -> !VERDICT.matcher(line).matches())
+                        .toList())
+                .or(() -> last(errors));
     }
 
     private static List<String> lines(String output) {

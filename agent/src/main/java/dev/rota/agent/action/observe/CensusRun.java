@@ -44,7 +44,7 @@ public final class CensusRun {
 
     private static final Pattern PRODUCT_PORT = Pattern.compile(" on (\\d+)/tcp$");
 
-private final SortedMap<String, Future<Census>> queries = new TreeMap<>();
+    private final SortedMap<String, Future<Census>> queries = new TreeMap<>();
 
     /** The censuses, and the causes of the queries that failed. Both are by title. */
     public record Result(SortedMap<String, Census> found, SortedMap<String, String> failures) {}
@@ -74,16 +74,19 @@ private final SortedMap<String, Future<Census>> queries = new TreeMap<>();
             }
         }
         result.found().computeIfPresent(Census.HOST, (title, host) -> withoutProductPorts(host, result.found()));
-return result;
-}
+        return result;
+    }
 
-/** A query that names a port judges it alone, because only the product knows whether an edit has moved it on purpose. */
-static Census withoutProductPorts(Census host, Map<String, Census> all) {
-Set<String> named = all.values().stream().flatMap(Census::stream)
-.flatMap(item -> PRODUCT_PORT.matcher(item.name()).results())
-.map(port -> "port " + port.group(1)).collect(Collectors.toSet());
-return host.with(host.stream().map(item -> named.contains(item.name()) ? item.with(CensusItem.Mark.VOLATILE) : item));
-}
+    /** A query that names a port judges it alone, because only the product knows whether an edit has moved it on purpose. */
+    static Census withoutProductPorts(Census host, Map<String, Census> all) {
+        Set<String> named = all.values().stream()
+                .flatMap(Census::stream)
+                .flatMap(item -> PRODUCT_PORT.matcher(item.name()).results())
+                .map(port -> "port " + port.group(1))
+                .collect(Collectors.toSet());
+        return host.with(
+                host.stream().map(item -> named.contains(item.name()) ? item.with(CensusItem.Mark.VOLATILE) : item));
+    }
 
     private static String output(CensusQuery query, StepContext context) throws IOException, InterruptedException {
         Work.Run run = (Work.Run) context.values().source(new Recipe.Query(query.command(), "", true));

@@ -1,6 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import java.util.LinkedHashSet;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.RememberedValue;
@@ -21,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,8 +59,9 @@ public final class ErrorLog {
     private final Set<String> blamed = new HashSet<>();
 
     /** All that were ever reported, so that a restarted agent does not take them for old when it reads the log again. */
-private final Set<String> everBlamed = new LinkedHashSet<>();
-private boolean following;
+    private final Set<String> everBlamed = new LinkedHashSet<>();
+
+    private boolean following;
     private String rollout;
     private Set<String> known;
     private Instant changedAt;
@@ -78,7 +79,7 @@ private boolean following;
         List<String> stored = RememberedValue.read(places.knownErrors()).lines().toList();
         this.rollout = stored.isEmpty() ? "" : stored.get(0);
         this.known = stored.stream().skip(1).collect(Collectors.toSet());
-RememberedValue.read(places.blamedErrors()).lines().forEach(everBlamed::add);
+        RememberedValue.read(places.blamedErrors()).lines().forEach(everBlamed::add);
         this.changedAt = clock.instant();
     }
 
@@ -142,9 +143,13 @@ RememberedValue.read(places.blamedErrors()).lines().forEach(everBlamed::add);
             }
         });
         if (everBlamed.addAll(blamed)) {
-RememberedValue.write(places.blamedErrors(), everBlamed.stream().skip(Math.max(0, everBlamed.size() - MAX_REPORTED)).collect(Collectors.joining("\n")));
-}
-results.addTests(TEST).addAllErrors(errors.subList(0, Math.min(errors.size(), MAX_REPORTED)));
+            RememberedValue.write(
+                    places.blamedErrors(),
+                    everBlamed.stream()
+                            .skip(Math.max(0, everBlamed.size() - MAX_REPORTED))
+                            .collect(Collectors.joining("\n")));
+        }
+        results.addTests(TEST).addAllErrors(errors.subList(0, Math.min(errors.size(), MAX_REPORTED)));
     }
 
     private boolean recursSinceTurn(String kind, Sighting sighting, Instant now) {
@@ -166,14 +171,15 @@ results.addTests(TEST).addAllErrors(errors.subList(0, Math.min(errors.size(), MA
         String added = follower.read(file.get());
         // The age of what the log already had is unknown.
         Instant at = following ? clock.instant() : Instant.EPOCH;
-        
+
         Set<String> ignored = following ? Set.of() : everBlamed;
-following = true;
+        following = true;
         Pattern.compile(context.values().pattern(log.orElseThrow().pattern()), Pattern.MULTILINE)
                 .matcher(added)
                 .results()
                 .map(ErrorLog::text)
-                .filter(text -> !text.isEmpty() && !ignored.contains(kind(text))).forEach(text -> seen.merge(kind(text), new Sighting(text, at, at), Sighting::and));
+                .filter(text -> !text.isEmpty() && !ignored.contains(kind(text)))
+                .forEach(text -> seen.merge(kind(text), new Sighting(text, at, at), Sighting::and));
         while (seen.size() > MAX_KINDS) {
             seen.remove(Collections.min(
                             seen.entrySet(),

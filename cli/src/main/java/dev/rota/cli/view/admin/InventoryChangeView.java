@@ -37,7 +37,9 @@ public final class InventoryChangeView {
         if (!node.getError().isEmpty()) {
             return "failed: " + node.getError();
         } else if (node.getAccount().isEmpty()) {
-            return removed ? "it had no test account" : "its configuration already names an account";
+            return removed
+                    ? "it had no test account"
+                    : "it needs none, because its configuration names an account or no user logs in there";
         }
         return (removed ? "removed " : "logged in as ") + node.getAccount();
     }

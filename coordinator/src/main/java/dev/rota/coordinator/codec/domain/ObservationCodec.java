@@ -78,7 +78,8 @@ public final class ObservationCodec {
                                 List.copyOf(s.getFailedChecksList()),
                                 s.getErrorsList().stream()
                                         .map(e -> new LoggedError(e.getKind(), e.getRollout(), e.getText()))
-                                        .toList())),
+                                        .toList(),
+                                s.getWithoutLogins())),
                 new GroupId(o.getRole(), o.getShard()),
                 List.copyOf(o.getStopCausesList()),
                 o.getExited(),

@@ -10,12 +10,17 @@ import java.util.stream.Stream;
  * @param failures the causes, by {@code TEST} or {@code TEST/ITEM}
  * @param failedChecks the failures among the recipe's {@code doctor} checks, if those were requested
  * @param errors the recent errors in the product's log
+ * @param withoutLogins no user logs in on this node
  */
 public record SmokeReport(
-        List<String> tests, SortedMap<String, String> failures, List<String> failedChecks, List<LoggedError> errors) {
+        List<String> tests,
+        SortedMap<String, String> failures,
+        List<String> failedChecks,
+        List<LoggedError> errors,
+        boolean withoutLogins) {
     /** The report of a node without an error log. */
     public SmokeReport(List<String> tests, SortedMap<String, String> failures, List<String> failedChecks) {
-        this(tests, failures, failedChecks, List.of());
+        this(tests, failures, failedChecks, List.of(), false);
     }
 
     /** The item under which agents report that a test ran out of time. */

@@ -36,7 +36,7 @@ public final class LoginCoverage {
         List<String> without = nodes.stream()
                 .filter(o -> test.isPresent()
                         && o.smoke()
-                                .filter(report -> lacks.test(test.get(), report))
+                                .filter(report -> !report.withoutLogins() && lacks.test(test.get(), report))
                                 .isPresent())
                 .map(NodeObservation::node)
                 .sorted()

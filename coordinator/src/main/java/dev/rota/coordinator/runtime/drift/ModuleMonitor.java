@@ -1,10 +1,10 @@
 package dev.rota.coordinator.runtime.drift;
 
-import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ModuleDigests;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.history.ReloadHistory;
 import dev.rota.coordinator.history.ReloadHistory.Apart;
@@ -146,12 +146,14 @@ public final class ModuleMonitor {
             SortedMap<String, SortedMap<String, String>> runs = new TreeMap<>();
             a.runs().forEach((module, byNode) -> {
                 SortedMap<String, String> now = new TreeMap<>(byNode);
-                news.ifPresent(s -> s.lists()
-                        .forEach((node, list) -> {
-if (list.module(module).isPresent() || (list.code().isEmpty() && list.problems().isEmpty())) {
-now.put(node, list.module(module).map(ObservedModule::loaded).orElse(""));
-}
-}));
+                news.ifPresent(s -> s.lists().forEach((node, list) -> {
+                    if (list.module(module).isPresent()
+                            || (list.code().isEmpty() && list.problems().isEmpty())) {
+                        now.put(
+                                node,
+                                list.module(module).map(ObservedModule::loaded).orElse(""));
+                    }
+                }));
                 now.keySet().retainAll(c.nodeNames());
                 if (ModuleDigests.of(now).differ()) {
                     runs.put(module, now);

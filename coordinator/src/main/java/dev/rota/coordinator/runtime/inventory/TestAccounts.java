@@ -36,7 +36,7 @@ public final class TestAccounts {
     /**
      * What became of a node's account.
      *
-     * @param account empty if the agent's configuration names one, or there was none to remove
+     * @param account empty if the node needs none, or there was none to remove
      * @param error empty if the change was made
      */
     public record Outcome(String node, String account, String error) {}

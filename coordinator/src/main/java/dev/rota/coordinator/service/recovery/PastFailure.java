@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.recovery;
 
-import java.util.Collections;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.Collections;
 import java.util.stream.Stream;
 
 /** The step or gate at which a rollout has failed. */
@@ -40,9 +40,9 @@ record PastFailure(RolloutState rollout, StepRecord step) {
 
     /** Whether a plan would try the same work again. */
     boolean repeatedBy(Plan plan) {
-if (plan.reload().isPresent() || rollout.plan().reload().isPresent()) {
-return loadsSame(plan);
-}
+        if (plan.reload().isPresent() || rollout.plan().reload().isPresent()) {
+            return loadsSame(plan);
+        }
         PlannedHop failed = rollout.plan().hopOf(step.batch());
         Version release = step.back() && failed.rollbackOf().isEmpty() ? failed.from() : failed.to();
         boolean ofCluster =
@@ -61,14 +61,18 @@ return loadsSame(plan);
     }
 
     /** A reload of other files, or back to the previous ones, is other work. */
-private boolean loadsSame(Plan plan) {
-boolean wentBack = step.back() || rollout.plan().rollbackOf().isPresent();
-return wentBack == plan.rollbackOf().isPresent()
-&& plan.reload().flatMap(next -> rollout.plan().reload().filter(
-failed -> failed.artifact().equals(next.artifact()) && !Collections.disjoint(failed.names(), next.names()))).isPresent();
-}
+    private boolean loadsSame(Plan plan) {
+        boolean wentBack = step.back() || rollout.plan().rollbackOf().isPresent();
+        return wentBack == plan.rollbackOf().isPresent()
+                && plan.reload()
+                        .flatMap(next -> rollout.plan()
+                                .reload()
+                                .filter(failed -> failed.artifact().equals(next.artifact())
+                                        && !Collections.disjoint(failed.names(), next.names())))
+                        .isPresent();
+    }
 
-/** Whether the node has come up since, and the plan only checks that, or whether the plan activates other files. */
+    /** Whether the node has come up since, and the plan only checks that, or whether the plan activates other files. */
     boolean mended(Situation s, Plan plan) {
         if (plan.returnsToLastGood()) {
             return !rollout.plan().returnsToLastGood();
