@@ -21,7 +21,8 @@ class EjabberdCensusIT {
     private static final int LASTING = 1_000_000;
 
     @Test
-    void onlyAModuleThatIsGoneHoldsARollout(@TempDir Path directory) throws IOException, InterruptedException {
+    void neitherOrdinaryUseNorAnIntendedEditHoldsARollout(@TempDir Path directory)
+            throws IOException, InterruptedException {
         try (var scene = new Scene<>(directory, EjabberdProduct::new, 2, Optional.empty(), 1)) {
             scene.startWithReleases();
             scene.rota().importNotes();
@@ -40,7 +41,7 @@ class EjabberdCensusIT {
 
                 Path file = scene.product().places().named("n1").config().resolve("ejabberd.yml");
                 Files.writeString(file, Files.readString(file).replace("  mod_private: {}\n", ""));
-                churn.assertRestartLoses("module mod_private");
+                scene.apply(scene.planned("restart", "chat", "--nodes", "n1"), Scene.DONE);
             }
         }
     }

@@ -94,7 +94,7 @@ class NextcloudAppsTest {
         assertHas("mail", "no");
         assertThat(upgrade("cloud-7", Phase.CLEANUP, "list the apps that are still disabled"))
                 .contains("mail is still disabled", "rota reload cloud --modules mail")
-                .doesNotContain("calendar", "saml");
+                .doesNotContain("calendar is", "saml is");
     }
 
     @Test

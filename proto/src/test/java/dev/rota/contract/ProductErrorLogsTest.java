@@ -105,4 +105,28 @@ class ProductErrorLogsTest {
                         .collect(Collectors.joining("|")))
                 .toList();
     }
+
+    @Test
+    void nextcloudQuotesOnlyPhpsOwnMessages() {
+        String entry =
+                "{\"reqId\":\"a\",\"level\":%d,\"time\":\"t\",\"user\":\"ada\",\"app\":\"%s\",\"message\":\"ada's file\"%s}\n";
+        String exception = ",\"exception\":{\"Exception\":\"%s\",\"Message\":\"%s\"}";
+        assertThat(quoted(
+                        "nextcloud",
+                        entry.formatted(3, "index", exception.formatted("Error", "Call to undefined method A::b()"))
+                                + entry.formatted(
+                                        3,
+                                        "files",
+                                        exception.formatted("OCP\\\\Files\\\\NotFoundException", "ada's file"))
+                                + entry.formatted(4, "mail", "")
+                                + entry.formatted(2, "core", "")
+                                + entry.formatted(
+                                        3,
+                                        "webdav",
+                                        exception.formatted("Sabre\\\\DAV\\\\Exception\\\\BadRequest", "ada's file"))))
+                .containsExactly(
+                        "index|Error|Call to undefined method A::b()",
+                        "files|OCP\\\\Files\\\\NotFoundException",
+                        "mail");
+    }
 }

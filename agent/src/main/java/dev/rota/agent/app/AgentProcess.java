@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.DurableFiles;
@@ -100,7 +101,8 @@ final class AgentProcess {
                 jobs,
                 contexts,
                 sender -> new RehearsalManager(jobs, terms, settings.rehearsal(), sender),
-                new TestAccountRequests(contexts, settings.tls().ca()),
+                new TestAccountRequests(
+                        contexts, new AccountNames(settings.tls().ca())),
                 pool,
                 Clock.systemUTC());
     }

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
@@ -59,8 +60,9 @@ final class TestAccountOption {
             return;
         }
 
-        TestAccountResult result =
-                new TestAccountRequests(contexts, settings.tls().ca()).answer(ChangeTestAccount.getDefaultInstance());
+        TestAccountResult result = new TestAccountRequests(
+                        contexts, new AccountNames(settings.tls().ca()))
+                .answer(ChangeTestAccount.getDefaultInstance());
         out.println(
                 result.getError().isEmpty()
                         ? "Created the test account " + result.getAccount() + ", and logged in with it."

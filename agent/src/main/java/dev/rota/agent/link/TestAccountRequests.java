@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.action.account.StoredAccount;
 import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
@@ -9,7 +10,6 @@ import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.wire.agent.v1.ChangeTestAccount;
 import dev.rota.wire.agent.v1.TestAccountResult;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 
 /** Answers the coordinator's requests about test accounts, one at a time. */
@@ -18,12 +18,11 @@ public final class TestAccountRequests {
     private static final int MAX_ERROR = 2_000;
 
     private final ContextFactory contexts;
-    private final Path authority;
+    private final AccountNames names;
 
-    /** {@code authority} is the file of Rota's CA. */
-    public TestAccountRequests(ContextFactory contexts, Path authority) {
+    public TestAccountRequests(ContextFactory contexts, AccountNames names) {
         this.contexts = contexts;
-        this.authority = authority;
+        this.names = names;
     }
 
     /** Also for a request of the local command line. */
@@ -34,12 +33,11 @@ public final class TestAccountRequests {
         try {
             String node = request.getRemove();
             if (!node.isEmpty()) {
-                account.remove(TestAccount.name(node, authority), node.equals(contexts.node()))
-                        .ifPresent(result::setAccount);
+                account.remove(names.of(node), node.equals(contexts.node())).ifPresent(result::setAccount);
             } else if (TestAccount.isWanted(
                             contexts.recipe(), contexts.parameters().configured())
                     && !TestAccount.isExempt(contexts.observation())) {
-                account.create(TestAccount.name(contexts.node(), authority));
+                account.create(names.of(contexts.node()));
                 StoredAccount.read(contexts.places()).map(StoredAccount::name).ifPresent(result::setAccount);
             } else if (contexts.recipe().extensions().testAccount().isEmpty()) {
                 result.setError("the recipe " + contexts.recipe().name() + " on this node has no test account");

@@ -192,7 +192,11 @@ public final class MessageRedactor {
                 .forEach(addOn ->
                         addOn.setName(secrets.name(addOn.getName())).setNewest(secrets.name(addOn.getNewest())));
         if (b.hasSmoke()) {
-            b.getSmokeBuilder().getErrorsBuilderList().forEach(error -> error.setText(secrets.text(error.getText())));
+            b.getSmokeBuilder()
+                    .getErrorsBuilderList()
+                    .forEach(error -> error.setKind(secrets.name(error.getKind()))
+                            .setRollout(secrets.name(error.getRollout()))
+                            .setText(secrets.text(error.getText())));
         }
         return b.build();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.TestRecipes;
+import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
@@ -109,7 +110,7 @@ class LinkContractTest {
                 jobs,
                 contexts,
                 sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
-                new TestAccountRequests(contexts, Path.of("ca.pem")),
+                new TestAccountRequests(contexts, new AccountNames(Path.of("ca.pem"))),
                 pool,
                 Clock.systemUTC());
         open.add(link);

@@ -3,6 +3,7 @@ package dev.rota.agent.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
@@ -65,7 +66,7 @@ class RecipeRevisionsTest {
                 jobs,
                 subjects.product(),
                 sender -> new RehearsalManager(jobs, terms, RehearsalSettings.DEFAULT, sender),
-                new TestAccountRequests(subjects.product(), Path.of("ca.pem")),
+                new TestAccountRequests(subjects.product(), new AccountNames(Path.of("ca.pem"))),
                 pool,
                 Clock.systemUTC());
         await().until(() -> coordinator.count(AgentMessage::hasObservation) > 0);

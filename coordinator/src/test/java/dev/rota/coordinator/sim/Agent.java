@@ -160,6 +160,10 @@ public final class Agent {
                 answer(() -> model.modules(message.getListModules()), (to, list) -> to.modules(node, list));
             case LIST_BACKUPS ->
                 answer(() -> model.backups(message.getListBackups()), (to, list) -> to.backups(node, list));
+            case CHANGE_TEST_ACCOUNT ->
+                answer(
+                        () -> model.testAccount(message.getChangeTestAccount()),
+                        (to, result) -> to.testAccount(node, result));
             case REHEARSE ->
                 later(
                         REHEARSAL_MS,

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.ChangeTestAccount;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ListBackups;
 import dev.rota.wire.agent.v1.ListModules;
@@ -11,6 +12,7 @@ import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.Rehearse;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;
+import dev.rota.wire.agent.v1.TestAccountResult;
 
 /** The host and product behind one simulated {@link Agent}. */
 public interface NodeModel {
@@ -29,6 +31,13 @@ public interface NodeModel {
 
     default BackupList backups(ListBackups ask) {
         return BackupList.newBuilder().setRequestId(ask.getRequestId()).build();
+    }
+
+    default TestAccountResult testAccount(ChangeTestAccount ask) {
+        return TestAccountResult.newBuilder()
+                .setRequestId(ask.getRequestId())
+                .setAccount("rota-test")
+                .build();
     }
 
     default RehearsalResult rehearse(Rehearse ask) {

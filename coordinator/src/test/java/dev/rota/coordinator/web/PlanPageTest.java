@@ -99,6 +99,7 @@ class PlanPageTest {
                 .getApprovalBuilder()
                 .setApproved(false)
                 .clearRejectedBy();
+        simple.getOversightBuilder().clearUntested();
         simple.getBatchesBuilder(0).setReversibility("reversible");
         simple.getHopsBuilder(0).setSoftEvidence("tested").setRollbackEvidence("tested");
         simple.getOversightBuilder().getMetricGatesBuilder(0).setAfter("canaries");

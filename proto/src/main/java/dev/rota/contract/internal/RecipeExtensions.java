@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * The recipe keys that were introduced after release 1.2.0. A new key becomes a component of this record, so that the public constructors of
@@ -48,5 +50,12 @@ public record RecipeExtensions(
      * @param when the facts under which it is needless
      * @param above a fact whose version must be higher than all that the step names; empty for none
      */
-    public record NeedlessStep(String pattern, SortedMap<String, String> when, String above) {}
+    public record NeedlessStep(String pattern, SortedMap<String, String> when, String above) {
+        private static final Pattern NUMBER = Pattern.compile("\\d+(?:\\.\\d+)*");
+
+        /** The versions that a summary names. */
+        public static List<String> versions(String summary) {
+            return NUMBER.matcher(summary).results().map(MatchResult::group).toList();
+        }
+    }
 }

@@ -11,16 +11,12 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.secret.KnownSecrets;
-import dev.rota.contract.Digest;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import dev.rota.contract.internal.RecipeExtensions.TestAccountCommands;
-import dev.rota.enrollment.RotaCertificates;
-import dev.rota.net.PemFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -28,7 +24,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,8 +40,7 @@ public final class TestAccount {
     private static final Duration LIMIT = Duration.ofSeconds(25);
 
     private static final Pattern PARAMETER = Pattern.compile("^(\\w+)=(.*)$", Pattern.MULTILINE);
-    private static final int MAX_NODE_NAME = 24;
-    private static final int HASH_DIGITS = 8;
+
     private static final int PASSWORD_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -55,21 +49,6 @@ public final class TestAccount {
     /** {@code contexts} gives the context of an observation, with the parameters as they are at that moment. */
     public TestAccount(Supplier<StepContext> contexts) {
         this.contexts = contexts;
-    }
-
-    /**
-     * The name of a node's account. Every agent can derive it, and so remove the account of a node that is gone. No user of the product can
-     * guess it, so an account with this name is Rota's.
-     *
-     * @param authority the file of Rota's CA
-     */
-    public static String name(String node, Path authority) throws IOException {
-        String fingerprint =
-                RotaCertificates.fingerprint(PemFiles.certificates(authority).subList(0, 1));
-        String plain = node.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-        return "rota-test-" + plain.substring(0, Math.min(plain.length(), MAX_NODE_NAME)) + "-"
-                + Digest.sha256((fingerprint + node).getBytes(StandardCharsets.UTF_8))
-                        .substring(0, HASH_DIGITS);
     }
 
     /** Whether the recipe can create an account, and the configuration names none. */

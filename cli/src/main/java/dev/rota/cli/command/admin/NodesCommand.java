@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
             "       rota nodes backups [CLUSTER|NODE]",
             "       rota nodes restore [OPTIONS] NODE",
             "       rota nodes modules NODE|CLUSTER",
+            "       rota nodes test-account [--remove] CLUSTER",
         },
         description = "List every node with its version, service state, agent, current phase and problems.",
         footer = {"  rota nodes", "  rota nodes chat --output json", "  rota nodes backups chat"})

@@ -12,7 +12,7 @@ import java.util.Arrays;
  * @param detail describes the change, or what could not be compared
  * @param listed the product itself reports the module as changed
  * @param owner the component it belongs to; empty for the product itself
- * @param irreplaceable the node has no file with the running code, so a rollback could not load it again
+ * @param irreplaceable the node has no file with the running code, so a rollback could not return to it
  */
 public record ObservedModule(
         String name,
@@ -24,7 +24,7 @@ public record ObservedModule(
         boolean listed,
         String owner,
         boolean irreplaceable) {
-    /** A module whose running code can be loaded again. */
+    /** A module to whose running code a rollback can return. */
     public ObservedModule(
             String name,
             String loaded,

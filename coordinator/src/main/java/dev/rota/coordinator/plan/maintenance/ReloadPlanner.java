@@ -143,10 +143,7 @@ public final class ReloadPlanner {
         }
         if (!irreplaceable.isEmpty()) {
             return List.of(new RollbackNote(
-                    false,
-                    "no file has the running code of " + NameLists.text(irreplaceable)
-                            + ", so it cannot be loaded again",
-                    Optional.empty()));
+                    false, "no file has the running code of " + NameLists.text(irreplaceable), Optional.empty()));
         }
         Phase first = modules.phases().containsKey(Phase.INSTALL) ? Phase.INSTALL : Phase.RELOAD;
         boolean back = modules.rollback().containsKey(first);

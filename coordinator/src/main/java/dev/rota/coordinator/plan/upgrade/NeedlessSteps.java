@@ -7,23 +7,17 @@ import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.plan.FactValues;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** Decides from the nodes' facts that a task in the release notes does not apply. A fact that is unknown decides nothing. */
 final class NeedlessSteps {
     /** The value of a version fact for software that the installation does not use. */
     private static final String UNUSED = "none";
 
-    private static final Pattern NUMBER = Pattern.compile("\\d+(?:\\.\\d+)*");
-
     private NeedlessSteps() {}
 
     static boolean include(Recipe recipe, OperatorAction action, Map<String, String> facts) {
         return recipe.extensions().needless().stream()
-                .filter(rule -> Pattern.compile(rule.pattern())
-                        .matcher(action.summary())
-                        .matches())
+                .filter(rule -> action.summary().matches(rule.pattern()))
                 .anyMatch(rule -> holds(rule, action.summary(), facts));
     }
 
@@ -36,8 +30,7 @@ final class NeedlessSteps {
     }
 
     private static boolean isAbove(String fact, String summary) {
-        List<String> named =
-                NUMBER.matcher(summary).results().map(MatchResult::group).toList();
+        List<String> named = NeedlessStep.versions(summary);
         return fact.equals(UNUSED)
                 || (!named.isEmpty() && named.stream().allMatch(series -> isAboveSeries(fact, series)));
     }

@@ -6,6 +6,7 @@ import dev.rota.coordinator.codec.domain.StoredPlans;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModule.Change;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -14,6 +15,7 @@ import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
@@ -292,5 +294,48 @@ class ReloadPlannerTest {
                 .anyMatch(reason -> reason.sentence().contains("cannot read the plugins"));
         assertThat(r.module("n2", "carts", Change.NONE, "").only("carts").plan().reload())
                 .isPresent();
+    }
+
+    private static Plan attended(Reloads reloads, boolean attended, String... tests) {
+        Situation shop = reloads.situation().recipeText(text -> text + """
+        smoke: [{title: login, run: [shopctl, login]}]
+        test_account: {test: login, create: {run: [shopctl, add]}, remove: {run: [shopctl, remove]}}
+        """);
+        shop.inputs()
+                .observations()
+                .forEach((node, o) -> shop.see(
+                        node, o.withSmoke(Optional.of(new SmokeReport(List.of(tests), new TreeMap<>(), List.of())))));
+        var reload = new OperationRequest.Reload(List.of(), "", Optional.empty(), "", attended);
+        return ((PlanResult.Planned) reloads.result(
+                        new PlanRequest("chat", reload, shop.request().options(), false)))
+                .plan();
+    }
+
+    @Test
+    void onlyAnAttendedReloadWithoutALoginTestAsksAfterTheFirstNode() {
+        Plan plan = attended(Reloads.changed("n1", "n2"), true);
+        assertThat(plan.evidence().manual())
+                .singleElement()
+                .satisfies(step -> assertThat(
+                                plan.batches().get(step.beforeBatch()).lane("n2"))
+                        .isPresent());
+
+        assertThat(attended(Reloads.changed("n1", "n2"), true, "login")
+                        .evidence()
+                        .manual())
+                .isEmpty();
+        assertThat(attended(Reloads.changed("n1", "n2"), false).evidence().manual())
+                .isEmpty();
+        assertThat(attended(Reloads.changed("n1"), true).evidence().manual()).isEmpty();
+    }
+
+    @Test
+    void noWayBackIsPromisedWithoutAFileOfTheRunningCode() {
+        Plan plan = Reloads.changed("n1", "n2")
+                .module("n2", new ObservedModule("carts", "aaaa", "bbbb", "", Change.CODE, "", false, "", true))
+                .plan();
+        assertThat(ReloadRollbackPlanner.obstacle(plan)).isPresent();
+        assertThat(ReloadRollbackPlanner.obstacle(Reloads.changed("n1", "n2").plan()))
+                .isEmpty();
     }
 }

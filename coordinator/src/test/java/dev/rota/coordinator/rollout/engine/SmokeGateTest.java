@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.inventory.LoggedError;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
@@ -21,9 +23,11 @@ import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.internal.census.Census;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -177,5 +181,58 @@ class SmokeGateTest {
         lasting(untilGate(d, "n2"), "n2", failing("n1", "login", "rooms"));
 
         assertThat(d.held().toString()).contains("rooms").doesNotContain("login");
+    }
+
+    private static UnaryOperator<SortedMap<String, NodeObservation>> logging(Map<String, LoggedError> errors) {
+        return view -> {
+            errors.forEach((node, error) -> view.computeIfPresent(
+                    node,
+                    (n, o) -> o.withSmoke(Optional.of(new SmokeReport(
+                            List.of("error log"), new TreeMap<>(), List.of(), List.of(error), false)))));
+            return view;
+        };
+    }
+
+    @Test
+    void anErrorThatBeganWithTheTurnAndLastsRollsItBack() {
+        Drive d = lasting(
+                afterFirstTurn(Then.ROLLBACK_NODE),
+                "n1",
+                logging(Map.of("n1", new LoggedError("k", Drive.ID, "hook crashed"))));
+        assertThat(d.rollout().rollbacks()).containsOnlyKeys("n1");
+    }
+
+    @Test
+    void anErrorIsQuotedAndCanBeAcceptedForTheRestOfTheRollout() {
+        var error = logging(Map.of("n1", new LoggedError("k", Drive.ID, "hook crashed")));
+        Drive d = lasting(afterFirstTurn(Then.HOLD), "n1", error);
+        assertThat(d.held().code()).isEqualTo("SMOKE_FAILED");
+        assertThat(d.held().sentence()).contains("hook crashed");
+
+        untilGate(d.control(Control.SKIP), "n2").look("n2", error);
+        assertThat(d.rollout().node("n2")).isNotInstanceOf(NodeState.Gating.class);
+    }
+
+    @Test
+    void anErrorOfAnUntouchedNodeOrOfAnotherRolloutDoesNotCount() {
+        for (Map<String, LoggedError> errors : List.of(
+                Map.of("n1", new LoggedError("k", Drive.ID, "timeout"), "n3", new LoggedError("k", "", "")),
+                Map.of("n1", new LoggedError("k", "earlier", "timeout")))) {
+            Drive d = afterFirstTurn(Then.HOLD).look("n1", logging(errors));
+            assertThat(d.rollout().node("n1")).isNotInstanceOf(NodeState.Gating.class);
+        }
+    }
+
+    @Test
+    void aPromisedCensusWithoutABaselineHolds() {
+        Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3");
+        Plan plan = shop.plan();
+        plan = PlanCodec.address(plan.withOversight(plan.monitoringPolicy().withCensus(List.of("product"))));
+        Drive d = lasting(untilGate(Drive.of(shop, plan), "n1"), "n1", view -> {
+            view.computeIfPresent(
+                    "n1", (n, o) -> o.withCensus(new TreeMap<>(Map.of("product", Census.parse("accounts=5")))));
+            return view;
+        });
+        assertThat(d.held().code()).isEqualTo("CENSUS_DIFFERS");
     }
 }

@@ -11,6 +11,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.inventory.v1.AddNodeRequest;
+import dev.rota.wire.inventory.v1.ChangeTestAccountsRequest;
 import dev.rota.wire.inventory.v1.RemoveNodeRequest;
 import dev.rota.wire.inventory.v1.ReplaceNodeRequest;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
@@ -250,7 +251,13 @@ final class Commands {
         Shop shop = world.shop();
         String node = a.at(a.at(2).equals("add") ? 4 : 3);
         Optional<Server> donor = shop.donor(node);
-        if (a.at(2).equals("restore")) {
+        if (a.at(2).equals("test-account")) {
+            var q = ChangeTestAccountsRequest.newBuilder()
+                    .setCluster(node)
+                    .setRemove(a.has("--remove"))
+                    .build();
+            client.call("ChangeTestAccounts", (s, id) -> s.api().inventory().changeTestAccounts(ADMIN, q));
+        } else if (a.at(2).equals("restore")) {
             plans.plan(a);
         } else if (a.at(2).equals("accept") && a.has("--data")) {
             declare(node, a.value("--data"), a.has("--finalized"));
