@@ -1,4 +1,5 @@
 package dev.rota.coordinator;
+import dev.rota.contract.internal.RecipeExtensions;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -101,7 +102,7 @@ class ArchitectureTest {
                             "com.google.common.collect",
                             "org.jspecify.annotations"))
                     .or(belongToAnyOf(
-                            ReplacedFacts.class, ImageNames.class, ImageTag.class, ComposeProducts.class, Markup.class))
+                            RecipeExtensions.class, ReplacedFacts.class, ImageNames.class, ImageTag.class, ComposeProducts.class, Markup.class))
                     .or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
 
