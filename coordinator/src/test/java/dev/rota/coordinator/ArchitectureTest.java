@@ -1,5 +1,4 @@
 package dev.rota.coordinator;
-import dev.rota.contract.internal.RecipeExtensions;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -25,6 +24,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.internal.RecipeExtensions;
 import dev.rota.coordinator.ledger.WithCoordinatorState;
 import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -102,7 +102,12 @@ class ArchitectureTest {
                             "com.google.common.collect",
                             "org.jspecify.annotations"))
                     .or(belongToAnyOf(
-                            RecipeExtensions.class, ReplacedFacts.class, ImageNames.class, ImageTag.class, ComposeProducts.class, Markup.class))
+                            RecipeExtensions.class,
+                            ReplacedFacts.class,
+                            ImageNames.class,
+                            ImageTag.class,
+                            ComposeProducts.class,
+                            Markup.class))
                     .or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
 

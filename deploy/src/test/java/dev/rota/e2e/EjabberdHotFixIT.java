@@ -159,6 +159,11 @@ class EjabberdHotFixIT {
             run("releases add ejabberd " + version + " --package ejabberd=" + version, Scene.DONE);
         }
         run("releases review ejabberd 23.04 --accept", Scene.DONE);
+        // The repair with sed has replaced Debian's link, whose target still has the wrong name. The package puts the
+        // link back.
+        assertThat(run("upgrade chat --yes --to 23.04", Scene.HELD)).contains("chat@n2", "/etc/default/ejabberd");
+        sh("n2", "sed -i /chat@n2/d /etc/default/ejabberd");
+        run("rollouts abort chat", Scene.DONE);
         assertThat(upgrade("23.04")).contains("drops these hot fixes", "mod_ping on n1, n2, n3");
         assertThat(run("doctor", Scene.DONE)).contains("No problems found");
 

@@ -72,7 +72,7 @@ class NextcloudRealIT {
 
     @Test
     void apacheAndMariadbWithACrashingAppAndLocalEdits() throws IOException, InterruptedException {
-        join("apache_with_mariadb", ":");
+        join("apache_with_mariadb", "echo --test-account");
         sh("customize " + installed.replaceFirst("\\..*", ""));
         String layout = sh("layout");
         String plan = plan("--to " + target);

@@ -395,8 +395,11 @@ public final class JobManager implements AutoCloseable {
         }
         boolean restores = !order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()
                 || (order.getBack() && id.phase() == Phase.RESTORE);
-        if (restores && (id.phase() == Phase.RESTORE || id.phase() == Phase.JOIN)) {
+        if (restores && id.phase() == Phase.RESTORE) {
             TestAccount.beforeRestore(contexts.places(), contexts.backup(order));
+        } else if (restores && id.phase() == Phase.JOIN) {
+            // The node gets its data from a peer's backup, whose age it does not know.
+            TestAccount.mayBeLost(contexts.places());
         }
         Optional<JobState.Finished> runsOn =
                 StoppedNodeGuard.ensure(directory, order, phase, context, actions, reporter);

@@ -15,20 +15,27 @@ check_unit() {
   [ -z "$problem" ] || fail "the unit would not start: $problem"
 }
 
+name_in() { sed -nE 's/^(export )?ERLANG_NODE="?([A-Za-z0-9_@.-]+)"?$/\2/p' "$1" | tail -n 1; }
+
 # The unit's ejabberdctl reads the name from its files, where Rota's own commands give it as an option. Mnesia accepts only one name.
 check_name() {
   script=$(unit_ctl)
   if [ -z "$script" ] || unit_has '^EnvironmentFiles=.|^Environment=.*(ERLANG_NODE|_PATH|_DIR)|^ExecStart=.*ejabberdctl.* (--|-[a-z] )'; then return; fi
   said=$(as_user "$script" status 2>&1) || true
   next=$(printf '%s\n' "$said" | sed -nE "s/.*([Tt]he node|to the node) '?([^' :]+@[^' :]+).*/\\2/p" | head -n 1)
-  # A package replaces ejabberdctl, and with it a name that only that script sets.
-  if [ "$ROTA_LAYOUT" = package ] && ! same_release "$1" "$2" && [ -f "$ROTA_WORK/staged$script" ] &&
-    ! grep -qsE '^[[:space:]]*(export )?ERLANG_NODE=' "$ROTA_CONFIG/ejabberdctl.cfg" /etc/default/ejabberd; then
-    next=$(sed -nE 's/^ERLANG_NODE="?([A-Za-z0-9_@.-]+)"?$/\1/p' "$ROTA_WORK/staged$script" | tail -n 1)
+  settings=$ROTA_CONFIG/ejabberdctl.cfg
+  if [ "$ROTA_LAYOUT" = package ] && ! same_release "$1" "$2" && [ -f "$ROTA_WORK/staged$script" ]; then
+    # A package puts back its link to /etc/default/ejabberd, which an edit with sed -i replaces by a file.
+    if [ -L "$ROTA_WORK/staged$settings" ] && [ ! -L "$settings" ]; then
+      settings=/etc/default/ejabberd
+      next=$(name_in "$settings")
+    fi
+    # It also replaces ejabberdctl, and with it a name that only that script sets.
+    grep -qsE '^[[:space:]]*(export )?ERLANG_NODE=' "$settings" || next=$(name_in "$ROTA_WORK/staged$script")
     case $next in '' | *@*) ;; *) next=$next@$(uname -n | cut -d . -f 1) ;; esac
   fi
   [ "${next:-$ROTA_NODE}" = "$ROTA_NODE" ] ||
-    fail "the next start would be named $next, but the database belongs to $ROTA_NODE; set ERLANG_NODE=$ROTA_NODE in $ROTA_CONFIG/ejabberdctl.cfg"
+    fail "the next start would be named $next, but the database belongs to $ROTA_NODE; set ERLANG_NODE=$ROTA_NODE in $settings"
 }
 
 # A new process has the user's groups of today. One that the unit gives more groups or mounts cannot be imitated.

@@ -142,6 +142,13 @@ public final class TestAccount {
             }
         }
         if (!contained) {
+            mayBeLost(places);
+        }
+    }
+
+    /** Has the next smoke test create the account again. */
+    public static void mayBeLost(DataLayout places) throws IOException {
+        if (Files.exists(places.testAccount())) {
             DurableFiles.write(places.lostTestAccount(), "");
         }
     }

@@ -42,7 +42,8 @@ class CensusTest {
 
     private static List<String> doctorsWarnings(Scripted s) {
         try {
-            return s.session()
+            return s
+                    .session()
                     .client()
                     .call(
                             "Diagnose",
@@ -54,7 +55,11 @@ class CensusTest {
                                                     .setCluster("shop")
                                                     .build(),
                                             Duration.ZERO))
-                    .getWarningsList();
+                    .getWarningsList()
+                    .stream()
+                    // The simulated shop has no test account.
+                    .filter(warning -> !warning.contains("rota nodes test-account"))
+                    .toList();
         } catch (Refusal e) {
             throw new AssertionError(e);
         }
