@@ -32,6 +32,20 @@ measure() {
   echo "$1 MB in $(find /shared/library -type f | wc -l) files: $median ms (${times[*]}); load average $(cut -d ' ' -f 1 /proc/loadavg)"
 }
 
+# The same change of the image without Rota, and without a backup.
+measure_compose() {
+  local round times=()
+  for round in 1 2 3; do
+    version=$((version + 1))
+    image "photos:$version.0" "$version.0"
+    sed -i -E "s/photos:[0-9.]+/photos:$version.0/" compose.yaml
+    docker compose --progress quiet pull
+    times[round]=$(outage sh -c 'sleep 0.3; docker compose --progress quiet up -d; sleep 0.5')
+  done
+  median=$(printf '%s\n' "${times[@]}" | sort -n | sed -n 2p)
+  echo "docker compose up -d: $median ms (${times[*]})"
+}
+
 compare() {
   local version=1 median small
   mkdir /srv/project && cd /srv/project
@@ -50,9 +64,11 @@ compare() {
   small=$median
   albums 2 $(($1 / 50))
   measure "$1"
-  LC_ALL=C printf 'ratio %.2f (target: at most 2)\n' "$((1000 * median / small))e-3"
+  LC_ALL=C printf 'large / small: %.2f (target: at most 2)\n' "$((1000 * median / small))e-3"
+  measure_compose
+  LC_ALL=C printf 'small / docker compose up -d: %.2f (target: at most 2)\n' "$((1000 * small / median))e-3"
 }
 
 fixtures=/opt/rota/deploy/src/test/resources/compose
-"$deploy/hosts/hosts.sh" exec "$site" n1 bash -ec ". $fixtures/fixture.sh; . $fixtures/outage.sh; $(declare -f measure compare); compare $size" ||
+"$deploy/hosts/hosts.sh" exec "$site" n1 bash -ec ". $fixtures/fixture.sh; . $fixtures/outage.sh; $(declare -f measure measure_compose compare); compare $size" ||
   { "$deploy/hosts/hosts.sh" exec "$site" n1 tail /srv/setup.log >&2 && exit 1; }

@@ -23,8 +23,9 @@ session() {
     done | timeout 5 openssl s_client -quiet -connect "$1:5222" -starttls xmpp -xmpphost localhost 2> /dev/null
 }
 
+# Not from loopback: during a lock-out, mod_fail2ban would ban the address that the test's own logins use.
 users() {
-    while sleep 0.5; do session 127.0.0.1 secret > /dev/null || :; done
+    while sleep 0.5; do session "$HOSTNAME" secret > /dev/null || :; done
 }
 
 # Wrong passwords, broken XML, and noise on the ports for TLS and HTTP.

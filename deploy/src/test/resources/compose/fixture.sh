@@ -76,3 +76,18 @@ END
     healthcheck: {test: [CMD, pg_isready, -h, db], interval: 1s, start_period: 5m, start_interval: 1s}
 END
 }
+
+# Compose from /shared, and the image store of new Docker hosts. It needs a file system that is no overlay.
+use_current_docker() {
+    install -D -t /usr/local/lib/docker/cli-plugins /shared/docker-compose
+    systemctl stop docker.socket docker containerd
+    mkdir -p /var/lib/docker/containerd-root /var/lib/containerd
+    echo '/var/lib/docker/containerd-root /var/lib/containerd none bind' >> /etc/fstab
+    mount /var/lib/containerd
+    sed -i 's/^{/{"features": {"containerd-snapshotter": true}, /' /etc/docker/daemon.json
+    systemctl start docker
+    docker info | grep -q io.containerd.snapshotter
+}
+
+# The variable with which the agent lets the Compose script call it.
+compose_program() { printf '%s\n' java -cp '/opt/rota/agent/target/*:/opt/rota/agent/target/lib/*' dev.rota.agent.action.compose.ComposeProgram; }

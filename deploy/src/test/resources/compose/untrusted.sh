@@ -23,4 +23,7 @@ END
 }
 
 # script COMMAND...: Rota's Compose script, for the service web.
-script() { ROTA_COMPOSE_SERVICE=project/web ROTA_COMPOSE_STATE=/run/state ROTA_COMPOSE_WITH=auto sh /shared/rota-compose "$@"; }
+script() {
+    ROTA_COMPOSE=/shared/rota-compose ROTA_COMPOSE_PROGRAM=$(compose_program) \
+        ROTA_COMPOSE_SERVICE=project/web ROTA_COMPOSE_STATE=/run/state ROTA_COMPOSE_WITH=auto sh /shared/rota-compose "$@"
+}

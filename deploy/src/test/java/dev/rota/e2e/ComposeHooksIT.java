@@ -4,12 +4,10 @@ import static dev.rota.e2e.ComposeSite.FIRST;
 import static dev.rota.e2e.StandinScene.DONE;
 import static dev.rota.e2e.StandinScene.ENDED_BADLY;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.rota.demo.Unavailable;
-import dev.rota.demo.standin.CondaEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What only Compose does when it starts and stops a container: secrets and configs that are not files, and hooks. */
 @Tag("web")
 class ComposeHooksIT {
-    private static final String CURRENT_COMPOSE = "5.5.1";
 
     /** The application and its job exit without their secret. Release 3.0 keeps running, but its hooks fail. */
     private static final String PROJECT = """
@@ -74,7 +71,7 @@ class ComposeHooksIT {
     @Test
     void currentComposeKeepsSecretsAndRunsHooks(@TempDir Path directory) throws IOException, InterruptedException {
         try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "", FIRST)) {
-            installCurrentCompose(site);
+            site.useCurrentDocker(List.of(FIRST));
             site.sh(PROJECT + HOOKS);
             startAndJoin(site, " --parameter skip=/log");
             site.sh("docker image rm $registry/tool:9.0; " + CALLS);
@@ -109,17 +106,5 @@ class ComposeHooksIT {
     private static void startAndJoin(ComposeSite site, String options) throws IOException, InterruptedException {
         site.sh("docker compose --progress quiet up -d");
         site.join(FIRST, site.joinCommand("shop") + " --recipe compose --parameter compose=project/web" + options);
-    }
-
-    private static void installCurrentCompose(ComposeSite site) throws IOException, InterruptedException {
-        CondaEnvironment compose = new CondaEnvironment(site.site(), "docker-compose", CURRENT_COMPOSE);
-        try {
-            compose.prepare();
-        } catch (Unavailable e) {
-            abort(String.valueOf(e.getMessage()));
-        }
-        site.share(compose.prefix().resolve("bin/docker-compose"));
-        site.sh("install -D -t /usr/local/lib/docker/cli-plugins /shared/docker-compose");
-        assertThat(site.sh("docker compose version")).isEqualTo(site.sh("/shared/docker-compose version"));
     }
 }

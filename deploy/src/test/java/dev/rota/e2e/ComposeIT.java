@@ -87,8 +87,11 @@ class ComposeIT {
                     "mkdir other; touch other/kept; sed -i.good s,rows:/data,./other:/data, compose.yaml; docker compose up -d db");
             assertThat(site.apply("shop --rollback-of shop --accept-loss", HELD))
                     .contains("which a restore would overwrite");
+            assertThat(site.sh("curl -s 127.0.0.1:8080/version"))
+                    .as("it is refused before the stop")
+                    .isEqualTo("2.0");
             site.sh(
-                    "mv compose.yaml.good compose.yaml; docker compose create; rm other/kept other/schema; rmdir other");
+                    "mv compose.yaml.good compose.yaml; docker compose up -d db; rm other/kept other/schema; rmdir other");
             database = site.sh("containers db");
             site.retry("shop", DONE);
             assertThat(site.sh("stays; " + STATE)).isEqualTo("1.0\n1\nbefore\nalways no");

@@ -55,7 +55,7 @@ class ComposeLookupsIT {
     }
 
     private static String lookUp(String service, String words) {
-        return "ROTA_COMPOSE_SERVICE=project/" + service + " ROTA_COMPOSE_STATE=/run/" + service + " sh /shared/lookup "
-                + words;
+        return "ROTA_COMPOSE=/shared/lookup ROTA_COMPOSE_PROGRAM=$(compose_program) ROTA_COMPOSE_SERVICE=project/"
+                + service + " ROTA_COMPOSE_STATE=/run/" + service + " sh /shared/lookup " + words;
     }
 }

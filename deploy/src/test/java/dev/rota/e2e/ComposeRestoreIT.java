@@ -23,7 +23,7 @@ class ComposeRestoreIT {
         try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "writers", FIRST)) {
             prepare(site);
             assertThat(site.rota(UPGRADE + "3.0", ENDED_BADLY))
-                    .contains("web:/data (31 MB)", "does not restore web:/downloads", "restore_shared")
+                    .contains("web:/data (30 MB)", "does not restore web:/downloads", "restore_shared")
                     .contains("web:/downloads was not restored", "/srv/disk/.rota-replaced-", "still uses")
                     .doesNotContain("is lost", "skip names");
             assertRestored(site);

@@ -10,6 +10,7 @@ import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
+import dev.rota.demo.standin.CondaEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.List;
 /** A test fixture: hosts with Docker, each with a project in {@code /srv/project}. The first has the registry and the coordinator. */
 final class ComposeSite implements AutoCloseable {
     static final String FIRST = "n1";
+    private static final String CURRENT_COMPOSE = "5.5.1";
 
     private final Site site;
     private final SystemdHosts hosts;
@@ -52,6 +54,24 @@ final class ComposeSite implements AutoCloseable {
         }
         for (String name : names) {
             on(name, "install_units");
+        }
+        if (System.getenv().getOrDefault("ROTA_DOCKER", "").equals("current")) {
+            useCurrentDocker(names);
+        }
+    }
+
+    /** The newest Compose of conda-forge, and the containerd image store. */
+    void useCurrentDocker(List<String> names) throws IOException, InterruptedException {
+        CondaEnvironment compose = new CondaEnvironment(site, "docker-compose", CURRENT_COMPOSE);
+        try {
+            compose.prepare();
+        } catch (Unavailable e) {
+            abort(String.valueOf(e.getMessage()));
+        }
+        share(compose.prefix().resolve("bin/docker-compose"));
+        for (String name : names) {
+            on(name, "[ -d /var/lib/docker/containerd-root ] || use_current_docker");
+            assertThat(on(name, "docker compose version")).isEqualTo(on(name, "/shared/docker-compose version"));
         }
     }
 

@@ -75,7 +75,7 @@ class ComposeUntrustedImagesIT {
         site.refused(FIRST, "run_project " + variant(FORGED_MOUNT) + " plain:1.0; script volumes");
         site.refused(FIRST, "run_project plain:1.0 " + variant(FORGED_MOUNT) + "; script volumes");
         site.refused(FIRST, "run_project " + variant(FORGED_FILE) + " plain:1.0; script moving");
-        assertThat(site.sh("ls /run/state")).isEmpty();
+        assertThat(site.sh("ls /run/state 2>/dev/null || :")).isEmpty();
     }
 
     @Test

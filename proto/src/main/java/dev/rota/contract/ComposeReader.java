@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads the section {@code compose}, and turns the actions and conditions for containers into calls of the {@link Compose} script. */
 final class ComposeReader {
@@ -19,26 +17,7 @@ final class ComposeReader {
     /** Their variables are set only if the recipe has the key, so that messages offer a choice only where it exists. */
     private static final List<String> OPTIONAL_KEYS = List.of("restore_shared", "migrate");
 
-    private static final String SCRIPT = Recipes.resource("lib/replace.sh")
-            + Stream.of(
-                            "project",
-                            "roles",
-                            "volumes",
-                            "restore",
-                            "images",
-                            "version",
-                            "companions",
-                            "files",
-                            "commands",
-                            "service",
-                            "start",
-                            "survey",
-                            "applications",
-                            "databases",
-                            "census",
-                            "main")
-                    .map(name -> Recipes.resource("lib/compose/" + name + ".sh"))
-                    .collect(Collectors.joining("\n"));
+    private static final String SCRIPT = Recipes.resource("lib/replace.sh") + Recipes.resource("lib/compose.sh");
 
     private final TemplateCheck templates;
 

@@ -7,6 +7,7 @@ import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.Hop;
+import dev.rota.wire.operator.v1.ImageChange;
 import dev.rota.wire.operator.v1.MetricGate;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlannedGroup;
@@ -74,10 +75,23 @@ public final class PlanSummary {
     public static List<String> images(Plan plan) {
         return plan.getImagesList().stream()
                 .map(c -> (c.getService().isEmpty() ? "" : c.getService() + ": ") + c.getFrom() + " -> "
-                        + (c.getTo().isEmpty() ? "the kept image of " + plan.getTo() : c.getTo()))
+                        + (c.getTo().isEmpty() ? "the kept image of " + plan.getTo() : c.getTo())
+                        + (keepsItsName(c) ? ", for release " + plan.getTo() : ""))
                 .map(line -> line.replaceAll("@sha256:(\\p{XDigit}{12})\\p{XDigit}*", " ($1)"))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether another service stays on a floating tag. Its node finds the image that belongs to the release. */
+    private static boolean keepsItsName(ImageChange change) {
+        return !change.getService().isEmpty() && change.getFrom().equals(change.getTo());
+    }
+
+    /** The Compose mounts that a rollback replaces; empty if there are none. */
+    public static String mounts(Plan plan) {
+        return plan.getReplacedMountsCount() == 0
+                ? ""
+                : "a rollback replaces the content of " + String.join(", ", plan.getReplacedMountsList());
     }
 
     /** The expected duration. */
@@ -206,6 +220,7 @@ public final class PlanSummary {
     public static String when(String when) {
         return switch (when) {
             case "after" -> "after the last node";
+            case "after-first" -> "after the first node";
             case "stopped" -> "while all nodes are stopped";
             default -> "before the first node";
         };

@@ -7,6 +7,10 @@ version:
   detect: {run: [sh, "${script.rota-compose}", version, "${installed_version}"], capture: '^version=(?<version>.+)$'}
 path: {rule: direct}
 procedure: full-stop
+# An image brings its own interpreter. A sentence that also names a server or an extension still needs an answer.
+needless:
+  - step: '(?is)(?!.*(postgres|mysql|mariadb|mongo|redis|elastic|docker|compose|kernel|plug-?in|module|extension|custom))(?=.*\b(python|node\.?js|php|ruby|java|jdk|golang|rust|perl|glibc)\b)(?=.*(support|requir|minimum|at least)).*'
+    when: {runtime: image}
 parameters:
   compose: {about: "The service, as PROJECT/SERVICE."}
   with: {default: auto, about: "Other services that hold its data, separated by spaces; they are stopped and backed up with it. auto: the project's databases and those in its depends_on. Or none."}
@@ -16,6 +20,7 @@ parameters:
   url: {default: "", about: "An address that answers with a status of 200 to 299 when the service works."}
   installed_version: {default: "", about: "The version of the first image, if neither its tag nor its label is one."}
 compose: {with: "${with}", skip: "${skip}", restore_shared: "${restore_shared}", migrate: "${migrate}"}
+environment: {ROTA_COMPOSE_URL: "${url}"}
 health:
   - {compose: running}
 smoke:
@@ -23,18 +28,17 @@ smoke:
     when: {url: .+}
     http: {get: "${url}"}
 census: {title: project, run: [sh, "${script.rota-compose}", census]}
-survey:
-  run: [sh, -c, '[ -n "$0" ] || sh "$ROTA_COMPOSE" watched || echo "warning=the service has no health check, open port or parameter url, so Rota sees only whether its container runs"', "${url}"]
-  each: '^(?<name>\w+)=(?<value>.*)$'
 installed: "${state.dir}"
 phases:
   stage:
     within: 1h
+    estimate: 30s
     do:
       - fetch: artifact
       - compose: {do: stage}
   check:
     within: 12h
+    estimate: 5s
     do:
       - compose: {do: check}
         within: 1h
@@ -45,26 +49,30 @@ phases:
   backup:
     stopped: true
     within: 12h
+    estimate: 2s
     do:
       - compose: {do: volumes}
       - archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.dir}/volumes.tar.zst"}
   stop:
     within: 30m
+    estimate: 5s
     do:
       - compose: {do: stop}
         until: [{compose: stopped}]
-        every: 500ms
+        every: 100ms
   install:
     within: 1h
+    estimate: 1s
     do:
       - compose: {do: install}
   start:
     within: 1h
+    estimate: 30s
     do:
       - compose: {do: start}
         until: [{compose: running}]
         alive: [{compose: alive}]
-        every: 500ms
+        every: 250ms
         within: 15m
       - title: the address answers
         when: {url: .+}
@@ -78,11 +86,13 @@ phases:
     do:
       - compose: {do: unfence}
   cleanup:
+    estimate: 1s
     do:
       - compose: {do: clean}
 rollback:
   restore:
     within: 12h
+    estimate: 5s
     do:
       - remove: {paths: ["${backup.dir}/restored"]}
       - restore: {from: "${backup.dir}/volumes.tar.zst", to: "${backup.dir}/restored"}

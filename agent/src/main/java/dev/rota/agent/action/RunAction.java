@@ -5,13 +5,19 @@ import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.JobCommandRunner;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.PreviewText;
+import dev.rota.agent.action.compose.ComposeCall;
 import dev.rota.agent.exec.CommandLine;
+import dev.rota.agent.exec.CommandRunner;
+import dev.rota.agent.exec.JobCommand;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +34,14 @@ final class RunAction implements Action<Work.Run> {
         Map<String, String> variables = new TreeMap<>(plain.environment());
         variables.put(AbortMark.VARIABLE, abort.file().toString());
         CommandLine command = new CommandLine(plain.argv(), variables, plain.directory(), plain.stdin(), plain.user());
-        JobCommandRunner.Ended ended = JobCommandRunner.run(command, task);
-        Optional<OutputExpectations.Mismatch> refusal =
-                OutputExpectations.mismatch(command.text(), work, ended.exit(), ended.output());
+        // An agent of an earlier release may have started it as a process.
+        Optional<ComposeCall> direct = new JobCommand(task.directory()).status() == JobCommand.Status.ABSENT
+                ? ComposeCall.of(command, task.context())
+                : Optional.empty();
+        JobCommandRunner.Ended ended =
+                direct.isPresent() ? call(direct.get(), task) : JobCommandRunner.run(command, task);
+        Optional<OutputExpectations.Mismatch> refusal = OutputExpectations.mismatch(
+                ComposeCall.describe(command, task.context()), work, ended.exit(), ended.output());
         if (refusal.isPresent() && ended.exit() == AbortMark.EXIT_CODE && abort.isSet()) {
             throw new ActionFailure(StepCode.ABORTED, "the abort ended the wait for the product", ended.output());
         }
@@ -38,6 +49,19 @@ final class RunAction implements Action<Work.Run> {
             throw new ActionFailure(refusal.get().code(), refusal.get().text(), ended.output());
         }
         return new ActionResult(ended.at(), ended.spentMs(), Map.of(), ended.output());
+    }
+
+    private static JobCommandRunner.Ended call(ComposeCall call, ActionTask task)
+            throws ActionFailure, InterruptedException {
+        Instant began = task.context().clock().instant();
+        CommandRunner.Result result = call.run(task.deadline(), task.output());
+        if (result.timedOut()) {
+            throw new ActionFailure(
+                    StepCode.TIMED_OUT, FailureLine.of(result.output()).orElse("Compose timed out"), result.output());
+        }
+        Instant ended = task.context().clock().instant();
+        return new JobCommandRunner.Ended(
+                result.exit(), result.output(), Duration.between(began, ended).toMillis(), ended);
     }
 
     @Override

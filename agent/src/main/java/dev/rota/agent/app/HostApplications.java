@@ -16,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Finds the products and Compose applications of this host that no node manages yet, and chooses a name and a recipe for each. */
 final class HostApplications {
@@ -24,6 +27,7 @@ final class HostApplications {
     private final List<NodeFile> joined;
     private final ApplicationNames names;
     private final Set<String> refusals = new LinkedHashSet<>();
+    private final List<String> kept = new ArrayList<>();
     private final List<Found> found = new ArrayList<>();
 
     /** {@code blank} has neither a recipe nor parameters. */
@@ -49,6 +53,9 @@ final class HostApplications {
                 .filter(reason -> joined.stream().noneMatch(node -> reason.startsWith(node.project() + ": ")))
                 .forEach(refusals::add);
         List<String> services = applications.services();
+        applications.kept().stream()
+                .filter(service -> joined.stream().noneMatch(node -> service.startsWith(node.project() + "/")))
+                .forEach(kept::add);
         for (String service : services) {
             if (!isJoined(service)) {
                 String both = service.replace('/', '-');
@@ -68,6 +75,17 @@ final class HostApplications {
     /** The paths at which an application's databases have their data. If that is unknown, it is the prefix of every path. */
     List<String> databasePaths(Found application) throws IOException, InterruptedException {
         return detector.lines(application.draft(), "databases").orElse(List.of(""));
+    }
+
+    /** For each new project, the services that none of its applications upgrades, with their images. */
+    SortedMap<String, String> kept() {
+        return kept.stream()
+                .collect(Collectors.groupingBy(
+                        HostApplications::project,
+                        TreeMap::new,
+                        Collectors.mapping(
+                                service -> service.replaceFirst("[^/]*/(\\S+) (.*)", "$1 ($2)"),
+                                Collectors.joining(", "))));
     }
 
     /** Why projects have no application in the result of {@link #find}. */

@@ -195,6 +195,7 @@ final class JoinAllCommand implements Callable<Integer> {
             }
             refusals.addAll(host.refusals());
             refusals.forEach(this::refuse);
+            host.kept().forEach((project, services) -> out().println("Not upgraded in " + project + ": " + services));
             return drafts;
         } finally {
             FileTrees.delete(scratch);

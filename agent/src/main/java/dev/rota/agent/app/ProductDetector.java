@@ -52,8 +52,11 @@ final class ProductDetector {
         }
     }
 
-    /** The running containers of a product: its Compose services, and why the others are not supported. */
-    record Containers(List<String> services, List<String> refusals) {}
+    /** The running containers of a product: its Compose services, and why the others are not supported.
+     *
+     * @param kept {@code PROJECT/SERVICE IMAGE} for the services that no application upgrades
+     */
+    record Containers(List<String> services, List<String> refusals, List<String> kept) {}
 
     /** The recipes' scripts are written below {@code scratch}, which their users must be able to traverse. */
     ProductDetector(Path scratch) {
@@ -98,7 +101,7 @@ final class ProductDetector {
     Containers containers(ConfigDraft draft) throws IOException, InterruptedException {
         if (draft.parameters().containsKey(Compose.PARAMETER)
                 || recipes(draft).find(draft.recipe()).filter(Compose::supports).isEmpty()) {
-            return new Containers(List.of(), List.of());
+            return new Containers(List.of(), List.of(), List.of());
         }
         return list(draft, "find");
     }
@@ -109,11 +112,16 @@ final class ProductDetector {
     }
 
     private Containers list(ConfigDraft draft, String verb) throws IOException, InterruptedException {
-        Containers found = new Containers(new ArrayList<>(), new ArrayList<>());
+        Containers found = new Containers(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         try {
             query(draft.withParameter(Compose.PARAMETER, "any/any"), Compose.query(verb))
-                    .forEach(pair -> (pair.getKey().equals("service") ? found.services() : found.refusals())
-                            .add(pair.getValue()));
+                    .forEach(pair -> {
+                        switch (pair.getKey()) {
+                            case "service" -> found.services().add(pair.getValue());
+                            case "kept" -> found.kept().add(pair.getValue());
+                            default -> found.refusals().add(pair.getValue());
+                        }
+                    });
         } catch (ActionFailure e) {
             found.refusals().add(e.message());
         } catch (EnrollmentException unfit) {

@@ -39,7 +39,8 @@ public final class WorkerProcess {
         // In a session of its own, a Ctrl-C for the agent does not look like a failure of the worker.
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(command(
-                main, List.of("-D" + PARENT + "=" + ProcessHandle.current().pid())));
+                main.getName(),
+                List.of("-D" + PARENT + "=" + ProcessHandle.current().pid())));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
@@ -61,10 +62,15 @@ public final class WorkerProcess {
 
     /** The command line of a worker that mostly waits, and whose standard output is its own. */
     public static List<String> command(Class<?> main) throws IOException {
+        return command(main.getName());
+    }
+
+    /** The same for the class with this name. */
+    public static List<String> command(String main) throws IOException {
         return command(main, List.of("-XX:TieredStopAtLevel=1", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable"));
     }
 
-    private static List<String> command(Class<?> main, List<String> options) throws IOException {
+    private static List<String> command(String main, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
         command.addAll(OPTIONS);
         command.addAll(options);
@@ -73,7 +79,7 @@ public final class WorkerProcess {
                 command.add("-D" + name + "=" + System.getProperty(name));
             }
         }
-        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath()), main.getName()));
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath()), main));
         return command;
     }
 

@@ -113,7 +113,7 @@ final class ReleasesReader {
     }
 
     private static ReleasePolicy policy(YamlMap map) {
-        map.allowOnly("window", "apply", "min_age", "after");
+        map.allowOnly("window", "apply", "min_age", "after", "allow_partial_rollback");
         Optional<YamlMap> after = map.get("after").map(YamlNode::map);
         after.ifPresent(m -> m.allowOnly("cluster", "for"));
         return new ReleasePolicy(
@@ -121,7 +121,8 @@ final class ReleasesReader {
                 map.require("apply", "apply: patch").oneOf("patch", "all").equals("patch"),
                 map.get("min_age").map(n -> time(n, Duration.ZERO)).orElse(Duration.ZERO),
                 after.map(m -> new ReleasePolicy.Trial(
-                        ConfigReader.name(m.require("cluster")), time(m.require("for", "for: 3d"), Duration.ZERO))));
+                        ConfigReader.name(m.require("cluster")), time(m.require("for", "for: 3d"), Duration.ZERO))),
+                map.get("allow_partial_rollback").map(YamlNode::bool).orElse(false));
     }
 
     private static Duration time(YamlNode node, Duration min) {

@@ -20,9 +20,11 @@ public final class PlannedMounts {
     private final Plan plan;
     private final SortedMap<String, List<Mount>> mounts = new TreeMap<>();
     private final SortedMap<String, String> projects = new TreeMap<>();
+    private final SortedMap<String, Map<String, String>> facts = new TreeMap<>();
 
     public PlannedMounts(Plan plan, Map<String, NodeObservation> view) {
         this.plan = plan;
+        view.forEach((node, seen) -> seen.survey().ifPresent(s -> facts.put(node, s.facts())));
         view.forEach((node, seen) ->
                 seen.survey().ifPresent(s -> projects.putAll(ComposeProject.basis(node, s.facts()))));
         view.forEach((node, seen) -> seen.survey()
@@ -63,6 +65,7 @@ public final class PlannedMounts {
         boolean allAreData =
                 !recipe.environment().getOrDefault("ROTA_COMPOSE_WITH", "").isEmpty();
         List<String> warnings = new ArrayList<>();
+        SortedMap<String, String> description = new TreeMap<>();
         mounts.forEach((node, all) -> {
             all.stream()
                     .filter(m -> !m.shared() && !replaces(node, m))
@@ -71,15 +74,16 @@ public final class PlannedMounts {
             String replaced = all.stream()
                     .filter(m -> replaces(node, m))
                     .map(m -> m.name() + (m.size().isEmpty() ? "" : " (" + m.size() + ")"))
-                    .collect(Collectors.joining(", "));
+                    .collect(Collectors.joining("|"));
             if (replaced.isEmpty()) {
                 warnings.add(node + ": a rollback restores none of the service's mounts");
-            } else if (allAreData) {
-                warnings.add(node + ": a rollback replaces the content of " + replaced);
             }
+            description.putAll(
+                    ComposeProject.description(node, facts.getOrDefault(node, Map.of()), allAreData ? replaced : ""));
         });
         SortedMap<String, String> basis = basis();
         basis.putAll(plan.basis());
+        basis.putAll(description);
         return plan.withBasis(basis).withWarnings(warnings);
     }
 

@@ -136,7 +136,9 @@ class MetricsTest {
                                 URI.create("http://127.0.0.1/"),
                                 "",
                                 List.of(),
-                                Map.of("chat", new ReleasePolicy("night", false, Duration.ZERO, Optional.empty())))));
+                                Map.of(
+                                        "chat",
+                                        new ReleasePolicy("night", false, Duration.ZERO, Optional.empty(), false)))));
         ReleaseWatch watch = new ReleaseWatch(
                 coordinator.config().inventory().clusters().get(0).recipe(),
                 Shop.NOON,

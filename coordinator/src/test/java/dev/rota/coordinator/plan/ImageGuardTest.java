@@ -70,7 +70,8 @@ class ImageGuardTest {
         assertThat(PlanSummary.images(PlanViews.plan(plan, true)))
                 .containsExactly(
                         "nextcloud:" + before + " (aaaaaaaaaaaa) -> nextcloud:" + after + " (bbbbbbbbbbbb)",
-                        "ml: team/ml:" + before + "-cuda -> team/ml:" + after + "-cuda");
+                        "ml: team/ml:" + before + "-cuda -> team/ml:" + after + "-cuda"
+                                + (before.equals(after) ? ", for release " + plan.to() : ""));
         assertThat(PlanViews.plan(plan, true).getBasisMap()).isEqualTo(plain.basis());
         assertThat(plan.evidence().warnings())
                 .hasSize(plain.evidence().warnings().size() + warnings);

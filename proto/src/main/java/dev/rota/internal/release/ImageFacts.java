@@ -1,5 +1,6 @@
 package dev.rota.internal.release;
 
+import dev.rota.contract.Digest;
 import dev.rota.contract.Version;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +38,19 @@ public record ImageFacts(Set<String> digests, Optional<Instant> built, Map<Strin
         } catch (DateTimeParseException unknown) {
             return new ImageFacts(digests, Optional.empty(), labels);
         }
+    }
+
+    /**
+     * A digest of an image's layers and build time; empty if it has no layers. The containerd store does not show the digest of the
+     * configuration, and the digest that it shows changes whenever a publisher pushes a new index around the same image.
+     */
+    public static Optional<String> contentDigest(String created, List<String> layers) {
+        String time =
+                of(Set.of(), created, Map.of()).built().map(Instant::toString).orElse("");
+        // Without a time, a change of the configuration alone would go unnoticed.
+        return layers.isEmpty() || time.isEmpty()
+                ? Optional.empty()
+                : Optional.of("sha256:" + Digest.sha256(time + layers));
     }
 
     /** The version in its label, unless that is inherited from Ubuntu, repeats a channel's name, or contradicts the tag. */

@@ -31,7 +31,7 @@ public final class ImageNames {
 
     private ImageNames() {}
 
-    /** A reference without its tag and digest, and for Docker Hub in its shortest form. {@code images.sh} does the same. */
+    /** A reference without its tag and digest, and for Docker Hub in its shortest form.  */
     public static String repository(String reference) {
         return untagged(reference)
                 .replaceFirst("^http://", "")

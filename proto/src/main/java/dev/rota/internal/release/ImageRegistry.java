@@ -194,11 +194,21 @@ public final class ImageRegistry {
             member(image, "config")
                     .flatMap(config -> member(config, "Labels"))
                     .ifPresent(all -> all.keySet().forEach(key -> text(all, key).ifPresent(v -> labels.put(key, v))));
-            return ImageFacts.of(digests, text(image, "created").orElse(""), labels);
+            String created = text(image, "created").orElse("");
+            ImageFacts.contentDigest(created, layers(image)).ifPresent(digests::add);
+            return ImageFacts.of(digests, created, labels);
         } catch (IOException | IllegalArgumentException | JsonParseException e) {
             throw new IOException(
                     "cannot inspect " + parts.group("name") + ":" + parts.group("tag") + ": " + e.getMessage(), e);
         }
+    }
+
+    private static List<String> layers(JsonObject image) {
+        return member(image, "rootfs").map(files -> files.get("diff_ids")).filter(JsonElement::isJsonArray).stream()
+                .flatMap(ids -> ids.getAsJsonArray().asList().stream())
+                .filter(JsonElement::isJsonPrimitive)
+                .map(JsonElement::getAsString)
+                .toList();
     }
 
     /** The digest that a descriptor names, which is also added to {@code seen}. */
@@ -260,7 +270,7 @@ public final class ImageRegistry {
                     challenge.toLowerCase(Locale.ROOT).startsWith("bearer ")
                             ? "Bearer " + token(server, challenge, login)
                             : login.orElseThrow(
-                                    () -> new IOException("the registry needs a login; run docker login " + registry)));
+                                    () -> new IOException("the registry needs a login; " + loginAdvice(registry))));
         }
     }
 
@@ -291,11 +301,22 @@ public final class ImageRegistry {
                 .orElseThrow(() -> new IOException("the token service sent no token"));
     }
 
-    /** Credential helpers are not asked. */
-    private Optional<String> login(String registry) throws IOException {
-        Path file = Path.of(
+    private Path loginFile() {
+        return Path.of(
                 environment.getOrDefault("DOCKER_CONFIG", environment.getOrDefault("HOME", "") + "/.docker"),
                 "config.json");
+    }
+
+    /** The coordinator runs as a user of its own, so root's login is of no use to it. */
+    private String loginAdvice(String registry) {
+        return "run 'docker --config " + loginFile().getParent() + " login " + registry
+                + "' without a credential helper, and let the user " + System.getProperty("user.name")
+                + " read that directory";
+    }
+
+    /** Credential helpers are not asked. */
+    private Optional<String> login(String registry) throws IOException {
+        Path file = loginFile();
         if (!Files.isReadable(file)) {
             return Optional.empty();
         }

@@ -88,7 +88,7 @@ class ImageRegistryTest {
     @Test
     void basicAuthenticationNeedsALogin() throws IOException {
         protect("Basic realm=\"registry\"", "Basic YTpi");
-        assertThatThrownBy(this::pin).hasMessageContaining("run docker login " + host);
+        assertThatThrownBy(this::pin).hasMessageContainingAll("docker --config", " login " + host);
         logIn();
         assertThat(pin()).endsWith(DIGEST);
     }

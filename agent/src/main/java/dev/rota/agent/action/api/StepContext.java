@@ -2,13 +2,17 @@ package dev.rota.agent.action.api;
 
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.internal.ComposeScript;
 import dev.rota.internal.release.ImageNames;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -64,12 +68,22 @@ public record StepContext(
             environment.put("ROTA_CONFIGURATION_KEPT", "yes");
         }
         if (isComposeService()) {
+            environment.put(ComposeScript.PROGRAM, composeProgram());
             environment.put("ROTA_SPARED_MOUNTS", values.asMap().getOrDefault(SPARED_MOUNTS, ""));
             environment.put("ROTA_IMAGE_NAMED", values.asMap().getOrDefault(ImageNames.NAMED, ""));
             environment.put("ROTA_IMAGE_NAMING", ComposeProducts.isApplication(recipe.name()) ? "yes" : "");
             environment.put("ROTA_IMAGE_RETURNS", values.asMap().getOrDefault(ImageNames.RETURNS, ""));
         }
         return environment;
+    }
+
+    /** The class is named here as text, because it depends on this package. */
+    private static String composeProgram() {
+        try {
+            return String.join("\n", WorkerProcess.command("dev.rota.agent.action.compose.ComposeProgram"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Where the step keeps the data that it replaces; empty if it keeps none. */

@@ -41,6 +41,9 @@ import org.apache.commons.io.function.IOSupplier;
 
 /** Performs one archive job in the current process. */
 final class ArchiveOperations {
+    /** The entry of a Compose backup that lists its mounts. */
+    static final String MOUNT_LIST = "mounts.txt";
+
     /** Less is archived in about a second, and the backup stays one file. */
     private static final long MIN_PRECOPY_BYTES = 100 << 20;
 
@@ -229,12 +232,18 @@ final class ArchiveOperations {
         return extractor.finish();
     }
 
+    /** Also writes the entry {@link #MOUNT_LIST} into the job's directory. */
     private Result measure() throws IOException {
         Map<Path, Long> sizes = new TreeMap<>();
         readSelected("measuring ", (entry, content) -> {
-            long bytes = entry.kind() == ArchiveEntry.Kind.DIRECTORY
-                    ? 1
-                    : content.transferTo(OutputStream.nullOutputStream());
+            boolean listsMounts = entry.kind() == ArchiveEntry.Kind.FILE
+                    && entry.name().bytes().equals(MOUNT_LIST);
+            long bytes;
+            try (OutputStream copy = listsMounts
+                    ? Files.newOutputStream(job.paths().get(0).resolve(MOUNT_LIST))
+                    : OutputStream.nullOutputStream()) {
+                bytes = entry.kind() == ArchiveEntry.Kind.DIRECTORY ? 1 : content.transferTo(copy);
+            }
             sizes.merge(entry.name().toPath().getName(0), BackupSource.blocks(bytes), Long::sum);
         });
         return new Result("", 0, sizes);

@@ -14,6 +14,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
+import dev.rota.contract.internal.ComposeScript;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ public record RestoreLayout(StepContext context) {
     public boolean movesMounts() {
         Recipe recipe = context.recipe();
         return context.isComposeService()
-                && recipe.scripts().getOrDefault("rota-compose", "").contains("restore_targets()")
+                && ComposeScript.movesMounts(recipe)
                 && restorePhase().stream()
                         .flatMap(phase -> phase.actions().stream())
                         .anyMatch(action -> mountsFrom(action.work()).isPresent());
@@ -147,17 +148,26 @@ public record RestoreLayout(StepContext context) {
      */
     List<Path> omittedMounts(Optional<Path> staging, Deadline deadline)
             throws ActionFailure, IOException, InterruptedException {
-        List<String> words = new ArrayList<>(
-                Compose.command(List.of("targets")).expand(context.values()).command());
-        words.add(staging.map(Path::toString).orElse(undoesTurn() ? "continue" : "begin"));
-        return run(
-                        new CommandLine(
-                                words, context.environment(), Optional.empty(), Optional.empty(), context.user()),
-                        deadline)
+        return compose("targets", staging.map(Path::toString).orElse(undoesTurn() ? "continue" : "begin"), deadline)
                 .lines()
                 .filter(line -> line.startsWith(OMIT))
                 .map(line -> Path.of(line.substring(OMIT.length())))
                 .toList();
+    }
+
+    /** Fails if the mounts that a backup lists, in a file of this directory, are no longer those of the service. */
+    void requireSameMounts(Path directory, Deadline deadline) throws ActionFailure, IOException, InterruptedException {
+        var unused = compose("restorable", directory.toString(), deadline);
+    }
+
+    private String compose(String verb, String argument, Deadline deadline)
+            throws ActionFailure, IOException, InterruptedException {
+        List<String> words = new ArrayList<>(
+                Compose.command(List.of(verb)).expand(context.values()).command());
+        words.add(argument);
+        return run(
+                new CommandLine(words, context.environment(), Optional.empty(), Optional.empty(), context.user()),
+                deadline);
     }
 
     /** The output of a script that must succeed. */

@@ -11,9 +11,11 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
+import dev.rota.contract.internal.ComposeScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,8 @@ import java.util.stream.Collectors;
 
 /** Adds up, for each file system, what backups and restores will write. Replaced data is kept, so a restore frees nothing. */
 public final class RoomEstimate {
+    private static final Duration MOUNTS_LIMIT = Duration.ofMinutes(5);
+
     private final StepContext context;
     private final RestoreLayout layout;
     private final List<Path> omitted;
@@ -81,13 +85,29 @@ public final class RoomEstimate {
         for (Work.Restore restore : restores()) {
             Optional<Path> from = layout.path(restore.from()).map(RestoreAction::locate);
             if (from.isPresent() && Files.isRegularFile(from.get())) {
-                ArchiveJob job = ArchiveJob.of(
-                        ArchiveJob.Operation.MEASURE, from.get(), ArchiveJob.into(Path.of("/"), omitted), "", context);
-                for (Map.Entry<Path, Long> entry :
-                        ArchiveRunner.run(job, progress).sizes().entrySet()) {
-                    addEntry(restore, entry.getKey(), entry.getValue());
-                }
+                measure(restore, from.get(), progress);
             }
+        }
+    }
+
+    /** The same pass yields the backup's list of Compose mounts, so that a changed mount is refused before the stop. */
+    private void measure(Work.Restore restore, Path archive, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
+        Path lists = Files.createTempDirectory(context.places().backups(), ".measured");
+        try {
+            ArchiveJob job =
+                    ArchiveJob.of(ArchiveJob.Operation.MEASURE, archive, ArchiveJob.into(lists, omitted), "", context);
+            for (Map.Entry<Path, Long> entry :
+                    ArchiveRunner.run(job, progress).sizes().entrySet()) {
+                addEntry(restore, entry.getKey(), entry.getValue());
+            }
+            if (layout.movesMounts()
+                    && ComposeScript.isCurrent(context.recipe())
+                    && Files.exists(lists.resolve(ArchiveOperations.MOUNT_LIST))) {
+                layout.requireSameMounts(lists, Deadline.in(MOUNTS_LIMIT, context.clock()));
+            }
+        } finally {
+            FileTrees.delete(lists);
         }
     }
 

@@ -2,6 +2,8 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.compose.ComposeCall;
+import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.contract.CensusQuery;
 import dev.rota.contract.Digest;
@@ -91,7 +93,9 @@ public final class CensusRun {
     private static String output(CensusQuery query, StepContext context) throws IOException, InterruptedException {
         Work.Run run = (Work.Run) context.values().source(new Recipe.Query(query.command(), "", true));
         String command = context.commandLine(run).text();
-        CommandRunner.Result result = CommandRunner.list(context.commandLine(run), LIMIT);
+        CommandLine line = context.commandLine(run);
+        Optional<ComposeCall> direct = ComposeCall.of(line, context);
+        CommandRunner.Result result = direct.isPresent() ? direct.get().run(LIMIT) : CommandRunner.list(line, LIMIT);
         if (result.timedOut()) {
             throw new IOException("'" + command + "' timed out after " + Text.duration(LIMIT));
         } else if (result.truncated()) {

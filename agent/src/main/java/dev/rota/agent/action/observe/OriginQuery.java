@@ -8,6 +8,7 @@ import dev.rota.agent.action.release.FetchedArtifact;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Publication;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,6 +31,9 @@ public final class OriginQuery {
             "^moving=(?<name>[\\w.-]{1," + MAX_TEXT + "}) (?<value>[^|\\s]{1," + MAX_TEXT + "})$",
             true);
 
+    private static final Recipe.Query RUNNING =
+            new Recipe.Query(Compose.command(List.of("services")), "^(?<name>)(?<value>.+)$", true);
+
     private OriginQuery() {}
 
     public static ReleaseOrigin ask(StepContext context) throws ActionFailure, IOException, InterruptedException {
@@ -37,9 +41,15 @@ public final class OriginQuery {
         ReleaseOrigin.Builder origin = ReleaseOrigin.newBuilder().setArchitecture(FetchedArtifact.architecture());
         Optional<String> name = new InstalledReleases(context).packageName();
         if (context.isComposeService()) {
-            new ProductQueries(context)
-                    .pairs(IMAGE, deadline, "the service's image")
-                    .forEach(image -> origin.setImage(image.getKey()));
+            try {
+                new ProductQueries(context)
+                        .pairs(IMAGE, deadline, "the service's image")
+                        .forEach(image -> origin.setImage(image.getKey()));
+            } catch (ActionFailure e) {
+                throw isStopped(context, deadline)
+                        ? new ActionFailure(StepCode.NOT_PROVEN, "the application is stopped")
+                        : e;
+            }
             try {
                 new RunningImage(context).describe(origin);
                 new ProductQueries(context)
@@ -63,5 +73,14 @@ public final class OriginQuery {
                     .ifPresent(origin::setSource);
         }
         return origin.build();
+    }
+
+    private static boolean isStopped(StepContext context, Deadline deadline)
+            throws ActionFailure, InterruptedException {
+        String service =
+                context.values().asMap().getOrDefault(Compose.PARAMETER, "").replaceFirst(".*/", "");
+        return new ProductQueries(context)
+                .pairs(RUNNING, deadline, "the running services").stream()
+                        .noneMatch(running -> running.getValue().equals(service));
     }
 }

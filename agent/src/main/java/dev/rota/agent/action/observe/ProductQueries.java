@@ -6,6 +6,8 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.HttpClient;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.compose.ComposeCall;
+import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Recipe;
@@ -218,10 +220,12 @@ public final class ProductQueries {
     }
 
     private QueryResult command(Work.Run run, Duration limit) throws InterruptedException {
-        String command = context.commandLine(run).text();
+        String command = ComposeCall.describe(context.commandLine(run), context);
         String name = "'" + command + "' ";
         try {
-            CommandRunner.Result result = CommandRunner.run(context.commandLine(run), limit);
+            CommandLine line = context.commandLine(run);
+            Optional<ComposeCall> direct = ComposeCall.of(line, context);
+            CommandRunner.Result result = direct.isPresent() ? direct.get().run(limit) : CommandRunner.run(line, limit);
             if (result.timedOut()) {
                 return QueryResult.failed(result.output(), name + "timed out after " + Text.duration(limit));
             }

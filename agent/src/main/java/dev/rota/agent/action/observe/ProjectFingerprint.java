@@ -1,23 +1,16 @@
 package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.compose.host.EngineSocket;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Values;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
 import java.net.URLEncoder;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,9 +18,6 @@ import java.util.regex.Pattern;
 
 /** Tells whether a Compose project has changed, with one request to Docker's socket and without starting a process. */
 public final class ProjectFingerprint {
-    private static final Duration LIMIT = Duration.ofSeconds(2);
-    private static final int MAX_BYTES = 1024 * 1024;
-
     /** Other fields, such as the mounts, come in a random order. A quote inside a JSON string is escaped, and cannot match. */
     private static final Pattern FIELD =
             Pattern.compile("[{,]\"(Id|Image|ImageID|State|Status|com\\.docker\\.compose\\.project\\."
@@ -65,11 +55,12 @@ public final class ProjectFingerprint {
 
     Optional<String> of(String project) {
         try {
-            if (Files.exists(clientConfig) && Files.readString(clientConfig).contains("currentContext")) {
+            if (EngineSocket.choosesContext(clientConfig)) {
                 return Optional.empty();
             }
             String filter = "{\"label\":[\"com.docker.compose.project=" + project + "\"]}";
-            return digest(get("/containers/json?all=1&filters=" + URLEncoder.encode(filter, StandardCharsets.UTF_8)));
+            return digest(new EngineSocket(socket)
+                    .get("/containers/json?all=1&filters=" + URLEncoder.encode(filter, StandardCharsets.UTF_8)));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -97,30 +88,5 @@ public final class ProjectFingerprint {
             text.append('\n');
         }
         return Optional.of(Digest.sha256(text.toString()));
-    }
-
-    /** With HTTP/1.0, the response is not chunked and ends with the connection. */
-    private String get(String path) throws IOException {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-                Selector selector = Selector.open()) {
-            channel.configureBlocking(false);
-            if (!channel.connect(UnixDomainSocketAddress.of(socket))) {
-                throw new IOException("the engine is busy");
-            }
-            channel.write(StandardCharsets.US_ASCII.encode("GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n"));
-            channel.register(selector, SelectionKey.OP_READ);
-            ByteArrayOutputStream response = new ByteArrayOutputStream();
-            ByteBuffer buffer = ByteBuffer.allocate(8192);
-            while (channel.read(buffer.clear()) >= 0) {
-                response.write(buffer.array(), 0, buffer.position());
-                long leftMs = Duration.ofNanos(end - System.nanoTime()).toMillis();
-                if (leftMs <= 0 || response.size() > MAX_BYTES) {
-                    throw new IOException("the engine's response does not end");
-                }
-                selector.select(key -> {}, leftMs);
-            }
-            return response.toString(StandardCharsets.UTF_8);
-        }
     }
 }

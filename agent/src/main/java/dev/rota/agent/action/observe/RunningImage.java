@@ -55,7 +55,10 @@ final class RunningImage {
     }
 
     void describe(ReleaseOrigin.Builder origin) {
-        origin.addImageDigests(value("id")).addAllImageDigests(pulled).setImageCreated(value("created"));
+        origin.addImageDigests(value("id"))
+                .addAllImageDigests(pulled)
+                .addAllImageDigests(values("content"))
+                .setImageCreated(value("created"));
         pulled.stream().findFirst().ifPresent(origin::setImagePulled);
     }
 

@@ -73,7 +73,7 @@ class TestAccountTest {
     }
 
     @Test
-    void anAccountTurnsTheTestOnUntilItIsRemoved() throws Exception {
+    void anAccountTurnsTheTestOnUntilItIsRemoved() throws ActionFailure, IOException, InterruptedException {
         account.create("mine");
         String password = Files.readString(accounts.resolve("mine")).strip();
         assertThat(contexts.parameters().values())
@@ -94,7 +94,7 @@ class TestAccountTest {
     }
 
     @Test
-    void aNewAccountThatCannotLogInIsRemovedButAnOldOneStays() throws Exception {
+    void aNewAccountThatCannotLogInIsRemovedButAnOldOneStays() throws ActionFailure, IOException, InterruptedException {
         Path closed = Files.createFile(accounts.resolve("closed"));
         assertThatThrownBy(() -> account.create("mine")).isInstanceOf(ActionFailure.class);
         assertThat(accounts.resolve("mine")).doesNotExist();
@@ -108,7 +108,7 @@ class TestAccountTest {
     }
 
     @Test
-    void onlyABackupFromBeforeTheAccountExcusesItsLoss() throws Exception {
+    void onlyABackupFromBeforeTheAccountExcusesItsLoss() throws ActionFailure, IOException, InterruptedException {
         account.create("mine");
         Path backup = Files.createDirectory(directory.resolve("backup"));
         Path archive = Files.createFile(backup.resolve("shop.tar.zst"));

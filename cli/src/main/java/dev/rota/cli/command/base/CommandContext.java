@@ -30,10 +30,27 @@ public final class CommandContext {
     private final GlobalOptions options;
     private final Console console;
 
+    /** Whether routine progress is left out, as for each of many upgrades. */
+    private final boolean brief;
+
     public CommandContext(Session session, GlobalOptions options) {
+        this(session, options, false);
+    }
+
+    private CommandContext(Session session, GlobalOptions options, boolean brief) {
         this.session = session;
         this.options = options;
+        this.brief = brief;
         this.console = new Console(session.out(), session.err(), session.terminal(), this::page);
+    }
+
+    /** A context that prints only failures, remarks and questions. JSON and {@code --verbose} keep everything. */
+    public CommandContext briefly() {
+        return json() || verbose() ? this : new CommandContext(session, options, true);
+    }
+
+    public boolean isBrief() {
+        return brief;
     }
 
     public Session session() {
@@ -91,6 +108,7 @@ public final class CommandContext {
     ExitCode follow(OperatorClient client, Rollout rollout, boolean patient, Predicate<Hold> shownLater) {
         Console shown = json() ? console : console.in(clocks(client, rollout.getBinding()));
         return new RolloutWatch(shown, session.interrupts(), session.pacer(), json(), patient, shownLater)
+                .briefly(brief)
                 .follow(client, rollout);
     }
 

@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.plan.ReviewView;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetReviewRequest;
 import dev.rota.wire.operator.v1.NotesReviewsGrpc;
@@ -56,7 +57,10 @@ public final class ReviewPrompt {
                                     .size()
                             > WHOLE_LINES;
             print(abridged ? ReviewView.abridged(shown, plan) : shown);
-            if (context.session().interrupts().guard(() -> record(shown, abridged)) == ExitCode.INTERRUPTED) {
+            if (context.session()
+                            .interrupts()
+                            .guard(() -> record(shown, abridged, ComposeProducts.isGeneric(plan.getProduct())))
+                    == ExitCode.INTERRUPTED) {
                 return Optional.empty();
             }
         }
@@ -71,21 +75,13 @@ public final class ReviewPrompt {
         context.console().print(ReviewView.passages(review, context.console().page()) + "\n");
     }
 
-    private ExitCode record(ReleaseReview shown, boolean abridged) {
+    /** With {@code alwaysStops}, the product has no soft upgrade, so there is nothing to choose between. */
+    private ExitCode record(ReleaseReview shown, boolean abridged, boolean alwaysStops) {
         if (abridged) {
             context.console().note("The notes are abridged; more shows them in full.");
         }
-        context.console()
-                .note("accept keeps the reader's conclusion; soft and full-stop replace it. An empty answer stops.");
         try {
-            String verdict = ask(shown, "Verdict on these notes? [accept/soft/full-stop" + (abridged ? "/more]" : "]"))
-                    .toLowerCase(Locale.ROOT);
-            while (!VERDICTS.contains(verdict)) {
-                if (verdict.equals("more")) {
-                    print(shown);
-                }
-                verdict = ask(shown, "Type accept, soft or full-stop:").toLowerCase(Locale.ROOT);
-            }
+            String verdict = alwaysStops ? acceptance(shown, abridged) : verdict(shown, abridged);
             client.call(
                     NotesReviewsGrpc.getRecordReviewMethod(),
                     RecordReviewRequest.newBuilder()
@@ -102,6 +98,32 @@ public final class ReviewPrompt {
         } catch (InterruptedException e) {
             return ExitCode.INTERRUPTED;
         }
+    }
+
+    private String acceptance(ReleaseReview shown, boolean abridged) throws InterruptedException {
+        String answer = ask(shown, "Accept these notes? [y/N" + (abridged ? "/more]" : "]"))
+                .toLowerCase(Locale.ROOT);
+        while (!Set.of("y", "yes", "accept").contains(answer)) {
+            if (answer.equals("more")) {
+                print(shown);
+            }
+            answer = ask(shown, "Accept these notes? [y/N]").toLowerCase(Locale.ROOT);
+        }
+        return "accept";
+    }
+
+    private String verdict(ReleaseReview shown, boolean abridged) throws InterruptedException {
+        context.console()
+                .note("accept keeps the reader's conclusion; soft and full-stop replace it. An empty answer stops.");
+        String verdict = ask(shown, "Verdict on these notes? [accept/soft/full-stop" + (abridged ? "/more]" : "]"))
+                .toLowerCase(Locale.ROOT);
+        while (!VERDICTS.contains(verdict)) {
+            if (verdict.equals("more")) {
+                print(shown);
+            }
+            verdict = ask(shown, "Type accept, soft or full-stop:").toLowerCase(Locale.ROOT);
+        }
+        return verdict;
     }
 
     private String ask(ReleaseReview shown, String question) throws InterruptedException {

@@ -93,9 +93,11 @@ public final class SourceCommands {
             return version;
         }
         try {
-            context.console().note("fetching " + product + " " + version);
+            if (!context.isBrief()) {
+                context.console().note("fetching " + product + " " + version);
+            }
             FetchedRelease fetched = fetch(context, client, cluster, version);
-            if (!context.json()) {
+            if (!context.json() && !context.isBrief()) {
                 context.show(fetched, SourcesView::fetched);
             }
             return fetched.getVersion();

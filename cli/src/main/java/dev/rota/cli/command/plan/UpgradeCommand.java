@@ -1,6 +1,7 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.ManualStepPrompt;
 import dev.rota.cli.command.base.RemoteCommand;
@@ -73,8 +74,9 @@ public final class UpgradeCommand extends RemoteCommand {
 
     @Option(
             names = "--all",
-            description = "Upgrade each cluster that has a newer release, in turn, and end with a summary. A failure,"
-                    + " a refusal or a wait for a window does not stop the others.")
+            description =
+                    "Show one table of the clusters that have a newer release, ask once, and upgrade them in turn. A failure,"
+                            + " a refusal or a wait for a window does not stop the others.")
     boolean all;
 
     @Option(
@@ -101,8 +103,30 @@ public final class UpgradeCommand extends RemoteCommand {
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    /** What is known about the current cluster's upgrade, for the summary of {@code --all}. */
-    private UpgradeResult.Builder progress = UpgradeResult.newBuilder();
+    /** Takes the clusters of {@code --all} through this command, one at a time. */
+    private final class OneOfAll implements UpgradeSeries.Upgrade {
+        private final OperatorClient client;
+
+        OneOfAll(OperatorClient client) {
+            this.client = client;
+        }
+
+        @Override
+        public Optional<Plan> plan(UpgradeResult.Builder result) throws IOException, InterruptedException {
+            cluster = result.getCluster();
+            to = SourceCommands.LATEST;
+            addRelease(context().briefly(), client, product(client));
+            result.setTo(to);
+            return reviewedPlan(client);
+        }
+
+        @Override
+        public ExitCode apply(Plan plan, UpgradeResult.Builder result) {
+            Rollout started = ApplyCommand.start(context().briefly(), client, plan.getId(), false);
+            result.setRollout(started.getId());
+            return follow(context().briefly(), client, plan, started);
+        }
+    }
 
     @Override
     public void validate() throws IOException {
@@ -145,13 +169,7 @@ public final class UpgradeCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         ifNeeded.begin(context());
         if (all) {
-            return new UpgradeSeries(context(), client, result -> {
-                        progress = result;
-                        cluster = result.getCluster();
-                        to = SourceCommands.LATEST;
-                        return upgrade(client);
-                    })
-                    .run();
+            return new UpgradeSeries(context(), client, new OneOfAll(client), yes).run();
         }
         try {
             return upgrade(client);
@@ -185,22 +203,29 @@ public final class UpgradeCommand extends RemoteCommand {
         if (source == null && ifNeeded.begin(context()) && RunningVersion.uncatalogued(client, product, request())) {
             return nothingToDo(client, "every selected node already runs " + to);
         }
+        addRelease(context(), client, product);
+        return reviewedPlan(client).map(plan -> apply(client, plan)).orElse(ExitCode.INTERRUPTED);
+    }
+
+    private void addRelease(CommandContext output, OperatorClient client, String product)
+            throws IOException, InterruptedException {
         if (source == null) {
             Optional<ReleaseList> before = catalogue(client, product);
-            to = SourceCommands.ensure(context(), client, cluster, product, to);
+            to = SourceCommands.ensure(output, client, cluster, product, to);
             if (!before.equals(catalogue(client, product))) {
                 context().console().changed(true);
             }
             // The notes are stored under the version.
             upload.check(null, to);
         }
-        progress.setTo(to);
         upload.ensure(context(), client, source, product, to);
+    }
+
+    /** Empty after Ctrl-C. */
+    private Optional<Plan> reviewedPlan(OperatorClient client) throws IOException, InterruptedException {
         return rehearse.plan(context(), client, request())
                 .flatMap(plan -> yes ? Optional.of(plan) : new ReviewPrompt(context(), client).review(plan, request()))
-                .flatMap(plan -> offerRehearsal(client, plan))
-                .map(plan -> apply(client, plan))
-                .orElse(ExitCode.INTERRUPTED);
+                .flatMap(plan -> offerRehearsal(client, plan));
     }
 
     /** The product's releases and notes; empty unless a change must be reported. */
@@ -234,7 +259,7 @@ public final class UpgradeCommand extends RemoteCommand {
     }
 
     private ExitCode apply(OperatorClient client, Plan plan) {
-        progress.setPlan(plan.getId());
+
         if (!context().json()) {
             context().show(client, plan, yes ? explain::preview : explain::beforeQuestions);
         }
@@ -243,16 +268,15 @@ public final class UpgradeCommand extends RemoteCommand {
                 ? ExitCode.DONE
                 : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE
-                ? follow(client, plan, ApplyCommand.start(context(), client, plan.getId(), false))
+                ? follow(context(), client, plan, ApplyCommand.start(context(), client, plan.getId(), false))
                 : answer;
     }
 
     /** {@code --yes} confirms no manual step. */
-    private ExitCode follow(OperatorClient client, Plan plan, Rollout started) {
-        progress.setRollout(started.getId());
+    private ExitCode follow(CommandContext output, OperatorClient client, Plan plan, Rollout started) {
         return yes
-                ? context().follow(client, started, !all)
-                : new ManualStepPrompt(context(), client, plan).follow(started, !all);
+                ? output.follow(client, started, !all)
+                : new ManualStepPrompt(output, client, plan).follow(started, !all);
     }
 
     private String product(OperatorClient client) {

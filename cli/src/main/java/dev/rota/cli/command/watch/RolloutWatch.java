@@ -32,6 +32,7 @@ public final class RolloutWatch extends Watch<Rollout> {
 
     private final boolean patient;
     private final Predicate<Hold> shownLater;
+    private boolean brief;
 
     /** Unless it is {@code patient}, the watch ends when the rollout has to wait for the calendar. */
     public RolloutWatch(
@@ -44,6 +45,17 @@ public final class RolloutWatch extends Watch<Rollout> {
         super(console, interrupts, pacer, json);
         this.patient = patient;
         this.shownLater = shownLater;
+    }
+
+    /** With {@code only}, it shows no progress, and of a success only the remarks. */
+    public RolloutWatch briefly(boolean only) {
+        brief = only;
+        return this;
+    }
+
+    @Override
+    boolean drawsScreen() {
+        return !brief;
     }
 
     @Override
@@ -112,7 +124,7 @@ public final class RolloutWatch extends Watch<Rollout> {
                 for (RolloutChange change : changes.take(now)) {
                     lines.append(change.line(width, on)).append('\n');
                 }
-                return lines.toString();
+                return brief ? "" : lines.toString();
             }
 
             @Override
@@ -124,7 +136,9 @@ public final class RolloutWatch extends Watch<Rollout> {
             @Override
             public String conclusion(Rollout last, Page on) {
                 if (!last.hasHold()) {
-                    return RolloutView.summary(last, on);
+                    return brief && last.getState().equals("succeeded")
+                            ? RolloutView.remarks(last, on)
+                            : RolloutView.summary(last, on);
                 }
                 return shownLater.test(last.getHold()) ? "" : HoldView.text(last.getHold(), on);
             }

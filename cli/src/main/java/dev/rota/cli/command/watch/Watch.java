@@ -47,6 +47,11 @@ public abstract class Watch<T extends Message> {
         return last;
     }
 
+    /** Whether a terminal gets the view that is redrawn in place. */
+    boolean drawsScreen() {
+        return true;
+    }
+
     /** The message after Ctrl-C: the work continues, and how to watch it again. */
     abstract String detachMessage(T last, Page page);
 
@@ -106,6 +111,8 @@ public abstract class Watch<T extends Message> {
         if (json) {
             return new JsonOutput<>(console, look);
         }
-        return console.terminal().interactive() ? new LiveOutput<>(console, look) : new PlainOutput<>(console, look);
+        return console.terminal().interactive() && drawsScreen()
+                ? new LiveOutput<>(console, look)
+                : new PlainOutput<>(console, look);
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.cli.view.catalogue;
 
-import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Cell;
 import dev.rota.cli.view.layout.Column;
@@ -11,8 +10,6 @@ import dev.rota.cli.view.layout.Tone;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.FetchedRelease;
 import dev.rota.wire.operator.v1.ReleaseChecks;
-import dev.rota.wire.operator.v1.UpgradeResult;
-import dev.rota.wire.operator.v1.UpgradeResults;
 import java.util.List;
 
 /** Renders what release sources offer, and what was fetched from them. */
@@ -70,38 +67,6 @@ public final class SourcesView {
         int omitted = Math.max(0, r.getAvailableCount() - most);
         return String.join(", ", r.getAvailableList().subList(omitted, r.getAvailableCount()))
                 + (omitted == 0 ? "" : ", and " + omitted + " older");
-    }
-
-    /** The summary of {@code rota upgrade --all}; empty if it has tried nothing, because the table of the check then says it all. */
-    public static String results(UpgradeResults results, Page page) {
-        if (results.getUpgradesList().stream().allMatch(r -> r.getTo().isEmpty())) {
-            return "";
-        }
-        Table table = Table.of(
-                Column.left("CLUSTER"),
-                Column.left("FROM"),
-                Column.left("TO"),
-                Column.left("RESULT"),
-                Column.folded("DETAIL", 20));
-        for (UpgradeResult r : results.getUpgradesList()) {
-            table.row(
-                    Cell.of(r.getCluster()),
-                    Cell.of(r.getFrom()),
-                    Cell.of(r.getTo()),
-                    Cell.of(r.getResult(), r.getExitCode() == 0 ? Tone.GOOD : Tone.BAD),
-                    Cell.of(detail(r)));
-        }
-        return new Text(page).line("").table(0, table).toString();
-    }
-
-    private static String detail(UpgradeResult r) {
-        if (!r.getRollout().isEmpty()) {
-            return "rota rollouts show " + IdFormat.shown(r.getRollout());
-        }
-        if (!r.getCode().isEmpty() || r.getPlan().isEmpty()) {
-            return r.getCode().isEmpty() ? r.getMessage() : r.getCode();
-        }
-        return "rota plan show " + IdFormat.shown(r.getPlan());
     }
 
     public static String fetched(FetchedRelease fetched, Page page) {

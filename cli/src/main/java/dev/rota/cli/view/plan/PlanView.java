@@ -83,6 +83,7 @@ public final class PlanView {
                     .field("census", PlanSummary.census(plan))
                     .field("on failure", PlanSummary.failure(plan));
             text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))
+                    .field("mounts", PlanSummary.mounts(plan))
                     .field("restore", plan.getReplacedData())
                     .field("evidence", PlanSummary.evidence(plan));
             SafeguardsView.addFinalize(plan, text);

@@ -67,6 +67,16 @@ public final class RolloutView {
         return text.toString();
     }
 
+    /** What the {@link #summary} of a success has beyond the routine; normally empty. */
+    public static String remarks(Rollout rollout, Page page) {
+        Text text = new Text(page);
+        MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
+        addAcceptedFailures(rollout, text);
+        ReplacedDataView.add(rollout.getReplacedList(), rollout.getRestoreNotesList(), text);
+        OutcomeView.add(rollout, text);
+        return text.toString();
+    }
+
     /** The state after a recipe was adopted, and how to continue if the rollout is still held. */
     public static String adopted(Rollout rollout, Page page) {
         Text text = new Text(page);

@@ -127,23 +127,25 @@ class UpgradeSeriesTest {
 
         String output = rota.line("upgrade --all --yes").out();
 
-        assertThat(output).startsWith(rota.line("releases check").out());
         Golden.check("releases-check", rota.line("releases check").out());
-        Golden.check("upgrade-all", output.substring(output.lastIndexOf("CLUSTER")));
+        Golden.check("upgrade-all", output);
     }
 
     @Test
-    void eachPlanIsConfirmedOnItsOwn() {
+    void oneAnswerCoversAllPlans() {
         cluster("auth", "2.0");
         cluster("wiki", "2.0");
+        rota.operator.watchEnds(Samples.succeeded());
         rota.operator.watchEnds(Samples.succeeded());
         rota.input = new Input(new BufferedReader(new StringReader("no\nyes\n")), true);
 
         assertThat(rota.line("upgrade --all").exitCode()).isEqualTo(3);
+        assertThat(applied()).isZero();
+        assertThat(rota.line("upgrade --all").exitCode()).isZero();
         assertThat(rota.operator.requests())
                 .filteredOn(r -> r instanceof CreatePlanRequest || r instanceof ApplyPlanRequest)
                 .map(r -> r instanceof CreatePlanRequest plan ? plan.getCluster() : "apply")
-                .containsExactly("auth", "wiki", "apply");
+                .containsExactly("auth", "wiki", "auth", "wiki", "apply", "apply");
     }
 
     @Test

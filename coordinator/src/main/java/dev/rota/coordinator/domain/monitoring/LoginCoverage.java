@@ -27,7 +27,9 @@ public final class LoginCoverage {
                                 recipe,
                                 nodes,
                                 (test, report) -> report.failures().containsKey(test))
-                        .map(begin -> begin + ", because that test already fails; see 'rota doctor " + cluster + "'"));
+                        .map(begin -> begin
+                                + ", because that test was failing when the plan was made; 'rota nodes test-account "
+                                + cluster + "' repairs a deleted account"));
     }
 
     private static Optional<String> sentence(

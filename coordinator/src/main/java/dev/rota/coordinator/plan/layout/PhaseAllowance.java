@@ -5,9 +5,11 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.plan.ComposeProject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,6 +19,8 @@ import java.util.TreeMap;
  */
 public final class PhaseAllowance {
     private static final int MARGIN_OF_RECIPES = 2;
+    private static final Set<Phase> COPYING = Set.of(Phase.CHECK, Phase.BACKUP, Phase.RESTORE);
+    private static final long SLOW_DISK_BYTES_PER_SECOND = 40 << 20;
 
     private final Plan plan;
     private final Recipe recipe;
@@ -55,9 +59,17 @@ public final class PhaseAllowance {
             return step.within();
         }
         Duration most = Optional.ofNullable(longest.phases().get(step.phase()))
-                .or(() -> spec(step).flatMap(PhaseSpec::estimate).map(e -> e.multipliedBy(MARGIN_OF_RECIPES)))
+                .or(() -> spec(step)
+                        .flatMap(PhaseSpec::estimate)
+                        .map(e -> e.multipliedBy(MARGIN_OF_RECIPES).plus(copying(step))))
                 .orElse(step.within());
         return shorter(most, step.within());
+    }
+
+    /** A recipe's estimate cannot know how much data a Compose service has. The survey has measured that. */
+    private Duration copying(PlannedStep step) {
+        return Duration.ofSeconds(
+                COPYING.contains(step.phase()) ? ComposeProject.mostBytes(plan) / SLOW_DISK_BYTES_PER_SECOND : 0);
     }
 
     private Optional<PhaseSpec> spec(PlannedStep step) {

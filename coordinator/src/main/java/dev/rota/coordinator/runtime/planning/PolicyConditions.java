@@ -17,6 +17,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.ledger.ReleaseHistory;
 import dev.rota.coordinator.ledger.Withdrawals;
+import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.plan.path.Hop;
 import dev.rota.coordinator.plan.path.PathFinder;
 import dev.rota.coordinator.plan.path.PathResult;
@@ -128,7 +129,7 @@ public final class PolicyConditions {
     public Version latest(Inventory.Cluster cluster, Map<Version, Instant> offers) throws Refusal {
         ReleasePolicy policy = config.releases()
                 .policy(cluster.name())
-                .orElseGet(() -> new ReleasePolicy("", false, Duration.ZERO, Optional.empty()));
+                .orElseGet(() -> new ReleasePolicy("", false, Duration.ZERO, Optional.empty(), false));
         requireOneRelease(cluster);
         Evaluation evaluation = new Evaluation(cluster, policy, running(cluster), offers);
         List<Version> path;
@@ -191,6 +192,12 @@ public final class PolicyConditions {
                 .filter(p -> plan.options().binding().map(WindowBinding::window).equals(Optional.of(p.window())))
                 .filter(p -> covers(cluster, p, plan.from(), plan.to()))
                 .orElseThrow(() -> PlanPreconditions.stale(plan, "the release policy was removed or changed"));
+        List<String> unrestored = ComposeProject.unrestoredDatabases(plan);
+        if (!unrestored.isEmpty() && !policy.allowsPartialRollback()) {
+            throw blocked(
+                    "a rollback could not restore " + String.join(", ", unrestored) + "; upgrade " + cluster.name()
+                            + " yourself, or back that up and set 'allow_partial_rollback: true' in its policy");
+        }
         new Evaluation(
                         cluster,
                         policy,

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.service.view;
 
 import com.google.common.collect.Maps;
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -20,6 +21,7 @@ import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.RestoreForecast;
 import dev.rota.coordinator.notes.Citation;
+import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.plan.PlannedImages;
 import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
@@ -63,7 +65,8 @@ public final class PlanViews {
                 .setEstimateMs(estimate(p, 0, p.batches().size()))
                 .setFailure(failure(p.options().failure()))
                 .setAgain(p.evidence().again())
-                .putAllBasis(Maps.filterKeys(p.basis(), key -> !PlannedImages.isEntry(key)))
+                .putAllBasis(Maps.filterKeys(
+                        p.basis(), key -> !PlannedImages.isEntry(key) && !ComposeProject.isDescription(key)))
                 .addAllImages(PlannedImages.of(p).stream()
                         .map(c -> ImageChange.newBuilder()
                                 .setNode(c.node())
@@ -145,6 +148,7 @@ public final class PlanViews {
                 .addAllWarnings(p.evidence().warnings())
                 .setRollbackObstacle(p.rollbackObstacle())
                 .addAllUnrestored(PlannedMounts.unrestored(p))
+                .addAllReplacedMounts(ComposeProject.replacedMounts(p))
                 .setFromInCatalogue(p.hops().get(0).rollbackPath().artifact().isPresent());
         p.evidence()
                 .sql()
@@ -293,7 +297,7 @@ public final class PlanViews {
         PlannedHop hop = p.hopOf(after ? m.beforeBatch() - 1 : m.beforeBatch());
         var b = dev.rota.wire.operator.v1.ManualStep.newBuilder()
                 .setId(m.id())
-                .setWhen(after || upgraded(p, hop, m) ? "after" : stopped(p, hop, m) ? "stopped" : "before-start")
+                .setWhen(after || upgraded(p, hop, m) ? "after" : stopped(p, hop, m) ? "stopped" : beforeOrBetween(p))
                 .setRelease(hop.to().text())
                 .setTitle(m.title())
                 .addAllLines(m.lines())
@@ -358,5 +362,10 @@ public final class PlanViews {
         Map<String, String> byPhase = new LinkedHashMap<>();
         p.options().commands().names().forEach((phase, name) -> byPhase.put(phase.label(), name));
         return byPhase;
+    }
+
+    /** A reload's only manual step is the question after its first turn. */
+    private static String beforeOrBetween(Plan p) {
+        return p.operation().kind() == OperationKind.RELOAD ? "after-first" : "before-start";
     }
 }

@@ -65,6 +65,7 @@ public final class PlanFacts {
         PlanSummary.images(plan).forEach(change -> add("Image", change));
         add("Expected downtime", plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan));
         add("Also stops", PlanSummary.neighbours(plan));
+        add("Mounts", PlanSummary.mounts(plan));
         add(RollbackStatement.recovers(plan) ? "Data" : "Rollback", RollbackStatement.of(plan));
         add("Restore", plan.getReplacedData());
         add("Evidence", PlanSummary.evidence(plan));

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a policy does and says on the simulated cluster.  */
 class ReleasePolicyTest {
     private static final ReleasePolicy FOLLOWS_SHOP = new ReleasePolicy(
-            "night", false, Duration.ZERO, Optional.of(new ReleasePolicy.Trial("shop", Duration.ofMinutes(1))));
+            "night", false, Duration.ZERO, Optional.of(new ReleasePolicy.Trial("shop", Duration.ofMinutes(1))), false);
 
     /** A step {@code ? TEXT} expects the text in {@code rota why}, {@code ! TEXT} in {@code rota doctor}, and {@code = STATES} these states of all rollouts.
      * {@code - CODE COMMAND} expects a refusal. */

@@ -70,7 +70,7 @@ final class ShopSource implements ReleaseSources {
         Optional<ReleasePolicy.Trial> trial = Optional.of(new ReleasePolicy.Trial(Staging.NAME, TRIAL))
                 .filter(t -> world.shop().has(Trait.STAGING));
         return policy
-                ? settings(ShopRecipe.NAME, new ReleasePolicy("night", false, MIN_AGE, trial))
+                ? settings(ShopRecipe.NAME, new ReleasePolicy("night", false, MIN_AGE, trial, false))
                 : ReleaseSettings.NONE;
     }
 

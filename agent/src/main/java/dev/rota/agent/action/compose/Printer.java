@@ -1,0 +1,20 @@
+package dev.rota.agent.action.compose;
+
+import dev.rota.agent.action.compose.rule.ImageSafety;
+import java.util.function.Consumer;
+
+/** A command's output. Everything may quote an image, so each call prints exactly one line, without control characters. */
+record Printer(Consumer<String> output, Consumer<String> errors) {
+    void line(String text) {
+        output.accept(ImageSafety.printable(text));
+    }
+
+    void pair(String name, String value) {
+        line(name + "=" + value);
+    }
+
+    /** For what a script must not take for the command's result. */
+    void remark(String text) {
+        errors.accept(ImageSafety.printable(text));
+    }
+}

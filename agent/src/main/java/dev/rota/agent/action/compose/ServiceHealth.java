@@ -1,0 +1,210 @@
+package dev.rota.agent.action.compose;
+
+import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
+import static dev.rota.agent.action.compose.host.ServiceRecords.ANSWERS;
+import static dev.rota.agent.action.compose.host.ServiceRecords.PORTS;
+import static dev.rota.agent.action.compose.host.ServiceRecords.STARTED;
+import static dev.rota.agent.action.compose.host.ServiceRecords.UNVERIFIED;
+import static dev.rota.agent.action.compose.rule.ServiceSets.except;
+import static dev.rota.agent.action.compose.rule.ServiceSets.only;
+import static dev.rota.agent.action.compose.rule.ServiceSets.union;
+
+import dev.rota.agent.action.compose.host.ComposeFailure;
+import dev.rota.agent.action.compose.host.PortProbe;
+import dev.rota.agent.action.compose.host.ServiceRecords;
+import dev.rota.agent.action.compose.model.Container;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedSet;
+
+/** Whether a service works: its containers run, and after a start they listen and answer as they did before the stop. */
+record ServiceHealth(ManagedService service) {
+    /** The standard ports of databases, brokers, mail and other protocols. An image may have such a server beside its application. */
+    private static final Set<Integer> NOT_HTTP = Set.of(
+            21, 22, 25, 53, 110, 143, 389, 445, 465, 587, 636, 853, 993, 995, 1025, 1433, 1521, 1883, 2222, 3306, 4369,
+            5222, 5269, 5432, 5672, 6379, 6432, 6881, 9042, 9092, 11211, 26257, 27017);
+
+    private static final int BAD_REQUEST = 400;
+    private static final int SERVER_ERROR = 500;
+
+    /** Records how the services whose images change behave now. A recipe of their own checks that better. */
+    void learn() {
+        List<String> ports = new ArrayList<>();
+        List<String> answers = new ArrayList<>();
+        for (Container container :
+                service.active(service.settings().data().mountsAreData() ? service.moving() : Set.of())) {
+            for (int port : servedPorts(container)) {
+                ports.add(container.service() + " " + port);
+                if (needsProbe(container) && !NOT_HTTP.contains(port)) {
+                    workingScheme(container, port)
+                            .ifPresent(scheme -> answers.add(container.service() + " " + port + " " + scheme));
+                }
+            }
+        }
+        service.records().store(PORTS, ports);
+        service.records().store(ANSWERS, answers);
+    }
+
+    private boolean needsProbe(Container container) {
+        boolean checkedOtherwise = container.state().health() != Container.Health.UNCHECKED
+                || (container.service().equals(service.name())
+                        && service.settings().hasUrl());
+        return !checkedOtherwise && !service.graph().kind(container.service()).isStore();
+    }
+
+    private Optional<PortProbe.Scheme> workingScheme(Container container, int port) {
+        OptionalInt plain = status(container, port, PortProbe.Scheme.HTTP);
+        // A port with TLS gives one of these to plain HTTP, whatever its application does.
+        OptionalInt secure = plain.orElse(BAD_REQUEST) == BAD_REQUEST
+                ? status(container, port, PortProbe.Scheme.HTTPS)
+                : OptionalInt.empty();
+        if (secure.isPresent()) {
+            return Optional.of(PortProbe.Scheme.HTTPS).filter(any -> works(secure));
+        }
+        return Optional.of(PortProbe.Scheme.HTTP).filter(any -> works(plain));
+    }
+
+    private static boolean works(OptionalInt status) {
+        return status.orElse(SERVER_ERROR) < SERVER_ERROR;
+    }
+
+    /** Empty also for a container without a network, whose port on the host would be another program's. */
+    private OptionalInt status(Container container, int port, PortProbe.Scheme scheme) {
+        Optional<String> address = container.onHostNetwork()
+                ? Optional.of("127.0.0.1")
+                : container
+                        .address()
+                        .or(() -> service.containers().stream()
+                                .filter(container::isInNamespaceOf)
+                                .flatMap(provider -> provider.address().stream())
+                                .findFirst());
+        return address.isEmpty() ? OptionalInt.empty() : PortProbe.status(address.get(), port, scheme);
+    }
+
+    /** The exposed ports that it listens on. A supervisor keeps a container running whose application has crashed. */
+    private static SortedSet<Integer> servedPorts(Container container) {
+        SortedSet<Integer> ports = PortProbe.listening(container);
+        ports.retainAll(container.exposedPorts());
+        return ports;
+    }
+
+    /** Whether Rota can see more than that the container runs. */
+    boolean isWatched() {
+        return service.settings().hasUrl()
+                || service.active(Set.of(service.name())).stream()
+                        .allMatch(container -> container.state().health() != Container.Health.UNCHECKED
+                                || !servedPorts(container).isEmpty());
+    }
+
+    /** The service and those that it needs, and until the health gate has passed, the companions that were started with it. */
+    void requireWorking() {
+        ServiceRecords records = service.records();
+        if (service.newest(service.name()).isEmpty()) {
+            throw stopped();
+        }
+        // After a start, those that it needs are among the started ones.
+        if (service.settings().data().mountsAreData() && !records.has(UNVERIFIED)) {
+            requireRunning(service.application().needed());
+        }
+        requireRunning(Set.of(service.name()));
+        if (new RestartPolicies(service).awaitGate()) {
+            requireRunning(records.lines(STARTED));
+        }
+        if (records.has(UNVERIFIED)) {
+            records.rows(PORTS)
+                    .forEach(row -> exposing(row)
+                            .forEach(container -> requireListening(container, Integer.parseInt(row.get(1)))));
+            records.rows(ANSWERS)
+                    .forEach(row -> exposing(row)
+                            .forEach(container -> requireAnswer(
+                                    container, Integer.parseInt(row.get(1)), PortProbe.Scheme.valueOf(row.get(2)))));
+        }
+    }
+
+    ComposeFailure stopped() {
+        return failed("the Compose service " + service.settings().project() + "/" + service.name() + " is stopped");
+    }
+
+    /** The started containers that a record is about. A release may give a port up. */
+    private List<Container> exposing(List<String> row) {
+        return service.active(only(Set.of(row.get(0)), service.records().lines(STARTED))).stream()
+                .filter(container -> container.exposedPorts().contains(Integer.valueOf(row.get(1))))
+                .toList();
+    }
+
+    private static void requireListening(Container container, int port) {
+        if (!PortProbe.listening(container).contains(port)) {
+            throw failed(
+                    "the service " + container.service() + " does not listen on port " + port + ", as it did before");
+        }
+    }
+
+    private void requireAnswer(Container container, int port, PortProbe.Scheme scheme) {
+        OptionalInt status = status(container, port, scheme);
+        if (!works(status)) {
+            throw failed("the service " + container.service()
+                    + (status.isPresent() ? " answers " + status.getAsInt() : " does not answer " + scheme)
+                    + " on port " + port + ", where it worked before the stop");
+        }
+    }
+
+    /** The service's container runs, and until the health gate has passed, those that were started with it. */
+    void requireAlive() {
+        List<String> started =
+                service.records().has(UNVERIFIED) ? service.records().lines(STARTED) : List.of();
+        requireRunning(except(union(Set.of(service.name()), started), service.activeServices()));
+    }
+
+    /** And healthy, if they have a health check. */
+    void requireRunning(Collection<String> services) {
+        services.forEach(name -> {
+            var unused = service.container(name);
+        });
+        for (Container container : service.containers(services)) {
+            Container.State state = container.state();
+            if (state.status() != Container.Status.RUNNING) {
+                throw service.failure(
+                        container,
+                        "the service " + container.service() + " is "
+                                + state.status().label() + ", with exit code " + state.exitCode());
+            }
+            if (state.health() == Container.Health.STARTING || state.health() == Container.Health.UNHEALTHY) {
+                throw failed("the service " + container.service() + " is "
+                        + state.health().label());
+            }
+        }
+    }
+
+    /** One sentence for each of these that does not work, and for which an upgrade would therefore wait in vain. */
+    List<String> broken(Set<String> companions) {
+        return service.active(except(companions, Set.of(service.name()))).stream()
+                .flatMap(container -> trouble(container.state())
+                        .map(what -> "the service " + container.service() + " is " + what
+                                + ", and an upgrade would wait for it; repair it, or stop it with 'docker compose stop "
+                                + container.service() + "'")
+                        .stream())
+                .toList();
+    }
+
+    private static Optional<String> trouble(Container.State state) {
+        if (state.status() != Container.Status.RUNNING) {
+            return Optional.of(state.status().label());
+        }
+        boolean keepsCrashing = state.restarts() >= 3
+                && OffsetDateTime.parse(state.startedAt())
+                        .toInstant()
+                        .isAfter(Instant.now().minusSeconds(30));
+        if (keepsCrashing) {
+            return Optional.of(Container.Status.RESTARTING.label());
+        }
+        return Optional.of(state.health())
+                .filter(health -> health == Container.Health.UNHEALTHY)
+                .map(Container.Health::label);
+    }
+}
