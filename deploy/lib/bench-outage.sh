@@ -40,7 +40,7 @@ measure_compose() {
     image "photos:$version.0" "$version.0"
     sed -i -E "s/photos:[0-9.]+/photos:$version.0/" compose.yaml
     docker compose --progress quiet pull
-    times[round]=$(outage sh -c 'sleep 0.3; docker compose --progress quiet up -d; sleep 0.5')
+    times[round]=$(outage sh -c 'sleep 0.3; docker compose --progress quiet up -d; sleep 2')
   done
   median=$(printf '%s\n' "${times[@]}" | sort -n | sed -n 2p)
   echo "docker compose up -d: $median ms (${times[*]})"

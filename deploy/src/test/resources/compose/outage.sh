@@ -41,7 +41,8 @@ outage() {
     "$@" > /srv/command.log 2>&1 &
     command=$!
     while kill -0 $command 2> /dev/null; do
-        if curl -sf -m 1 -o /dev/null 127.0.0.1:8080/version; then
+        # A request that meets a container in mid-start can hang, and its time limit would count as outage.
+        if curl -sf -m 0.25 -o /dev/null 127.0.0.1:8080/version; then
             now=${EPOCHREALTIME/./} && longest=$((now - last > longest ? now - last : longest)) && last=$now
         fi
         sleep 0.05
