@@ -188,6 +188,20 @@ class ComposeHabitsIT {
                 .contains("database 2 files 2");
     }
 
+    @Test
+    void aMountInTheOperatorsHomeAndAnImageThatInstallsOnlyOnce() throws IOException, InterruptedException {
+        sh("""
+                app library/matomo 1 volume=/var/www/html; mkdir -p /home/ops
+                HOME=/home/ops start stats <<< 'services: {stats: {image: matomo, volumes: ["~/stats:/data"]}}'
+                join_all stats; app library/matomo 2 volume=/var/www/html
+                """);
+        assertThat(site.rota("upgrade stats" + YES, DONE)).contains("own updater");
+        sh("cd /srv/stats; docker compose --progress quiet down");
+        site.rota("rollback stats --accept-loss --yes", DONE);
+        assertThat(sh("cd /srv/stats; stays; state stats; ls -d /home/ops/stats/db.sqlite3; leave stats"))
+                .isEqualTo("1 database 1 files 1\n/home/ops/stats/db.sqlite3");
+    }
+
     private void await(String script) {
         site.awaitOn(ComposeSite.FIRST, script);
     }

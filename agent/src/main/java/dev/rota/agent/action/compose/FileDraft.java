@@ -181,8 +181,7 @@ final class FileDraft {
         return new ComposeTool(
                 service.programs(),
                 service.settings().project(),
-                new ProjectFiles(
-                        files.directory(),
+                files.withFiles(
                         files.composeFiles().stream().map(drafted).toList(),
                         variablesEdited
                                 ? files.variableFiles().stream().map(drafted).toList()

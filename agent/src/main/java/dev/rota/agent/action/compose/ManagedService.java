@@ -21,6 +21,7 @@ import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.ProjectConfig;
 import dev.rota.agent.action.compose.model.Volume;
 import dev.rota.agent.action.compose.rule.Application;
+import dev.rota.agent.action.compose.rule.HomeDirectory;
 import dev.rota.agent.action.compose.rule.HostMentions;
 import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.agent.action.compose.rule.ImageSafety;
@@ -29,6 +30,7 @@ import dev.rota.agent.action.compose.rule.ProjectGraph;
 import dev.rota.contract.Digest;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -163,12 +165,27 @@ final class ManagedService {
                         requireSafe(container.imageId());
                         records.store(PROJECT, List.of(ProjectFiles.recordOf(container)));
                     });
-            files = ProjectFiles.parse(records.lines(PROJECT).stream()
+            ProjectFiles recorded = ProjectFiles.parse(records.lines(PROJECT).stream()
                     .findFirst()
                     .orElseThrow(() ->
                             refused("no container belongs to a Compose service " + settings.project() + "/" + name())));
+            files = recorded.withHome(home(recorded));
         }
         return files;
+    }
+
+    /** It is recorded, because a rollback may have to create every container again. */
+    private Optional<Path> home(ProjectFiles project) {
+        List<Path> bound = containers().stream()
+                .flatMap(container -> container.mounts().stream())
+                .filter(mount -> mount.volume().isEmpty())
+                .map(mount -> Path.of(mount.source()))
+                .toList();
+        HomeDirectory.of(project.text(), project.directory(), bound)
+                .map(found -> List.of(found.toString()))
+                .filter(found -> !found.equals(records.lines(ServiceRecords.HOME)))
+                .ifPresent(found -> records.store(ServiceRecords.HOME, found));
+        return records.lines(ServiceRecords.HOME).stream().findFirst().map(Path::of);
     }
 
     ComposeTool tool() {

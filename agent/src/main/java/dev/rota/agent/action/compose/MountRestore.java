@@ -214,7 +214,7 @@ final class MountRestore {
                 && mounts.all().stream().noneMatch(mount -> mount.source().equals(before.source()));
         backedUp.stream()
                 .filter(isOutside)
-                .filter(before -> HostFiles.hasEntries(HostFiles.real(unpacked.resolve(before.entry()))))
+                .filter(before -> HostFiles.hasData(HostFiles.real(unpacked.resolve(before.entry()))))
                 .forEach(before -> note(before, ", because it does not belong to the application now"));
     }
 

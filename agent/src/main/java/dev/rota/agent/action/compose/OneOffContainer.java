@@ -66,8 +66,7 @@ record OneOffContainer(ManagedService service) {
             ComposeTool tool = new ComposeTool(
                     service.programs(),
                     service.settings().project(),
-                    new ProjectFiles(
-                            files.directory(),
+                    files.withFiles(
                             Stream.concat(files.composeFiles().stream(), Stream.of(override))
                                     .toList(),
                             files.environmentFiles()));

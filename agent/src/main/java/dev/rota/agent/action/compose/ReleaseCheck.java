@@ -118,7 +118,7 @@ record ReleaseCheck(ManagedService service) {
         companions.forEach(image -> newImages.put(image.service(), image.id()));
         for (HostMount mount : saved) {
             String id = newImages.get(mount.owner());
-            if (id == null || mount.kind() != HostMount.Kind.ANONYMOUS || !HostFiles.hasEntries(mount.source())) {
+            if (id == null || mount.kind() != HostMount.Kind.ANONYMOUS || !HostFiles.hasData(mount.source())) {
                 continue;
             }
             Set<String> declared = union(

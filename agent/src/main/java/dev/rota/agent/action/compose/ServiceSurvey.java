@@ -5,6 +5,7 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.model.HostMount;
+import dev.rota.agent.action.compose.rule.InstalledOnce;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.Neighbours;
 import dev.rota.agent.action.compose.rule.ServiceKind;
@@ -140,11 +141,12 @@ final class ServiceSurvey {
         saved.stream()
                 .filter(mount -> mount.kind() == HostMount.Kind.ANONYMOUS
                         && isDatabase(mount)
-                        && HostFiles.hasEntries(mount.source()))
+                        && HostFiles.hasData(mount.source()))
                 .forEach(
                         mount -> warn(
                                 mount.path() + " of the database " + mount.owner()
                                         + " is an anonymous volume, which 'docker compose down' loses; move its data to a named volume"));
+        service.newest(service.name()).flatMap(InstalledOnce::warning).ifPresent(this::warn);
         service.application()
                 .coTenants()
                 .forEach(other -> warn("the application " + other
@@ -177,7 +179,7 @@ final class ServiceSurvey {
                 .filter(mount -> mount.writable()
                         && isDatabase(mount)
                         && !backedUp.contains(HostFiles.real(mount.source()))
-                        && HostFiles.hasEntries(HostFiles.real(mount.source())))
+                        && HostFiles.hasData(HostFiles.real(mount.source())))
                 .forEach(mount -> unsaved.add("the database " + mount.owner()));
         Set<String> hosts = service.application().externalDatabases();
         for (Neighbours.Tie tie : others.neighbours().databases()) {

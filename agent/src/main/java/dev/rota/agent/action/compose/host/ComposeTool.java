@@ -47,8 +47,8 @@ public record ComposeTool(Programs programs, String project, ProjectFiles files)
 
     /** The hash that Compose would record for each service of a configuration in a file; none if it cannot tell. */
     public Map<String, String> hashes(Path resolved, Collection<String> profiles) {
-        ComposeTool alone = new ComposeTool(
-                programs, project, new ProjectFiles(files.directory(), List.of(resolved), files.environmentFiles()));
+        ComposeTool alone =
+                new ComposeTool(programs, project, files.withFiles(List.of(resolved), files.environmentFiles()));
         Programs.Answer answer =
                 programs.run(alone.command(profiles, List.of("config", "--hash", "*")), Map.of(), directory(), false);
         Map<String, String> hashes = new TreeMap<>();
@@ -97,7 +97,9 @@ public record ComposeTool(Programs programs, String project, ProjectFiles files)
 
     public List<String> command(Collection<String> profiles, List<String> arguments) {
         // Compose would prefer the agent's time zone to the value in .env.
-        List<String> words = new ArrayList<>(List.of("env", "-u", "TZ", "docker", "compose", "--ansi", "never"));
+        List<String> words = new ArrayList<>(List.of("env", "-u", "TZ"));
+        files.home().ifPresent(home -> words.addAll(List.of("HOME=" + home, "DOCKER_CONFIG=" + ownDockerConfig())));
+        words.addAll(List.of("docker", "compose", "--ansi", "never"));
         words.addAll(List.of(
                 "--project-name",
                 project,
@@ -118,5 +120,10 @@ public record ComposeTool(Programs programs, String project, ProjectFiles files)
                     + " does not exist on this host");
         }
         return Optional.of(files.directory().toString());
+    }
+
+    /** Docker must not take its plugins and credentials from another user's home. */
+    private String ownDockerConfig() {
+        return programs.environment().getOrDefault("DOCKER_CONFIG", System.getProperty("user.home") + "/.docker");
     }
 }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 /** Looks into the mounts on the host. Containers control their content, so no link in them is followed. */
 public final class HostFiles {
+    private static final int MANY_ENTRIES = 100;
     private static final Pattern CONFIGURATION =
             Pattern.compile(".*\\.(ya?ml|ini|conf|cfg|php|json|toml|env|xml|properties|py|exs)");
     private static final Pattern DATABASE = Pattern.compile("(?!(?i:thumbs\\.db)).*\\.(db|sqlite3?)");
@@ -39,9 +40,11 @@ public final class HostFiles {
         }
     }
 
-    /** Whether it is a directory with entries. */
-    public static boolean hasEntries(Path directory) {
-        return !nearTheTop(directory, 1, 1).isEmpty();
+    /** Whether it is a directory with more than empty directories, which Docker creates for the mounts below it. */
+    public static boolean hasData(Path directory) {
+        List<Path> entries = nearTheTop(directory, MANY_ENTRIES, MANY_ENTRIES);
+        return entries.size() == MANY_ENTRIES
+                || entries.stream().anyMatch(entry -> !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS));
     }
 
     /** Whether a directory has only sockets and their locks, and so nothing to restore. */

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -19,8 +20,9 @@ import java.util.stream.Stream;
  * The files with which the operator has started a project.
  *
  * @param environmentFiles those given with {@code --env-file}
+ * @param home what {@code ~} stands for in them, if they use it
  */
-public record ProjectFiles(Path directory, List<Path> composeFiles, List<Path> environmentFiles) {
+public record ProjectFiles(Path directory, List<Path> composeFiles, List<Path> environmentFiles, Optional<Path> home) {
     /** The container's image must have passed {@code ImageSafety}, or these labels could be the image's. */
     public static String recordOf(Container container) {
         return Stream.of("working_dir", "config_files", "environment_file")
@@ -31,7 +33,21 @@ public record ProjectFiles(Path directory, List<Path> composeFiles, List<Path> e
     public static ProjectFiles parse(String record) {
         String[] fields = (record + "||").split("\\|", -1);
         Path directory = Path.of(fields[0]);
-        return new ProjectFiles(directory, paths(directory, fields[1]), paths(directory, fields[2]));
+        return new ProjectFiles(directory, paths(directory, fields[1]), paths(directory, fields[2]), Optional.empty());
+    }
+
+    public ProjectFiles withHome(Optional<Path> other) {
+        return new ProjectFiles(directory, composeFiles, environmentFiles, other);
+    }
+
+    /** The same project, read from other files. */
+    public ProjectFiles withFiles(List<Path> compose, List<Path> environment) {
+        return new ProjectFiles(directory, compose, environment, home);
+    }
+
+    /** The content of all files. */
+    public String text() {
+        return all().stream().map(ProjectFiles::content).collect(Collectors.joining("\n"));
     }
 
     private static List<Path> paths(Path directory, String list) {

@@ -21,6 +21,9 @@ public record ServiceRecords(Path directory) {
     /** The project's directory and files, because {@code docker compose down} removes the labels that name them. */
     public static final String PROJECT = "project";
 
+    /** The home directory to which the project's files refer. */
+    public static final String HOME = "home";
+
     /** The services that Rota has stopped. It exists from a stop until the next start. */
     public static final String STOPPED = "stopped";
 
