@@ -189,6 +189,23 @@ class ComposeHabitsIT {
     }
 
     @Test
+    void aDatabaseOutsideTheMountsIsRefusedBeforeTheStop() throws IOException, InterruptedException {
+        sh("""
+                app example/board 1
+                start board <<< 'services: {board: {image: example/board, volumes: ["./data:/data"]}}'
+                cd /srv/board; docker compose exec -T board sh -c 'mkdir -p /var/lib/board; echo rows > /var/lib/board/board.db'
+                join_all board; app example/board 2
+                """);
+        String before = sh("cd /srv/board; containers");
+        assertThat(site.rota("upgrade board" + YES, ENDED_BADLY)).contains("/var/lib/board/board.db");
+        assertThat(sh("cd /srv/board; containers")).isEqualTo(before);
+
+        sh("set_parameter board skip /var/lib/board/board.db");
+        assertThat(site.rota("upgrade board" + YES, DONE)).doesNotContain("spelling");
+        sh("leave board");
+    }
+
+    @Test
     void aMountInTheOperatorsHomeAndAnImageThatInstallsOnlyOnce() throws IOException, InterruptedException {
         sh("""
                 app library/matomo 1 volume=/var/www/html; mkdir -p /home/ops
@@ -198,7 +215,9 @@ class ComposeHabitsIT {
         assertThat(site.rota("upgrade stats" + YES, DONE)).contains("own updater");
         sh("cd /srv/stats; docker compose --progress quiet down");
         site.rota("rollback stats --accept-loss --yes", DONE);
-        assertThat(sh("cd /srv/stats; stays; state stats; ls -d /home/ops/stats/db.sqlite3; leave stats"))
+        assertThat(
+                        sh(
+                                "cd /srv/stats; HOME=/home/ops stays; state stats; ls -d /home/ops/stats/db.sqlite3; leave stats"))
                 .isEqualTo("1 database 1 files 1\n/home/ops/stats/db.sqlite3");
     }
 

@@ -5,11 +5,14 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
 import dev.rota.agent.action.compose.host.HostFiles;
+import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.ProjectConfig;
+import dev.rota.agent.action.compose.rule.ContainerLayer;
 import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.agent.action.compose.rule.ServiceKind;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,7 @@ record ReleaseCheck(ManagedService service) {
             requireSameMajors(release, companions);
             if (service.settings().data().mountsAreData()) {
                 requireKeptVolumes(release, companions, saved);
+                requireDatabasesInMounts(union(service.moving(), edits.affected()));
             }
             new ServiceHealth(service)
                     .broken(service.stopped()).stream().findFirst().ifPresent(problem -> {
@@ -128,6 +132,20 @@ record ReleaseCheck(ManagedService service) {
                 throw refused("the new image of " + mount.owner() + " has no volume at " + mount.path()
                         + ", and would lose the data there; move it to a named volume, or add " + mount.path()
                         + " to skip");
+            }
+        }
+    }
+
+    /** No backup has a database that lies in the container itself, and the new container would start without it. */
+    private void requireDatabasesInMounts(Set<String> replaced) {
+        for (Container container : service.containers(replaced)) {
+            for (String file : ContainerLayer.databases(service.docker().diff(container))) {
+                String directory = file.substring(0, Math.max(1, file.lastIndexOf('/')));
+                if (service.settings().skipped().stream().noneMatch(Path.of(file)::startsWith)) {
+                    throw refused(container.service() + " keeps the database " + file
+                            + " outside its mounts, and a new container would lose it; copy " + directory
+                            + " out with 'docker cp' and mount it, or add " + file + " to skip");
+                }
             }
         }
     }

@@ -5,6 +5,7 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.model.HostMount;
+import dev.rota.agent.action.compose.rule.ContainerLayer;
 import dev.rota.agent.action.compose.rule.InstalledOnce;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.Neighbours;
@@ -76,6 +77,7 @@ final class ServiceSurvey {
             service.settings().skipped().stream()
                     .filter(path -> MountRules.onHost(mounts.all(), path).stream()
                             .noneMatch(found -> Files.exists(found, LinkOption.NOFOLLOW_LINKS)))
+                    .filter(path -> !coversDatabaseInContainer(path))
                     .forEach(path -> warn("skip names " + path
                             + ", which is not a mount of the service and does not exist in one; check its spelling"));
         }
@@ -85,6 +87,12 @@ final class ServiceSurvey {
         if (mountsAreData) {
             describeData();
         }
+    }
+
+    private boolean coversDatabaseInContainer(String skipped) {
+        return service.containers(service.moving()).stream()
+                .flatMap(container -> ContainerLayer.databases(service.docker().diff(container)).stream())
+                .anyMatch(file -> Path.of(file).startsWith(skipped));
     }
 
     private void describeMounts() {

@@ -167,6 +167,13 @@ public final class Docker {
         }
     }
 
+    /** The first megabyte of a container's changes to its image, one path a line. Empty if Docker cannot list them. */
+    public List<String> diff(Container container) {
+        Programs.Answer diff =
+                programs.run(List.of("docker", "diff", container.id()), Map.of(), Optional.empty(), true);
+        return diff.succeeded() ? diff.text().lines().toList() : List.of();
+    }
+
     /** The last lines of a container's log. */
     public List<String> log(Container container) {
         Programs.Answer log = programs.run(
